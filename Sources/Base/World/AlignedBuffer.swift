@@ -168,7 +168,7 @@ internal import Synchronization
 
     /// Rounds up to the next power of two plus one page, so that a chunk of such a size fits
     /// together with its header.
-    private static func size(for capacity: Int) -> Int {
+    package static func size(for capacity: Int) -> Int {
         var size = AlignedBuffer.alignment
         while size + AlignedBuffer.alignment < capacity { size *= 2 }
         return size + AlignedBuffer.alignment

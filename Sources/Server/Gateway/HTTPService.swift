@@ -115,10 +115,9 @@ package final class HTTPService: Sendable {
             groups, storage, ChunkHasher(on: lanes), authenticator, node.replicas.watch,
             clock: clock,
             epoch: node.cluster.low)
-        let drawingLanes = try (0..<max(1, EventLoop.coreCount / 2)).map {
-            try EventLoop(name: "pictures-\($0)", mayBlock: true)
-        }
-        let thumbnails = Thumbnails(in: folder.path + "/pictures", on: drawingLanes)
+        let thumbnails = try Thumbnails(
+            in: folder.path + "/pictures", files, authenticator.admission
+        ) { try EventLoop(name: $0, mayBlock: true) }
         return RESTService(
             files, authenticator, thumbnails,
             node: RESTService.Node(

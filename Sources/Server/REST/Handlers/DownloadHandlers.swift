@@ -1,3 +1,170 @@
+internal import APIModel
+internal import Coding
+internal import Crypto
+internal import Files
+internal import HTTP
+internal import Identity
+internal import Thumbnails
+internal import World
+
+// Handlers that read the content of files.
 extension RESTService {
-    static let downloadRoutes: [Route] = []
+    static let downloadRoutes = [
+        Route(responding: downloadFile), Route(responding: downloadZip),
+        Route(responding: getThumbnail), Route(listFileChunks),
+    ]
+
+    private func downloadFile(_ input: API.DownloadFile, _ call: Call) async throws -> Response {
+        let content = try await files.content(
+            of: call.item(input.id), version: input.version.map { UInt64($0) }, for: call.caller)
+        let tag = "\(content.tag)"
+        let validators = [HeaderField("ETag", tag), Self.privateCaching]
+        if let known = input.ifNoneMatch, known.contains(tag) || known == "*" {
+            return Response(status: 304, headers: validators)
+        }
+        var headers =
+            validators + Self.attachment(content.name, type: content.mediaType)
+            + [HeaderField("Accept-Ranges", "bytes")]
+        if let checksum = content.checksum {
+            headers.append(HeaderField("Repr-Digest", "sha-256=:\(Base64.encode(checksum.array)):"))
+        }
+        var (range, status) = (0..<content.byteCount, 200)
+        if let asked = input.range, input.ifRange == nil || input.ifRange == tag {
+            switch ByteRange(asked, of: content.byteCount) {
+            case .whole: break
+            case .part(let part):
+                (range, status) = (part, 206)
+                headers.append(
+                    HeaderField(
+                        "Content-Range",
+                        "bytes \(part.lowerBound)-\(part.upperBound - 1)/\(content.byteCount)"))
+            case .none:
+                var error = HTTPError(
+                    status: 416, code: "bad_range",
+                    message: "the file has \(content.byteCount) bytes; request a range within them")
+                error.headers = [HeaderField("Content-Range", "bytes */\(content.byteCount)")]
+                throw error
+            }
+        }
+        guard call.request.method != "HEAD" else {
+            return .stream(status: status, headers: headers, byteCount: range.count) { _ in }
+        }
+        let download = try await files.download(content, range, for: call.caller)
+        if let bytes = download.inlineBytes {
+            return Response(status: status, headers: headers, body: .bytes(bytes))
+        }
+        return .stream(status: status, headers: headers, byteCount: range.count) { writer in
+            try await download.read { try await writer.write($0, $1) }
+        }
+    }
+
+    /// A failure after the status ends the connection before the archive's central directory.
+    private func downloadZip(_ input: API.DownloadZip, _ call: Call) async throws -> Response {
+        let caller = call.caller
+        let tree = try await files.tree(of: input.ids.map(call.item), for: caller)
+        if call.request.method != "HEAD" { try await files.startDownload(of: tree, for: caller) }
+        let headers = Self.attachment((tree.name ?? "Files") + ".zip", type: "application/zip")
+        return .stream(headers: headers + [Self.privateCaching]) { writer in
+            var archive = ZipArchive()
+            for (index, entry) in tree.entries.enumerated() {
+                let header = try ZipArchive.Header(tree, index)
+                if entry.isFolder {
+                    try await writer.write(archive.begin(header))
+                } else if let content = try await files.content(at: index, of: tree, for: caller) {
+                    try await writer.write(archive.begin(header))
+                    var checksum = CRC32()
+                    try await files.read(content, 0..<content.byteCount, for: caller) {
+                        buffer, range in
+                        buffer.withBytes { checksum.update($0.extracting(range)) }
+                        try await writer.write(buffer, range)
+                    }
+                    try await writer.write(
+                        archive.end(checksum.value, byteCount: content.byteCount))
+                }
+            }
+            while let bytes = try archive.nextDirectoryPart({ try ZipArchive.Header(tree, $0) }) {
+                try await writer.write(bytes)
+            }
+            try await writer.write(archive.finish())
+        }
+    }
+
+    private func getThumbnail(_ input: API.GetThumbnail, _ call: Call) async throws -> Response {
+        let content = try await files.preview(
+            of: call.item(input.id), version: input.version.map { UInt64($0) }, for: call.caller)
+        let size: Thumbnails.Size =
+            switch input.size {
+            case .small: .small
+            case .medium: .medium
+            case .large: .large
+            }
+        let tag = "\"\(Thumbnails.name(of: content, size))\""
+        let validators = [
+            HeaderField("ETag", tag), HeaderField("Cache-Control", "private, max-age=86400"),
+            // Browsers cache the thumbnail for this session only.
+            HeaderField("Vary", "Cookie"),
+        ]
+        if input.ifNoneMatch?.contains(tag) == true {
+            return Response(status: 304, headers: validators)
+        }
+        let thumbnail = try await thumbnails.thumbnail(of: content, size, for: call.caller)
+        let headers = [
+            HeaderField("Content-Type", "image/webp"),
+            HeaderField("X-Content-Type-Options", "nosniff"),
+        ]
+        return .stream(headers: validators + headers, byteCount: thumbnail.bytes.count) { writer in
+            defer { thumbnail.memory.release() }
+            try await writer.write(thumbnail.bytes)
+        }
+    }
+
+    private func listFileChunks(_ input: API.ListFileChunks, _ call: Call) async throws
+        -> API.FileChunks
+    {
+        let (content, page) = try await files.chunks(
+            of: call.item(input.id), version: input.version.map { UInt64($0) },
+            PageRequest(input.paging), for: call.caller)
+        let chunks = await API.Page(page) { chunk in
+            API.FileChunk {
+                $0.hash = chunk.hash
+                $0.offset = Int(clamping: chunk.offset)
+                $0.size = chunk.byteCount
+            }
+        }
+        return API.FileChunks {
+            $0.version = Int(clamping: content.version)
+            $0.size = Int(clamping: content.byteCount)
+            $0.etag = "\(content.tag)"
+            $0.checksum = content.checksum
+            $0.chunks = chunks
+        }
+    }
+
+    // MARK: Headers
+
+    /// Shared caches must not store the response, and a browser asks again before it reuses it.
+    private static let privateCaching = HeaderField("Cache-Control", "private, no-cache")
+
+    /// Uploaded content must never run as a page, a script or a style sheet of this server.
+    private static func attachment(_ name: String, type: String) -> [HeaderField] {
+        // A browser uses the last of several types, so the whole text is searched.
+        let isActive = ["script", "text/css", "wasm"].contains { type.lowercased().contains($0) }
+        let isPostScript = type == "application/postscript"
+        return [
+            HeaderField("Content-Type", isActive && !isPostScript ? "text/plain" : type),
+            HeaderField("X-Content-Type-Options", "nosniff"),
+            HeaderField("Content-Security-Policy", "sandbox"),
+            HeaderField(
+                "Content-Disposition", "attachment; filename*=UTF-8''\(percentEncoded(name))"),
+        ]
+    }
+}
+
+extension ZipArchive.Header {
+    fileprivate init(_ tree: ItemTree, _ index: Int) throws {
+        let entry = tree.entries[index]
+        self.init(
+            id: index, path: try tree.path(at: index), modified: entry.modified,
+            isFolder: entry.isFolder)
+    }
 }

@@ -1,189 +1,211 @@
+internal import Cluster
 internal import Crypto
 package import Identity
-package import Schema
-package import Storage
-internal import World
+internal import Schema
+internal import Storage
+package import World
 
-/// A version of a file, ready to be read.
-package struct FileContent: Sendable {
-    package let drive: DriveID
-    package let item: UInt64
-    package let version: UInt64
-    /// The time at which the version was saved.
-    let saved: UInt64
-    package let byteCount: UInt64
-    /// SHA-256 of the bytes, if it is known.
-    package let checksum: FixedBytes<32>?
-    /// The file's metadata at the time of the query.
-    package let info: ItemInfo
-    /// The content of a small file, which is stored inline.
-    package let data: [UInt8]?
-    /// The manifest pages that were already fetched, by page number.
-    fileprivate var pages: [UInt32: ManifestAnswer]
-
-    package var tag: FileTag { FileTag(item: item, version: version, saved: saved) }
-}
-
+// Downloads.
+//
+// 1. A download reads its first chunk, and checks that the next ones are stored, before it is
+//    counted or sends anything. Neither a sent status nor a link's counted download can be undone.
+// 2. Each chunk in memory is charged to the caller's share. A download waits in turn for the chunk
+//    that it needs next, and reads ahead only if the share has room.
+// 3. A download holds a bounded number of manifest pages, whatever the size of the file.
 extension Files {
-    /// Opens a version of a file for reading, or the current version if `version` is nil.
-    package func content(
-        of item: UInt64, version: UInt64?, in drive: DriveID, _ caller: Caller
-    ) async throws -> FileContent {
-        let first = try await page(0, of: item, version, in: drive, caller)
-        guard let info = first.info else { throw DriveError(code: .malformed) }
-        var pages = [0 as UInt32: first]
-        // Viewers lose access to this version with the next save. So all manifest pages are fetched
-        // now, up to a limit.
-        for number in 1..<max(1, min(first.pageCount, 16)) {
-            pages[number] = try await page(number, of: item, first.version, in: drive, caller)
+    /// Starts to download `range`, which must lie within the file. It counts against the download
+    /// limit of the caller's link.
+    package func download(
+        _ content: FileContent, _ range: Range<UInt64>? = nil, for caller: Caller
+    ) async throws -> Download {
+        let download = Download(content, range ?? 0..<content.byteCount, self, caller)
+        try await download.start()
+        // Media players request many ranges of a file. Each counts only if the link has a limit.
+        if download.range.lowerBound == 0 || caller.link?.hasDownloadLimit == true {
+            try await countDownload(in: content.id.drive, caller)
         }
-        return FileContent(
-            drive: drive, item: item, version: first.version, saved: first.saved ?? 0,
-            byteCount: first.byteCount,
-            checksum: first.checksum, info: info, data: first.data, pages: pages)
+        return download
     }
 
-    private func page(
-        _ page: UInt32, of item: UInt64, _ version: UInt64?, offset: UInt64? = nil,
-        in drive: DriveID, _ caller: Caller
-    ) async throws -> ManifestAnswer {
-        let question = ManifestQuery(item: item, version: version, page: page, offset: offset)
-        guard case .manifest(let answer) = try await query(.manifest(question), in: drive, caller)
-        else {
-            throw DriveError(code: .malformed)
-        }
-        return answer
-    }
-
-    /// Passes the bytes of `range` to the callback, in order. The next chunk is prefetched
-    /// meanwhile.
+    /// Passes the bytes of `range` to `receive`, in order. This doesn't count as a download.
     package func read(
-        _ content: FileContent, _ range: Range<UInt64>, _ caller: Caller,
-        _ show: nonisolated(nonsending) (ChunkBytes) async throws -> Void
+        _ content: FileContent, _ range: Range<UInt64>, for caller: Caller,
+        _ receive: Download.Receiver
     ) async throws {
-        var pieces = ChunkRanges(content, range)
-        var reading: [Task<ChunkBytes, any Error>] = []
-        defer { for task in reading { task.cancel() } }
-        while true {
-            while reading.count < 2 {
-                guard let piece = try await next(of: &pieces, content, caller) else { break }
-                reading.append(
-                    await storage.reading(
-                        piece.id, piece.range, until: clock.now() + settings.chunkTime))
-            }
-            guard !reading.isEmpty else { return }
-            try await show(reading.removeFirst().value)
-        }
+        try await Download(content, range, self, caller).read(receive)
     }
 
-    /// Reads the bytes of `range` that lie in its first chunk, and checks that the next chunks are
-    /// stored. So a download can fail before it has sent anything. Nil if the range is empty.
-    package func readStart(
-        of content: FileContent, _ range: Range<UInt64>, _ caller: Caller
-    ) async throws -> ChunkBytes? {
-        var pieces = ChunkRanges(content, range)
-        guard let first = try await next(of: &pieces, content, caller) else { return nil }
-        var following: [Digest] = []
-        while following.count < Self.checkedCountMax, let piece = pieces.next() {
-            following.append(piece.id)
-        }
-        return try await read(first, checking: following)
-    }
-
-    /// Throws if the first chunk of these files can't be read, or one of the following chunks is
-    /// lost.
-    package func checkReadable(_ contents: [FileContent]) async throws {
-        let ids = contents.flatMap { ChunkList.decoded($0.pages[0]?.chunks ?? []) }.map(\.id)
-        guard let first = ids.first else { return }
-        let following = Array(ids.dropFirst().prefix(Self.checkedCountMax))
-        _ = try await read(ChunkRanges.Piece(id: first, range: 0..<1), checking: following)
+    /// Counts a download through a link. A read-only token doesn't prevent that.
+    func countDownload(in drive: DriveID, _ caller: Caller) async throws {
+        guard caller.link != nil else { return }
+        let transaction = DriveTransaction(
+            drive: drive.rawValue, actor: caller.actor,
+            operations: [DriveOperation(action: .countDownload(CountDownload()))])
+        let answer = try await groups.command(
+            drive: drive.rawValue, .transaction(transaction), until: deadline)
+        if let refused = answer.refused { throw refused }
     }
 
     /// The maximum number of chunks in one query to a storage node.
-    private static let checkedCountMax = 1_024
-
-    private func read(_ piece: ChunkRanges.Piece, checking others: [Digest]) async throws
-        -> ChunkBytes
-    {
-        let deadline = clock.now() + settings.chunkTime
-        let reading = await storage.reading(piece.id, piece.range, until: deadline)
-        if !others.isEmpty { try await storage.checkReadable(others, until: deadline) }
-        return try await reading.value
-    }
-
-    /// Returns nil at the end of the range. A manifest that ends earlier is an error, not a shorter
-    /// file.
-    private func next(
-        of pieces: inout ChunkRanges, _ content: FileContent, _ caller: Caller
-    ) async throws -> ChunkRanges.Piece? {
-        guard !pieces.isAtEnd else { return nil }
-        if let piece = pieces.next() { return piece }
-        if pieces.needsPage {
-            pieces.page = try await page(
-                0, of: content.item, content.version, offset: pieces.position, in: content.drive,
-                caller)
-        }
-        guard let piece = pieces.next() else { throw DriveError(code: .malformed) }
-        return piece
-    }
+    static let checkedChunkCountMax = 1_024
 }
 
-/// The parts of chunks that make up a range of a file.
-private struct ChunkRanges {
-    struct Piece {
-        let id: Digest
-        let range: Range<Int>
+/// The bytes of a range of a file, which can be read once.
+package final class Download {
+    /// Takes a part of a buffer. The buffer is reused after the call.
+    package typealias Receiver =
+        nonisolated(nonsending) (AlignedBuffer, Range<Int>) async throws -> Void
+
+    private struct ChunkRead {
+        let task: Task<ChunkBytes, any Error>
+        let memory: FairShare.Lease
     }
 
+    /// Viewers lose access to a version with the next save. So this many manifest pages are fetched
+    /// at the start, which is enough for 64 GiB.
+    private static let earlyPageCountMax = 16
+    private static let pageByteCount = 40 << 10
+    /// How often a download that has started waits for memory again, before it gives up.
+    private static let waitCountMax = 10
+
+    let range: Range<UInt64>
     private let content: FileContent
-    private let end: UInt64
-    private(set) var position: UInt64
-    var page: ManifestAnswer? {
-        didSet { beginPage() }
-    }
-    /// The remaining chunks of the manifest page, and their offset in the file.
-    private var chunks: ArraySlice<(id: Digest, byteCount: Int)> = []
-    private var start: UInt64 = 0
+    private let files: Files
+    private let caller: Caller
+    /// The first byte that no read was started for.
+    private var position: UInt64
+    /// The chunks from `position` to the end of their manifest page.
+    private var chunks: ArraySlice<FileChunk> = []
+    private var earlyPages: [(page: ManifestAnswer, memory: FairShare.Lease)] = []
+    private var reads: [ChunkRead] = []
 
-    init(_ content: FileContent, _ range: Range<UInt64>) {
+    init(_ content: FileContent, _ range: Range<UInt64>, _ files: Files, _ caller: Caller) {
         self.content = content
+        self.range = range
+        self.files = files
+        self.caller = caller
         position = range.lowerBound
-        end = range.upperBound
-        page = content.pages.values.filter { $0.start <= position }.max { $0.start < $1.start }
-        beginPage()
+        use(content.firstPage)
     }
 
-    private mutating func beginPage() {
-        chunks = ChunkList.decoded(page?.chunks ?? [])[...]
-        start = page?.start ?? 0
+    /// The bytes of a small file. They take less memory than a connection, and aren't charged.
+    package var inlineBytes: [UInt8]? {
+        content.firstPage.data.map { Array($0[Int(range.lowerBound)..<Int(range.upperBound)]) }
     }
 
-    var isAtEnd: Bool { position >= end }
-
-    /// Whether the page is exhausted before the end of the range.
-    var needsPage: Bool {
-        mutating get {
-            guard position < end, let page else { return false }
-            guard chunks.isEmpty else { return false }
-            if let known = content.pages[page.page + 1] {
-                self.page = known
-                return false
+    /// Passes the bytes to `receive`, in order.
+    package func read(_ receive: Receiver) async throws {
+        if let bytes = inlineBytes {
+            let page = AlignedBuffer.alignment
+            let buffer = AlignedBuffer(capacity: (bytes.count / page + 1) * page)
+            _ = unsafe buffer.append(bytes.span.bytes)
+            return try await receive(buffer, 0..<bytes.count)
+        }
+        try await finishingReads {
+            while true {
+                if reads.isEmpty {
+                    guard let chunk = try await nextChunk() else { return }
+                    await startRead(of: chunk, try await waitForMemory(for: chunk))
+                }
+                if reads.count == 1, let chunk = try await nextChunk(),
+                    let memory = memory.tryAcquire(Self.cost(of: chunk), for: caller.client)
+                {
+                    await startRead(of: chunk, memory)
+                }
+                let bytes = try await reads[0].task.value
+                try await receive(bytes.buffer, bytes.range)
+                reads.removeFirst().memory.release()
             }
-            return true
         }
     }
 
-    mutating func next() -> Piece? {
-        guard position < end else { return nil }
-        while let (id, byteCount) = chunks.popFirst() {
-            let begin = start
-            start += UInt64(byteCount)
-            guard start > position else { continue }
-            let from = Int(position - begin)
-            let to = Int(min(end - begin, UInt64(byteCount)))
-            position = begin + UInt64(to)
-            return Piece(id: id, range: from..<to)
+    /// Reads the first chunk, and checks that the next ones and `others` are stored (rule 1).
+    func start(checking others: [Digest] = []) async throws {
+        guard content.firstPage.data == nil, let first = try await nextChunk() else { return }
+        let lease = try await memory.acquire(Self.cost(of: first), for: caller.client)
+        try await finishingReads {
+            await startRead(of: first, lease)
+            let following = chunks.prefix { $0.offset < range.upperBound }.map(\.hash) + others
+            if !following.isEmpty {
+                try await files.storage.checkReadable(
+                    Array(following.prefix(Files.checkedChunkCountMax)), until: deadline)
+            }
+            try await fetchEarlyPages(from: chunks.last?.end ?? first.end)
+            _ = try await reads[0].task.value
         }
-        return nil
+    }
+
+    // MARK: Chunks
+
+    private var memory: FairShare { files.admission.memory }
+    private var deadline: Instant { files.clock.now() + files.settings.chunkTime }
+
+    /// A storage node reads a whole chunk to verify it, even for a small range.
+    private static func cost(of chunk: FileChunk) -> Int {
+        StorageClient.bufferByteCount(forChunkOf: chunk.byteCount)
+    }
+
+    private func waitForMemory(for chunk: FileChunk) async throws -> FairShare.Lease {
+        for _ in 1..<Self.waitCountMax {
+            try Task.checkCancellation()
+            if let lease = try? await memory.acquire(Self.cost(of: chunk), for: caller.client) {
+                return lease
+            }
+        }
+        return try await memory.acquire(Self.cost(of: chunk), for: caller.client)
+    }
+
+    private func startRead(of chunk: FileChunk, _ memory: FairShare.Lease) async {
+        let end = min(range.upperBound, chunk.end)
+        let part = Int(position - chunk.offset)..<Int(end - chunk.offset)
+        position = end
+        chunks.removeFirst()
+        let task = await files.storage.reading(chunk.hash, part, until: deadline)
+        reads.append(ChunkRead(task: task, memory: memory))
+    }
+
+    /// A read can't be interrupted. So after a failure, its memory stays charged until it ends.
+    private func finishingReads(_ body: () async throws -> Void) async throws {
+        do { try await body() } catch {
+            while !reads.isEmpty {
+                _ = await reads[0].task.result
+                reads.removeFirst().memory.release()
+            }
+            throw error
+        }
+    }
+
+    // MARK: Manifest pages
+
+    /// Returns the chunk at `position`, or nil at the end of the range. A manifest that ends earlier
+    /// is an error, not a shorter file.
+    private func nextChunk() async throws -> FileChunk? {
+        guard position < range.upperBound else { return nil }
+        if chunks.isEmpty {
+            use(earlyPages.isEmpty ? try await page(at: position) : earlyPages.removeFirst().page)
+        }
+        guard let chunk = chunks.first, chunk.offset <= position else {
+            throw ServiceError.unexpectedAnswer
+        }
+        return chunk
+    }
+
+    private func use(_ page: ManifestAnswer) {
+        chunks = page.fileChunks.drop { $0.end <= position }
+    }
+
+    private func page(at offset: UInt64) async throws -> ManifestAnswer {
+        try await files.manifestPage(of: content.id, content.version, at: offset, caller)
+    }
+
+    private func fetchEarlyPages(from start: UInt64) async throws {
+        var offset = start
+        while offset < range.upperBound, earlyPages.count < Self.earlyPageCountMax - 1,
+            let lease = memory.tryAcquire(Self.pageByteCount, for: caller.client)
+        {
+            let page = try await page(at: offset)
+            earlyPages.append((page, lease))
+            offset = page.fileChunks.last?.end ?? .max
+        }
     }
 }

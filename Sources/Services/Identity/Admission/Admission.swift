@@ -63,7 +63,7 @@ package struct Admission: Sendable {
             "response buffers", total: 64 << 20, perClient: 8 << 20, waiting: 64, for: patience)
         passwordChecks = share(
             "password checks", total: 1, perClient: 1, waiting: 8, for: .seconds(10))
-        thumbnails = share("thumbnails", total: 2, perClient: 1, waiting: 64, for: patience)
+        thumbnails = share("thumbnails", total: 4, perClient: 1, waiting: 64, for: patience)
         delayedRefusals = share(
             "delayed refusals", total: connections / 2, perClient: connections / 4)
     }

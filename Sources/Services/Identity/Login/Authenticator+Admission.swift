@@ -38,6 +38,9 @@ extension Authenticator {
         caller.linkDrive = code.drive
         caller.link = Caller.Link(
             isUploadOnly: row.isUploadOnly == true, hasDownloadLimit: row.downloadCountMax != nil)
+        if let limit = row.downloadCountMax, row.downloadCount >= limit {
+            caller.link?.reachedDownloadLimit = limit
+        }
         return caller
     }
 

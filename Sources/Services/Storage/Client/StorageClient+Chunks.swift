@@ -120,7 +120,7 @@ extension StorageClient {
     /// replica.
     package func read(
         _ id: Digest, _ range: Range<Int>, until deadline: Instant,
-        fromOthers: Bool = false, isLastCopy: Bool = false
+        fromOthers: Bool = false, isLastCopy: Bool = false, forDownload: Bool = false
     ) async throws(StorageError) -> ChunkBytes {
         guard let view else { throw Self.noPlacement }
         // A node without an address was removed from the cluster.
@@ -135,7 +135,7 @@ extension StorageClient {
         let read = ReadChunk(
             chunk: id.fixed, offset: UInt32(range.lowerBound), byteCount: UInt32(range.count),
             forMaintenance: isForMaintenance, isLastCopy: isLastCopy ? true : nil)
-        let attempt = ChunkReadAttempt(order)
+        let attempt = ChunkReadAttempt(order, forDownload: forDownload)
         let result = await withCheckedContinuation { continuation in
             attempt.whenDecided = { continuation.resume(returning: $0) }
             readNext(read, attempt, deadline)
@@ -143,8 +143,13 @@ extension StorageClient {
         return try result.get()
     }
 
-    /// Reads a chunk of a file in a task of its own, on this lane. If no owner has a good replica,
-    /// this node reports the chunk as lost from then on.
+    /// The memory that the result of `reading` takes at most.
+    package static func bufferByteCount(forChunkOf byteCount: Int) -> Int {
+        BufferPool.size(for: ChunkBuffer.capacity(for: byteCount))
+    }
+
+    /// Reads a chunk of a file in a task of its own, on this lane. The caller limits the memory of
+    /// such reads. If no owner has a good replica, this node reports the chunk as lost from then on.
     package func reading(
         _ id: Digest, _ range: Range<Int>, until deadline: Instant
     ) -> Task<ChunkBytes, any Error> {
@@ -156,7 +161,9 @@ extension StorageClient {
     private func readMarkingLoss(
         _ id: Digest, _ range: Range<Int>, until deadline: Instant
     ) async throws(StorageError) -> ChunkBytes {
-        do throws(StorageError) { return try await read(id, range, until: deadline) } catch {
+        do throws(StorageError) {
+            return try await read(id, range, until: deadline, forDownload: true)
+        } catch {
             if error.isLoss { await local?.markLost(id) }
             throw error
         }
@@ -190,7 +197,8 @@ extension StorageClient {
         _ read: ReadChunk, at node: UInt64, _ attempt: ChunkReadAttempt, _ deadline: Instant
     ) async {
         do throws(StorageError) {
-            attempt.succeeded(try await self.read(read, at: node, deadline))
+            attempt.succeeded(
+                try await self.read(read, at: node, forDownload: attempt.isForDownload, deadline))
         } catch {
             attempt.failed(error)
             readNext(read, attempt, deadline)
@@ -198,17 +206,19 @@ extension StorageClient {
     }
 
     private func read(
-        _ read: ReadChunk, at node: UInt64, _ deadline: Instant
+        _ read: ReadChunk, at node: UInt64, forDownload: Bool, _ deadline: Instant
     ) async throws(StorageError) -> ChunkBytes {
         let (id, range) = (Digest(read.chunk), read.range)
         if node == own, let local {
-            let chunk = try await local.read(id, for: read.purpose)
+            let chunk = try await local.read(
+                id, for: read.purpose, into: forDownload ? downloadPool : nil)
             guard range.upperBound <= chunk.byteCount else { throw .malformed }
             let (buffer, place) = chunk.storage
             let start = place.lowerBound + range.lowerBound
             return ChunkBytes(buffer: buffer, range: start..<start + range.count)
         }
-        let reply = try await ask(node, .read(read), receiving: range.count, until: deadline)
+        let reply = try await ask(
+            node, .read(read), receiving: range.count, forDownload: forDownload, until: deadline)
         guard case .piece(let piece) = reply.body, let bytes = reply.bytes else { throw .malformed }
         if let checksum = piece.checksum {
             guard bytes.withBytes({ CRC32C.checksum(of: $0) }) == checksum else {
@@ -336,7 +346,12 @@ private final class ChunkReadAttempt: @unchecked Sendable {
     private var failures: [StorageError] = []
     var whenDecided: ((Result<ChunkBytes, StorageError>) -> Void)?
 
-    init(_ nodes: [UInt64]) { self.nodes = nodes }
+    let isForDownload: Bool
+
+    init(_ nodes: [UInt64], forDownload: Bool) {
+        self.nodes = nodes
+        isForDownload = forDownload
+    }
 
     func next() -> UInt64? {
         guard whenDecided != nil, askedCount < nodes.count else { return nil }

@@ -14,6 +14,9 @@ package actor StorageClient {
     let local: StorageNode?
     let lane: any Lane
     package nonisolated let pool: BufferPool
+    /// Recycles the buffers of downloads. Slow readers hold them for long, so they must not come
+    /// from the pools that writes depend on. The callers limit their number, not this pool.
+    let downloadPool = BufferPool(byteCountMax: 64 << 20)
     /// Whether this client's requests are background work, which yields to user requests.
     let isForMaintenance: Bool
     private let network: any MessageNetwork
@@ -131,12 +134,15 @@ package actor StorageClient {
     /// `byteCount` is how many raw bytes the reply may have.
     func ask(
         _ node: UInt64, _ call: StorageCallCall, sending chunk: ChunkBuffer? = nil,
-        receiving byteCount: Int = 0, until deadline: Instant
+        receiving byteCount: Int = 0, forDownload: Bool = false, until deadline: Instant
     ) async throws(StorageError) -> Reply {
         var buffer: AlignedBuffer?
         if byteCount > 0 {
             let capacity = ChunkBuffer.capacity(for: byteCount)
-            buffer = pool.buffer(capacity: capacity)
+            buffer =
+                forDownload
+                ? downloadPool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity)
+                : pool.buffer(capacity: capacity)
             guard buffer != nil else { throw Self.noMemory }
         }
         ticketLast += 1

@@ -200,8 +200,9 @@ package actor StorageNode {
     /// Reads a chunk and verifies its checksum. With `revives`, a deleted chunk that is not purged
     /// yet is stored again, because files may refer to it after a restore or a recovery.
     func read(
-        _ id: Digest, revives: Bool = true, for purpose: ReadPurpose
+        _ id: Digest, revives: Bool = true, for purpose: ReadPurpose, into pool: BufferPool? = nil
     ) async throws(StorageError) -> ChunkBuffer {
+        let pool = pool ?? self.pool
         if purpose == .request { demand.countRequest() }
         let reader = purpose == .request ? reader : maintenanceReader
         let inSlices = demand.throttles(purpose)

@@ -4,11 +4,34 @@ internal import World
 /// Writes a zip archive as a stream (APPNOTE 6.3.10). Files are stored as they are, since most are compressed
 /// already. All sizes have 64 bits, so that nothing is too large.
 struct ZipArchive {
+    /// Describes a file or folder. The archive doesn't keep headers, since paths can be long. It asks
+    /// for them again by their `id` when it writes the central directory.
+    struct Header {
+        fileprivate let id: Int
+        fileprivate let name: [UInt8]
+        fileprivate let time: (date: UInt16, time: UInt16)
+        fileprivate let isFolder: Bool
+
+        /// `path` is separated by slashes, and shorter than 65,535 bytes.
+        init(id: Int, path: String, modified: WallTime, isFolder: Bool) {
+            // Windows takes a backslash for a separator, and `C:` for a drive. Control characters
+            // would reach the terminal of the user who unpacks the archive.
+            let bytes = path.utf8.enumerated().map { index, byte in
+                let isUnsafe =
+                    byte == UInt8(ascii: "\\") || byte < 0x20 || byte == 0x7F
+                    || index == 1 && byte == UInt8(ascii: ":")
+                return isUnsafe ? UInt8(ascii: "_") : byte
+            }
+            self.id = id
+            name = bytes + (isFolder ? [UInt8(ascii: "/")] : [])
+            time = ZipArchive.time(modified)
+            self.isFolder = isFolder
+        }
+    }
+
     private struct Entry {
-        let name: [UInt8]
-        let time: (date: UInt16, time: UInt16)
+        let id: Int
         let start: UInt64
-        let isFolder: Bool
         var checksum: UInt32 = 0
         var byteCount: UInt64 = 0
     }
@@ -19,21 +42,21 @@ struct ZipArchive {
 
     private var entries: [Entry] = []
     private var offset: UInt64 = 0
+    /// The progress of the central directory.
+    private var listedCount = 0
+    private var directoryByteCount: UInt64 = 0
 
-    /// Returns the header that precedes a file's content. `path` is separated by slashes.
-    mutating func begin(_ path: String, modified: UInt64, isFolder: Bool = false) -> [UInt8] {
-        // Windows treats backslashes as path separators.
-        let name = Array((path.replacing("\\", with: "_") + (isFolder ? "/" : "")).utf8)
-        let entry = Entry(
-            name: name, time: Self.time(modified), start: offset, isFolder: isFolder)
-        entries.append(entry)
+    /// Returns the header that precedes a file's content.
+    mutating func begin(_ header: Header) -> [UInt8] {
+        let (name, isFolder) = (header.name, header.isFolder)
+        entries.append(Entry(id: header.id, start: offset))
         var bytes: [UInt8] = []
         bytes.append(0x0403_4b50 as UInt32)
         bytes.append(Self.version)
         bytes.append(isFolder ? 0x0800 : Self.flags)
         bytes.append(0 as UInt16)
-        bytes.append(entry.time.time)
-        bytes.append(entry.time.date)
+        bytes.append(header.time.time)
+        bytes.append(header.time.date)
         bytes.append(0 as UInt32)
         bytes.append(isFolder ? 0 : .max as UInt32)
         bytes.append(isFolder ? 0 : .max as UInt32)
@@ -58,31 +81,41 @@ struct ZipArchive {
         return bytes
     }
 
-    /// Returns the central directory, which ends the archive.
-    func finish() -> [UInt8] {
+    /// Returns the next part of the central directory, or nil after the last.
+    mutating func nextDirectoryPart(_ header: (_ id: Int) throws -> Header) rethrows -> [UInt8]? {
         var bytes: [UInt8] = []
-        for entry in entries {
+        while listedCount < entries.count, bytes.count < 32 << 10 {
+            let entry = entries[listedCount]
+            let header = try header(entry.id)
+            listedCount += 1
             bytes.append(0x0201_4b50 as UInt32)
             bytes.append(Self.version | 3 << 8)  // made on Unix, for the mode below
             bytes.append(Self.version)
-            bytes.append(entry.isFolder ? 0x0800 : Self.flags)
+            bytes.append(header.isFolder ? 0x0800 : Self.flags)
             bytes.append(0 as UInt16)
-            bytes.append(entry.time.time)
-            bytes.append(entry.time.date)
+            bytes.append(header.time.time)
+            bytes.append(header.time.date)
             bytes.append(entry.checksum)
             bytes.append(.max as UInt32)
             bytes.append(.max as UInt32)
-            bytes.append(UInt16(entry.name.count))
+            bytes.append(UInt16(header.name.count))
             bytes.append(28 as UInt16)
             bytes.append(0 as UInt16)
             bytes.append(0 as UInt16)
             bytes.append(0 as UInt16)
-            bytes.append((entry.isFolder ? 0o040755 : 0o100644) << 16 as UInt32)
+            bytes.append((header.isFolder ? 0o040755 : 0o100644) << 16 as UInt32)
             bytes.append(.max as UInt32)
-            bytes += entry.name
+            bytes += header.name
             bytes.append64([entry.byteCount, entry.byteCount, entry.start])
         }
-        let (start, byteCount, count) = (offset, UInt64(bytes.count), UInt64(entries.count))
+        directoryByteCount += UInt64(bytes.count)
+        return bytes.isEmpty ? nil : bytes
+    }
+
+    /// Returns the records that follow the central directory, and end the archive.
+    func finish() -> [UInt8] {
+        var bytes: [UInt8] = []
+        let (start, byteCount, count) = (offset, directoryByteCount, UInt64(entries.count))
         bytes.append(0x0606_4b50 as UInt32)
         bytes.append(44 as UInt64)
         bytes.append(Self.version)
@@ -105,9 +138,8 @@ struct ZipArchive {
     }
 
     /// Converts a time to the MS-DOS format, in UTC.
-    private static func time(_ nanoseconds: UInt64) -> (UInt16, UInt16) {
-        let text = WallTime(nanosecondsSince1970: Int64(clamping: nanoseconds)).text
-        let parts = text.split { !$0.isNumber }.compactMap { UInt16($0) }
+    private static func time(_ time: WallTime) -> (UInt16, UInt16) {
+        let parts = time.text.split { !$0.isNumber }.compactMap { UInt16($0) }
         guard parts.count >= 6, parts[0] >= 1980, parts[0] <= 2107 else { return (0x21, 0) }
         return (
             (parts[0] - 1980) << 9 | parts[1] << 5 | parts[2],

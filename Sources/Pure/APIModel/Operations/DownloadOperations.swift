@@ -1,0 +1,116 @@
+package import Crypto
+
+// Operations that read the content of files.
+extension API {
+    package struct DownloadFile: APIOperation {
+        package typealias Output = Bytes
+        package static let definition = OperationDefinition(
+            .get, "files/{file_id}/download",
+            "Download a file. `Repr-Digest` has its checksum, if known. 503 if it can't be "
+                + "read; a later failure ends the connection early.", access: .readOrLink,
+            otherResponses: [
+                .init(206, "The requested range.", .binary), .init(304, "The ETag is current."),
+            ])
+
+        package var id = ""
+        package var version: Int?
+        package var range: String?
+        package var ifNoneMatch: String?
+        package var ifRange: String?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .path("file_id", \.id),
+            .optional("version", \.version, in: .query, "Defaults to the current version."),
+            .optional("Range", \.range, in: .header, "One range, such as `bytes=0-499`."),
+            .optional("If-None-Match", \.ifNoneMatch, in: .header),
+            .optional("If-Range", \.ifRange, in: .header),
+        ]
+    }
+
+    package struct DownloadZip: APIOperation {
+        package typealias Output = Bytes
+        package static let definition = OperationDefinition(
+            .get, "files/zip",
+            "Download files and folders as a zip archive of up to about 100,000 items.",
+            access: .readOrLink)
+
+        package var ids: [String] = []
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("ids", \.ids, in: .query, "Comma-separated ids.").limited(to: 1...1_000)
+        ]
+    }
+
+    package struct GetThumbnail: APIOperation {
+        package enum Size: String, APIEnumeration { case small, medium, large }
+
+        package typealias Output = Bytes
+        package static let definition = OperationDefinition(
+            .get, "files/{file_id}/thumbnail",
+            "Get a thumbnail of an image, a video or a PDF document.", access: .readOrLink,
+            otherResponses: [.init(304, "The ETag is current.")])
+
+        package var id = ""
+        package var size = Size.medium
+        package var version: Int?
+        package var ifNoneMatch: String?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .path("file_id", \.id), .defaulted("size", \.size, in: .query, "Defaults to medium."),
+            .optional("version", \.version, in: .query, "Defaults to the current version."),
+            .optional("If-None-Match", \.ifNoneMatch, in: .header),
+        ]
+    }
+
+    package struct ListFileChunks: PagedOperation {
+        package typealias Output = FileChunks
+        package static let definition = OperationDefinition(
+            .get, "files/{file_id}/chunks",
+            "List a file's chunks in order, with its checksum. Download a chunk with `Range`.",
+            access: .readOrLink)
+
+        package var id = ""
+        package var version: Int?
+        package var paging = Paging()
+
+        package init() {}
+        package static let fields: [Field<Self>] =
+            [
+                .path("file_id", \.id),
+                .optional("version", \.version, in: .query, "Defaults to the current version."),
+            ] + Field.embedding(\.paging, Paging.fields)
+    }
+
+    package struct FileChunk: APIObject {
+        package var hash = Digest.zero
+        package var offset = 0
+        package var size = 0
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("hash", \.hash, "The SHA-256 of the chunk."),
+            .required("offset", \.offset, "The position of the chunk in the file."),
+            .required("size", \.size),
+        ]
+    }
+
+    /// A page of a file's chunks. All pages describe the version of the first page.
+    package struct FileChunks: APIObject {
+        package var version = 0
+        package var size = 0
+        package var etag = ""
+        package var checksum: Digest?
+        package var chunks = Page<FileChunk>()
+
+        package init() {}
+        package static let fields: [Field<Self>] =
+            [
+                .required("version", \.version), .required("size", \.size),
+                .required("etag", \.etag),
+                .nullable("checksum", \.checksum, "The SHA-256 of the whole file, if it is known."),
+            ] + Field.embedding(\.chunks, Page<FileChunk>.fields)
+    }
+}

@@ -1,0 +1,69 @@
+internal import Platform
+internal import World
+
+/// Renders one thumbnail at a time, on a blocking lane and in a folder of its own.
+actor ThumbnailRenderer {
+    struct Output {
+        let bytes: [UInt8]
+        let blurHash: String?
+    }
+
+    private let folder: String
+    private let lane: any Lane
+    private var source: (any File)?
+    private var startsAsPDF = false
+
+    nonisolated var unownedExecutor: UnownedSerialExecutor {
+        unsafe lane.asUnownedSerialExecutor()
+    }
+
+    init(in folder: String, on lane: any Lane) {
+        self.folder = folder
+        self.lane = lane
+    }
+
+    /// `fetch` passes the source's bytes to `write`. Returns nil if the program can't render them.
+    func render(
+        _ kind: SourceKind, _ size: Thumbnails.Size, wantsBlurHash: Bool,
+        fetch: @Sendable () async throws -> Void
+    ) async throws -> Output? {
+        try SmallFile.makeFolder(folder)
+        defer {
+            source = nil
+            ThumbnailCache.remove(folder)
+        }
+        let files = try OSFileSystem(root: folder)
+        source = try files.open("source", OpenMode(.mustBeNew))
+        for name in ["thumbnail", "pixels"] { _ = try files.open(name, OpenMode(.mustBeNew)) }
+        try await fetch()
+        // The content chooses the loader, so a media type alone must not enable all of them.
+        let kind = kind == .video ? kind : startsAsPDF ? .pdf : .image
+        let (thumbnail, pixels) = ("\(folder)/thumbnail", "\(folder)/pixels")
+        let command = Sandbox.thumbnailCommand(kind, size, from: "\(folder)/source", to: thumbnail)
+        guard let bytes = run(command, output: thumbnail) else { return nil }
+        guard wantsBlurHash else { return Output(bytes: bytes, blurHash: nil) }
+        let map = run(Sandbox.pixelsCommand(from: thumbnail, to: pixels), output: pixels)
+        return Output(bytes: bytes, blurHash: map.flatMap(BlurHash.text))
+    }
+
+    /// Writes a part of the source. Parts that are never written stay holes in the file.
+    func write(_ buffer: AlignedBuffer, _ range: Range<Int>, at offset: Int) throws {
+        let copy = AlignedBuffer(capacity: 256 << 10)
+        for start in stride(from: range.lowerBound, to: range.upperBound, by: copy.capacity) {
+            copy.removeAll()
+            _ = buffer.withBytes { copy.append($0.extracting(start..<range.upperBound)) }
+            let position = offset + start - range.lowerBound
+            if position == 0 {
+                startsAsPDF = copy.withBytes { bytes in
+                    unsafe bytes.withUnsafeBytes { unsafe $0.starts(with: "%PDF-".utf8) }
+                }
+            }
+            try source?.write([copy], at: position)
+        }
+    }
+
+    private func run(_ command: [String], output: String) -> [UInt8]? {
+        guard HelperProcess.run(command, within: .seconds(30)) == 0 else { return nil }
+        return ThumbnailCache.bytes(of: output)
+    }
+}

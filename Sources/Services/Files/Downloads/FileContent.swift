@@ -1,0 +1,66 @@
+package import Crypto
+package import Identity
+internal import Schema
+
+/// A version of a file that the caller may read.
+package struct FileContent: Sendable {
+    package let id: ItemID
+    package let name: String
+    package let mediaType: String
+    package let version: UInt64
+    package let tag: EntityTag
+    package let byteCount: UInt64
+    /// The SHA-256 of the bytes, if it is known.
+    package let checksum: Digest?
+    /// The time at which the version was saved, in nanoseconds since 1970.
+    package let saved: UInt64
+    package let hasBlurHash: Bool
+    /// The first page of the version's manifest. It has the bytes of a small file.
+    let firstPage: ManifestAnswer
+}
+
+extension Files {
+    /// Looks up a version of a file, or the current version if `version` is nil.
+    package func content(of id: ItemID, version: UInt64? = nil, for caller: Caller) async throws
+        -> FileContent
+    {
+        let page = try await manifestPage(of: id, version, at: nil, caller)
+        guard let info = page.info else { throw ServiceError.unexpectedAnswer }
+        let tag = FileTag(item: id.number, version: page.version, saved: page.saved ?? 0)
+        return FileContent(
+            id: id, name: info.name, mediaType: info.entry.type ?? "application/octet-stream",
+            version: page.version, tag: EntityTag(tag), byteCount: page.byteCount,
+            checksum: page.checksum.map { Digest(bytes: $0.bytes) }, saved: tag.saved,
+            hasBlurHash: info.entry.blurHash != nil, firstPage: page)
+    }
+
+    /// Like `content`, for uses that don't count as a download, such as thumbnails. A link whose
+    /// downloads are used up is refused.
+    package func preview(of id: ItemID, version: UInt64? = nil, for caller: Caller) async throws
+        -> FileContent
+    {
+        if let limit = caller.link?.reachedDownloadLimit {
+            throw DriveError(code: .linkExhausted, limit: limit)
+        }
+        return try await content(of: id, version: version, for: caller)
+    }
+
+    /// Stores the placeholder of an image, unless the file has a newer version by now.
+    package func setBlurHash(_ blurHash: String, of content: FileContent, for caller: Caller)
+        async throws
+    {
+        let set = SetBlurHash(
+            item: content.id.reference, version: content.version, blurHash: blurHash)
+        _ = try await change(.setBlurHash(set), in: content.id.drive, caller)
+    }
+
+    /// Returns the page of a manifest that contains the byte at `offset`, or else the first page.
+    func manifestPage(of id: ItemID, _ version: UInt64?, at offset: UInt64?, _ caller: Caller)
+        async throws -> ManifestAnswer
+    {
+        let question = ManifestQuery(item: id.number, version: version, page: 0, offset: offset)
+        guard case .manifest(let page) = try await query(.manifest(question), in: id.drive, caller)
+        else { throw ServiceError.unexpectedAnswer }
+        return page
+    }
+}
