@@ -267,6 +267,11 @@ extension Model {
     // MARK: Trash
 
     mutating func trash(_ trash: TrashItem) throws(Refusal) -> DriveResult {
+        if trash.acceptsTrashed == true, case let number = try visible(trash.item),
+            items[number]?.trashed != nil
+        {
+            return result(number)
+        }
         let number = try inTree(trash.item)
         guard var item = items[number] else { throw Refusal(code: .noItem) }
         let parentBefore = item.parent

@@ -34,6 +34,11 @@ extension Model {
         switch (question, answer) {
         case (.stat(let query), _): try isRight(answer, to: query)
         case (.list(let query), _): try isRight(answer, to: query)
+        case (.trashed, .list(let told)):
+            told.cursor == nil
+                && told.items.map(\.entry.item).sorted()
+                    == visibleChildren(of: 2).filter { $0.item.trashed?.user == actor.user }
+                    .map(\.number)
         case (.versions(let query), _): try isRight(answer, to: query)
         case (.manifest(let query), _): try isRight(answer, to: query)
         case (.upload(let query), .upload(let told)):
@@ -121,11 +126,15 @@ extension Model {
     ) throws(Refusal) -> Bool {
         let number =
             query.path.map { self.number(at: $0, below: query.item ?? 1) } ?? query.item ?? 1
+        if query.path != nil, let start = query.item { _ = try self.item(start) }
         let item = try item(number)
         guard case .stat(let told) = answer else { return false }
         return told.role == role(at: number) && isSame(told.info, number, item)
             && told.details == item.details && told.isStarred == item.stars.contains(actor.user)
             && (query.wantsChanges != true || isUpToDate(told.info))
+            && (query.wantsAncestors != true
+                || told.ancestors.map(\.item)
+                    == way(up: number).dropFirst().prefix { role(at: $0) != nil }.reversed())
     }
 
     /// The slash-separated path from the root. Nil for an item in the trash.
@@ -177,7 +186,11 @@ extension Model {
         let listed = query.isDescending ? sorted.reversed() : sorted
         return told.cursor == nil && told.items.count == listed.count
             && told.childCount == children(of: query.folder).count
-            && zip(told.items, listed).allSatisfy { isSame($0, $1.number, $1.item) }
+            && told.visibleCount == UInt32(listed.count)
+            && zip(told.items, listed).allSatisfy { info, child in
+                isSame(info, child.number, child.item)
+                    && info.isStarred ?? false == child.item.stars.contains(actor.user)
+            }
             && (query.wantsChanges != true || told.items.allSatisfy(isUpToDate))
     }
 

@@ -530,7 +530,7 @@ package struct Model {
         for name in set.propertiesRemoved { properties[name] = nil }
         for property in set.properties { properties[property.name] = property.value }
         var tags: [String: String] = [:]
-        for tag in item.details.tags { tags[tag.lowercased()] = tag }
+        for tag in item.details.tags where set.replacesTags != true { tags[tag.lowercased()] = tag }
         for tag in set.tagsRemoved { tags[tag.lowercased()] = nil }
         var isNew: Set<String> = []
         for tag in set.tags where isNew.insert(tag.lowercased()).inserted {

@@ -335,7 +335,8 @@ package struct Workload {
                     item: reference(model), version: version, isKept: draws.chance(70)))
         case 40..<42:
             return .deleteVersion(DeleteVersion(item: reference(model), version: version))
-        case 42..<50: return .trash(TrashItem(item: reference(model)))
+        case 42..<49: return .trash(TrashItem(item: reference(model)))
+        case 49: return .trash(TrashItem(item: trashed(model), acceptsTrashed: true))
         case 50..<55:
             return .restore(
                 RestoreItem(
@@ -404,6 +405,7 @@ package struct Workload {
         if draws.chance(20) { set.propertiesRemoved = ["p\(draws.below(4))"] }
         if draws.chance(40) { set.tags = [draws.pick(["red", "Red", "blue", "x"])] }
         if draws.chance(20) { set.tagsRemoved = [draws.pick(["red", "BLUE", "y"])] }
+        if set.tagsRemoved == ["y"] { set.replacesTags = true }
         if draws.chance(30) { set.modified = modified() }
         set.mode = Self.mode(for: set.modified)
         if draws.chance(20) { set.type = draws.pick(["", "image/1", "t/2"]) }

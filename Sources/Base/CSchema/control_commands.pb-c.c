@@ -4041,7 +4041,7 @@ const ProtobufCMessageDescriptor cairn__control_error__descriptor =
   (ProtobufCMessageInit) cairn__control_error__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[86] =
+static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[87] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4129,18 +4129,19 @@ static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number
   { NULL, NULL, 84 }, /* CODE_SIZE */
   { NULL, NULL, 85 }, /* CODE_SIZE */
   { NULL, NULL, 100 }, /* CODE_SIZE */
+  { NULL, NULL, 110 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__control_error_code__value_ranges[] = {
-{1, 0},{100, 85},{0, 86}
+{1, 0},{100, 85},{110, 86},{0, 87}
 };
 const ProtobufCEnumDescriptor cairn__control_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  86,
+  87,
   cairn__control_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  2,
+  3,
   cairn__control_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -2327,7 +2327,7 @@ const ProtobufCMessageDescriptor cairn__copy_item__descriptor =
   (ProtobufCMessageInit) cairn__copy_item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__set_details__field_descriptors[9] =
+static const ProtobufCFieldDescriptor cairn__set_details__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2437,21 +2437,34 @@ static const ProtobufCFieldDescriptor cairn__set_details__field_descriptors[9] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    110,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__SetDetails, has_replaces_tags),
+    offsetof(Cairn__SetDetails, replaces_tags),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__set_details__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__set_details__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 110, 9 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__set_details__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__SetDetails),
-  9,
+  10,
   cairn__set_details__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__set_details__number_ranges,
+  2,  cairn__set_details__number_ranges,
   (ProtobufCMessageInit) cairn__set_details__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3119,7 +3132,7 @@ const ProtobufCMessageDescriptor cairn__delete_version__descriptor =
   (ProtobufCMessageInit) cairn__delete_version__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__trash_item__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__trash_item__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3133,21 +3146,34 @@ static const ProtobufCFieldDescriptor cairn__trash_item__field_descriptors[1] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    110,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__TrashItem, has_accepts_trashed),
+    offsetof(Cairn__TrashItem, accepts_trashed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__trash_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__trash_item__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 110, 1 },
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor cairn__trash_item__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__TrashItem),
-  1,
+  2,
   cairn__trash_item__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__trash_item__number_ranges,
+  2,  cairn__trash_item__number_ranges,
   (ProtobufCMessageInit) cairn__trash_item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4520,7 +4546,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[61] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[62] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4583,18 +4609,19 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[6
   { NULL, NULL, 80 }, /* CODE_SIZE */
   { NULL, NULL, 81 }, /* CODE_SIZE */
   { NULL, NULL, 82 }, /* CODE_SIZE */
+  { NULL, NULL, 110 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 57},{80, 58},{0, 61}
+{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{0, 62}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  61,
+  62,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  4,
+  5,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -121,6 +121,24 @@ void   cairn__stat_answer__init
   static const Cairn__StatAnswer init_value = CAIRN__STAT_ANSWER__INIT;
   *message = init_value;
 }
+void   cairn__ancestor_info__init
+                     (Cairn__AncestorInfo         *message)
+{
+  static const Cairn__AncestorInfo init_value = CAIRN__ANCESTOR_INFO__INIT;
+  *message = init_value;
+}
+void   cairn__collaborator_list__init
+                     (Cairn__CollaboratorList         *message)
+{
+  static const Cairn__CollaboratorList init_value = CAIRN__COLLABORATOR_LIST__INIT;
+  *message = init_value;
+}
+void   cairn__collaborator_info__init
+                     (Cairn__CollaboratorInfo         *message)
+{
+  static const Cairn__CollaboratorInfo init_value = CAIRN__COLLABORATOR_INFO__INIT;
+  *message = init_value;
+}
 void   cairn__item_info__init
                      (Cairn__ItemInfo         *message)
 {
@@ -137,6 +155,12 @@ void   cairn__list_answer__init
                      (Cairn__ListAnswer         *message)
 {
   static const Cairn__ListAnswer init_value = CAIRN__LIST_ANSWER__INIT;
+  *message = init_value;
+}
+void   cairn__trashed_query__init
+                     (Cairn__TrashedQuery         *message)
+{
+  static const Cairn__TrashedQuery init_value = CAIRN__TRASHED_QUERY__INIT;
   *message = init_value;
 }
 void   cairn__changes_query__init
@@ -1104,7 +1128,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[24] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[25] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1394,23 +1418,36 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[24] 
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    110,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, trashed),
+    &cairn__trashed_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
   { 30, 23 },
-  { 0, 24 }
+  { 110, 24 },
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  24,
+  25,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__drive_query__number_ranges,
+  4,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1764,7 +1801,7 @@ const ProtobufCMessageDescriptor cairn__request_answer__descriptor =
   (ProtobufCMessageInit) cairn__request_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__stat_query__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__stat_query__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1802,25 +1839,50 @@ static const ProtobufCFieldDescriptor cairn__stat_query__field_descriptors[3] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    110,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__StatQuery, has_wants_ancestors),
+    offsetof(Cairn__StatQuery, wants_ancestors),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    111,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__StatQuery, has_wants_collaborators),
+    offsetof(Cairn__StatQuery, wants_collaborators),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__stat_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__stat_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 110, 3 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__stat_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StatQuery),
-  3,
+  5,
   cairn__stat_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__stat_query__number_ranges,
+  2,  cairn__stat_query__number_ranges,
   (ProtobufCMessageInit) cairn__stat_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__stat_answer__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__stat_answer__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1870,25 +1932,182 @@ static const ProtobufCFieldDescriptor cairn__stat_answer__field_descriptors[4] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    110,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__StatAnswer, n_ancestors),
+    offsetof(Cairn__StatAnswer, ancestors),
+    &cairn__ancestor_info__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    111,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__StatAnswer, collaborators),
+    &cairn__collaborator_list__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__stat_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__stat_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 110, 4 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__stat_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StatAnswer),
-  4,
+  6,
   cairn__stat_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__stat_answer__number_ranges,
+  2,  cairn__stat_answer__number_ranges,
   (ProtobufCMessageInit) cairn__stat_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__item_info__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__ancestor_info__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AncestorInfo, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AncestorInfo, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__ancestor_info__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__ancestor_info__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__AncestorInfo),
+  2,
+  cairn__ancestor_info__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__ancestor_info__number_ranges,
+  (ProtobufCMessageInit) cairn__ancestor_info__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__collaborator_list__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__CollaboratorList, n_items),
+    offsetof(Cairn__CollaboratorList, items),
+    &cairn__collaborator_info__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CollaboratorList, is_cut),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__collaborator_list__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__collaborator_list__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__CollaboratorList),
+  2,
+  cairn__collaborator_list__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__collaborator_list__number_ranges,
+  (ProtobufCMessageInit) cairn__collaborator_list__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__collaborator_info__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CollaboratorInfo, principal),
+    &cairn__principal__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CollaboratorInfo, role),
+    &cairn__access_role__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__collaborator_info__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__collaborator_info__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__CollaboratorInfo),
+  2,
+  cairn__collaborator_info__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__collaborator_info__number_ranges,
+  (ProtobufCMessageInit) cairn__collaborator_info__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__item_info__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1950,21 +2169,34 @@ static const ProtobufCFieldDescriptor cairn__item_info__field_descriptors[5] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    110,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__ItemInfo, has_is_starred),
+    offsetof(Cairn__ItemInfo, is_starred),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__item_info__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__item_info__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 110, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__item_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ItemInfo),
-  5,
+  6,
   cairn__item_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__item_info__number_ranges,
+  2,  cairn__item_info__number_ranges,
   (ProtobufCMessageInit) cairn__item_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2072,7 +2304,7 @@ const ProtobufCMessageDescriptor cairn__list_query__descriptor =
   (ProtobufCMessageInit) cairn__list_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__list_answer__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__list_answer__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2110,22 +2342,79 @@ static const ProtobufCFieldDescriptor cairn__list_answer__field_descriptors[3] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    110,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__ListAnswer, has_visible_count),
+    offsetof(Cairn__ListAnswer, visible_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__list_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__list_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 110, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__list_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ListAnswer),
-  3,
+  4,
   cairn__list_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__list_answer__number_ranges,
+  2,  cairn__list_answer__number_ranges,
   (ProtobufCMessageInit) cairn__list_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__trashed_query__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__TrashedQuery, count_max),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__TrashedQuery, has_cursor),
+    offsetof(Cairn__TrashedQuery, cursor),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__trashed_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__trashed_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__TrashedQuery),
+  2,
+  cairn__trashed_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__trashed_query__number_ranges,
+  (ProtobufCMessageInit) cairn__trashed_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__changes_query__field_descriptors[3] =

@@ -76,6 +76,8 @@ package struct ControlLimits: Sendable {
     /// How many of the latest answers are kept for retries, and for how many nanoseconds.
     package var requestCountMax: UInt64 = 100_000
     package var requestTime: UInt64 = 24 * ControlLimits.hour
+    /// Rows that one command or query reads. `readLimit`. The other limits keep each far below it.
+    package var readRowCountMax = 100_000
     /// Items of one page. Larger requests are capped.
     package var pageCountMax = 1_000
     /// The number of tokens and of audit rows that one sweep removes.

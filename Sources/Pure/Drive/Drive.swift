@@ -171,8 +171,8 @@ package struct Drive: Sendable {
         return (DriveAnswer(), try transaction.finish())
     }
 
-    /// The next sweep of a drive that this shard serves. Sweeps of other drives are skipped, up to
-    /// a bound.
+    /// The next sweep of a drive that this shard serves, and that isn't waiting for its slot's copy
+    /// to catch up. Sweeps of other drives are skipped, up to a bound.
     private func nextSweep(
         in state: any StoreReader
     ) throws(Failure) -> (due: UInt64, drive: UInt64)? {
@@ -190,7 +190,9 @@ package struct Drive: Sendable {
                 }
             }
             guard let next else { return nil }
-            if try slotRow(HashSlots.slot(of: next.1), in: state, nil)?.isServed == true {
+            if let slot = try slotRow(HashSlots.slot(of: next.1), in: state, nil), slot.isServed,
+                slot.noteNext - slot.noteFirst < limits.noteCountMax
+            {
                 return next
             }
         }
@@ -435,6 +437,7 @@ extension Transaction {
         switch question {
         case .stat(let query): .stat(try stat(query))
         case .list(let query): .list(try list(query))
+        case .trashed(let query): .list(try trashed(query))
         case .changes(let query): .changes(try changes(query))
         case .versions(let query): .versions(try versions(query))
         case .manifest(let query): .manifest(try manifest(query))

@@ -47,6 +47,8 @@ package struct Limits: Sendable {
     package var grantCountMax = 1_000
     /// Links of one item. `tooManyLinks`.
     package var linkCountMax = 100
+    /// Principals that are listed with an item's metadata. Further ones are left out.
+    package static let collaboratorCountMax = 100
 
     /// Grants that the moves and copies of one transaction examine. `transactionTooLarge`.
     package var comparedGrantCountMax = 20_000
@@ -154,8 +156,10 @@ package struct Limits: Sendable {
     package var changedRowCountMax = 20_000
     /// Folders and grants that the permission checks of one command or query look up. Users choose
     /// the depth, the grants and the operations, and the cost is their product.
-    /// `transactionTooLarge`.
-    package var lookupCountMax = 5_000_000
+    /// These rows are usually cached. `readLimit`.
+    package var lookupCountMax = 1_000_000
+    /// All other rows that one command or query reads. `readLimit`.
+    package var readRowCountMax = 100_000
     /// The latest time of a command or query, in the year 2262. A later time counts as this one,
     /// so adding a duration to a time can't overflow.
     static let timeMax = UInt64(Int64.max)

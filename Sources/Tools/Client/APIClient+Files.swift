@@ -1,49 +1,6 @@
+package import APIModel
 internal import Coding
 package import JSON
-internal import World
-
-/// A file or folder in the cluster.
-package struct RemoteItem: Sendable {
-    package let id: String
-    package let name: String
-    package let isFolder: Bool
-    package let byteCount: Int
-    /// The modification time in RFC 3339 format, to the second.
-    package let modified: String
-    package let version: Int
-    /// The POSIX permission bits, if a client has stored them.
-    package let mode: UInt32?
-    package let json: JSONValue
-
-    /// A symbolic link is stored as a file of this media type, whose content is its target.
-    static let symbolicLinkType = "inode/symlink"
-
-    /// Whether the item is a symbolic link. It counts as a regular file if its size is impossible
-    /// for a link target.
-    package var isSymbolicLink: Bool { isSymbolicLink(byteCount: byteCount) }
-
-    var kind: FileStatus.Kind { isFolder ? .folder : isSymbolicLink ? .symbolicLink : .file }
-
-    var modificationTime: WallTime? { json["modified_at"]?.string.flatMap { WallTime(text: $0) } }
-
-    func isSymbolicLink(byteCount: Int) -> Bool {
-        json["mime_type"]?.string == Self.symbolicLinkType && (1..<4_096).contains(byteCount)
-    }
-
-    package init(_ json: JSONValue) throws {
-        guard let id = json["file_id"]?.string, let name = json["name"]?.string,
-            let type = json["type"]?.string
-        else { throw APIClient.Refused.malformed }
-        self.id = id
-        self.name = name
-        isFolder = type == "folder"
-        byteCount = json["size"]?.integer ?? 0
-        modified = secondsText(json["modified_at"]?.string ?? "")
-        version = json["version"]?.integer ?? 0
-        mode = json["mode"]?.string.flatMap { UInt32($0, radix: 8) }.map { $0 & 0o777 }
-        self.json = json
-    }
-}
 
 /// Removes the fraction of a second from an API timestamp.
 package func secondsText(_ time: String) -> String {
@@ -60,28 +17,25 @@ extension APIClient {
                 status: 400, code: "other_link",
                 description: "a link cannot be combined with other paths; run a command for each")
         }
-        var route = "files"
+        var get = API.GetItem { $0.id = "root" }
         switch path.root {
         case .drive: break
-        case .id(let id): route += "/" + percentEncoded(id)
-        case .shared(let user, let name):
-            route += "/" + percentEncoded(try sharedItem(named: name, by: user).id)
+        case .id(let id): get.id = id
+        case .shared(let user, let name): get.id = try sharedItem(named: name, by: user).id
         case .link:
             guard let link else {
                 throw Refused(
                     status: 400, code: "link_not_supported",
-                    description: "links work only with ls, get, put, cat, info and du")
+                    description: "links work only with ls, get, put, mkdir, cat, info and du")
             }
             if link.isUploadOnly {
                 guard path.names.isEmpty else { throw Self.uploadOnly }
                 return link.item
             }
-            route += "/" + percentEncoded(link.item.id)
+            get.id = link.item.id
         }
-        if path.root == .drive || !path.names.isEmpty {
-            route += "?path=" + percentEncoded("/" + path.names.joined(separator: "/"))
-        }
-        do { return try RemoteItem(ask("GET", route)) } catch let error as Refused
+        if !path.names.isEmpty { get.path = "/" + path.names.joined(separator: "/") }
+        do { return RemoteItem(try call(get)) } catch let error as Refused
             where error.code == Self.notFound.code
         {
             throw Self.notFound
@@ -99,6 +53,14 @@ extension APIClient {
         let found = try knownSharedItems ?? items(of: "shared-with-me")
         knownSharedItems = found
         return found
+    }
+
+    /// The path `USER:NAME` of an item that is shared with the user.
+    func sharedPath(of id: String) throws -> RemotePath? {
+        guard let item = try sharedItems().first(where: { $0.id == id }),
+            let user = item.json["shared_by_user"]?.string
+        else { return nil }
+        return RemotePath("\(user):\(item.name)")
     }
 
     private func sharedItem(named name: String, by user: String) throws -> RemoteItem {
@@ -158,7 +120,7 @@ extension APIClient {
 
     func items(inFolder id: String) throws -> [RemoteItem] {
         guard link?.isUploadOnly != true else { throw Self.uploadOnly }
-        return try items(of: "folders/\(percentEncoded(id))/contents")
+        return try list(API.ListFolder { $0.id = id }).map { RemoteItem($0) }
     }
 
     /// Creates the folder and any missing folders above it.
@@ -179,15 +141,20 @@ extension APIClient {
     func makeFolder(
         _ name: String, inFolder id: String, like status: FileStatus? = nil
     ) throws -> RemoteItem {
-        guard link == nil else {
-            throw Refused(
-                status: 403, code: "forbidden",
-                description: "folders cannot be created through a link; upload files or an archive")
+        guard link?.isUploadOnly != true else { throw Self.uploadOnly }
+        let create = API.CreateFolder {
+            ($0.name, $0.parent, $0.modified) = (name, id, status?.modified)
+            $0.mode = status.map { API.Mode($0.permissions) }
         }
-        let fields: [(String, JSONValue.Content)] = [
-            ("name", .string(name)), ("parent_folder_id", .string(id)),
-        ]
-        return try RemoteItem(ask("POST", "folders", object(fields + (status?.attributes ?? []))))
+        return RemoteItem(try call(create))
+    }
+
+    /// Sends a request that changes an item. Returns nil if the user can no longer see the item.
+    @discardableResult
+    package func change<Operation: APIOperation>(_ operation: Operation) throws -> API.Item?
+    where Operation.Output == API.Item {
+        let response = try send(operation)
+        return response.status == 204 ? nil : try Self.output(API.Item.self, of: response)
     }
 }
 

@@ -9,8 +9,14 @@ extension APIClient {
         _ operation: Operation, body: HTTPConnection.Body = .none, headers: [String] = [],
         key: String? = nil
     ) throws -> Operation.Output {
-        let response = try send(operation, body: body, headers: headers, key: key)
-        do { return try Operation.Output(json: Self.value(of: response), .ignore) } catch {
+        try Self.output(
+            Operation.Output.self, of: send(operation, body: body, headers: headers, key: key))
+    }
+
+    static func output<Output: APIValue>(
+        _: Output.Type, of response: HTTPConnection.Response
+    ) throws -> Output {
+        do { return try Output(json: value(of: response), .ignore) } catch {
             throw InvalidResponse(
                 description: "the server's response is invalid: \(error); check that the server "
                     + "and this program have the same version")
@@ -37,11 +43,15 @@ extension APIClient {
     ) throws -> [Element] where Operation.Output == API.Page<Element> {
         var operation = operation
         var elements: [Element] = []
+        var cursors: Set<String> = []
         repeat {
             operation.paging.limit = min(limit - elements.count, 1_000)
             let page = try call(operation)
             elements += page.items
             operation.paging.cursor = page.cursor
+            if let cursor = page.cursor, !cursors.insert(cursor).inserted {
+                throw Refused.malformed
+            }
         } while operation.paging.cursor != nil && elements.count < limit
         return elements
     }

@@ -18,6 +18,8 @@ package final class APIClient: @unchecked Sendable {
     var knownSharedItems: [RemoteItem]?
 
     var link: PublicLinkSession? { login.link }
+    /// False for the guest of a public link.
+    package var isLoggedIn: Bool { link == nil }
 
     /// The maximum number of attempts for a request when gateways fail.
     private static let attemptCountMax = 8

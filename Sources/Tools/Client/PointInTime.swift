@@ -1,3 +1,4 @@
+internal import APIModel
 internal import Coding
 internal import JSON
 package import World
@@ -12,8 +13,8 @@ package struct PointInTime: Sendable {
 
     package init(_ time: WallTime, _ client: APIClient) throws {
         self.time = time
-        trash = Dictionary(grouping: try client.items(of: "trash")) {
-            $0.json["trashed_from"]?.string
+        trash = Dictionary(grouping: try client.trash()) {
+            $0.metadata.trashedFrom
         }
     }
 

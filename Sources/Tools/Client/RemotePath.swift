@@ -65,6 +65,10 @@ package struct RemotePath: Equatable, Sendable {
         return path
     }
 
+    package func isAtOrBelow(_ folder: RemotePath) -> Bool {
+        root == folder.root && names.starts(with: folder.names)
+    }
+
     /// The root is its own parent.
     package var parent: RemotePath {
         var path = self

@@ -1,37 +1,48 @@
-internal import JSON
+internal import APIModel
+package import World
 
 /// An item in the trash, with the path that it had.
 package struct TrashedItem: Sendable {
     package let item: RemoteItem
     /// Nil if its folder was permanently deleted.
     package let origin: RemotePath?
-    /// RFC 3339, to the millisecond.
-    package let deleted: String
+    package let deleted: WallTime
 }
 
 extension APIClient {
-    /// The items in the user's trash.
+    /// The items in the user's trash, and those that the user has trashed in shared folders.
+    func trash() throws -> [RemoteItem] {
+        try (list(API.ListTrash()) + list(API.ListSharedTrash())).map { RemoteItem($0) }
+    }
+
+    /// The items of `trash`, with their paths.
     package func trashedItems() throws -> [TrashedItem] {
-        let trashed = try items(of: "trash")
-        var known: [String: RemotePath?] = [:]
+        let trashed = try trash()
+        guard !trashed.isEmpty else { return [] }
+        let root = try item(at: "/").metadata
+        var known: [String: RemotePath?] = [root.id: RemotePath("/")]
         /// A folder that is in the trash itself has the path that it was deleted from.
         func path(ofFolder id: String) throws -> RemotePath? {
             if let path = known[id] { return path }
             // The nil placeholder also stops the recursion if the folders form a cycle.
             known.updateValue(nil, forKey: id)
-            guard let folder = try itemIfExists(at: "id:\(id)") else { return nil }
-            let parent =
-                folder.json["trashed_from"]?.string ?? folder.json["parent_folder_id"]?.string
-            var found: RemotePath? = RemotePath("/")
-            if let parent { found = try path(ofFolder: parent)?.appending(folder.name) }
+            guard let folder = try itemIfExists(at: "id:\(id)")?.metadata else { return nil }
+            var found = try (folder.trashedFrom ?? folder.parent).flatMap(path(ofFolder:))?
+                .appending(folder.name)
+            if found == nil, folder.owner != root.owner { found = try path(ofShared: id) }
             known.updateValue(found, forKey: id)
             return found
         }
+        func path(ofShared id: String) throws -> RemotePath {
+            try sharedPath(of: id) ?? RemotePath("id:\(id)")
+        }
         return try trashed.map { item in
-            let folder = try item.json["trashed_from"]?.string.flatMap { try path(ofFolder: $0) }
+            let folder = try item.metadata.trashedFrom.flatMap(path(ofFolder:))
+            let isShare = folder == nil && item.metadata.owner != root.owner
             return TrashedItem(
-                item: item, origin: folder?.appending(item.name),
-                deleted: item.json["trashed_at"]?.string ?? "")
+                item: item,
+                origin: isShare ? try path(ofShared: item.id) : folder?.appending(item.name),
+                deleted: item.metadata.trashed ?? .zero)
         }
     }
 }

@@ -1,7 +1,10 @@
+internal import APIModel
 internal import Client
 internal import CommandLine
+internal import Crypto
 internal import Glibc
 internal import JSON
+internal import World
 
 /// `ls`, `cat`, `info` and `du`, which only read, and accept public links as paths.
 struct ListCommands {
@@ -94,11 +97,12 @@ struct ListCommands {
 
     private func listTrash() throws {
         let folders = paths.map { RemotePath($0) }
-        guard folders.allSatisfy({ $0.root == .drive }) else {
-            throw UsageError(description: "--trash works only for paths in your own drive")
+        guard client.isLoggedIn else {
+            throw UsageError(description: "--trash doesn't work with links; log in instead")
         }
+        // The root stands for the whole trash, including the items from shared folders.
         let found = try client.trashedItems().filter { trashed in
-            folders.contains { (trashed.origin?.names ?? []).starts(with: $0.names) }
+            folders.contains { $0 == RemotePath("/") || trashed.origin?.isAtOrBelow($0) == true }
         }
         var table =
             settings[Keys.isLong] ? Table(["size", "deleted", "id", "original path"]) : Table()
@@ -109,7 +113,7 @@ struct ListCommands {
             table.add(
                 settings[Keys.isLong]
                     ? [
-                        item.sizeText, secondsText(trashed.deleted), "id:\(item.id)",
+                        item.sizeText, secondsText(trashed.deleted.preciseText), "id:\(item.id)",
                         origin + slash,
                     ]
                     : [item.name + slash])
@@ -152,29 +156,39 @@ struct ListCommands {
     func describe() throws {
         let path = paths[0]
         let item = try FileCommandError.cannot("open \"\(path)\"") { try client.item(at: path) }
-        let json = item.json
+        let metadata = item.metadata
         let type = item.isFolder ? "folder" : item.isSymbolicLink ? "symbolic link" : "file"
+        let shares = (metadata.sharedWith ?? []).map { "\($0.name) (\($0.permission.roleName))" }
+        // An upload-only link tells nothing but the folder's name.
+        let isKnown = metadata.permissions != nil
         let rows: [(String, String?)] = [
             ("Name", item.name), ("Path", RemotePath(path).text), ("ID", item.id), ("Type", type),
-            ("Media type", json["mime_type"]?.string),
+            ("Media type", metadata.mediaType),
             ("Size", item.isFolder ? nil : item.exactSizeText),
-            ("Items", json["child_count"]?.integer.map { "\($0)" }),
+            ("Items", metadata.childCount.map { "\($0)" }),
             ("Mode", item.mode == nil ? nil : item.modeText),
             ("Version", item.isFolder ? nil : "\(item.version)"),
-            ("SHA-256", json["checksum"]?.string),
-            ("Created", json["created_at"]?.string.map(secondsText)), ("Modified", item.modified),
-            ("Deleted", json["trashed_at"]?.string.map(secondsText)),
-            ("Owner", json["owner_name"]?.string), ("Your role", json["permissions"]?.string),
-            ("Shared", json["is_shared"]?.boolean == true ? "yes" : nil),
-            ("Starred", json["starred"]?.boolean == true ? "yes" : nil),
-            ("Tags", json["tags"]?.items.compactMap(\.string).joined(separator: ", ")),
-            ("Description", json["description"]?.string),
+            ("SHA-256", metadata.checksum?.hex),
+            ("Created", isKnown ? secondsText(metadata.created.preciseText) : nil),
+            ("Modified", isKnown ? item.modified : nil), ("Modified by", metadata.modifiedByName),
+            ("Deleted", metadata.trashed.map { secondsText($0.preciseText) }),
+            ("Owner", metadata.ownerName), ("Your role", metadata.permissions?.last?.roleName),
+            ("Shared", metadata.isShared ? "yes" : nil),
+            (
+                "Shared with",
+                (shares + (metadata.hasMoreSharedWith == true ? ["and more"] : []))
+                    .joined(separator: ", ")
+            ),
+            ("Starred", metadata.isStarred ? "yes" : nil),
+            ("Tags", metadata.tags?.joined(separator: ", ")),
+            ("Comments", metadata.commentCount > 0 ? "\(metadata.commentCount)" : nil),
+            ("Description", metadata.description),
         ]
         var table = Table()
         for case (let name, let value?) in rows where !value.isEmpty {
             table.add([name + ":", value])
         }
-        settings.say(table.text, json)
+        settings.say(table.text, item.json)
     }
 
     // MARK: du
@@ -203,6 +217,17 @@ struct ListCommands {
             object([("name", .string($0.name)), ("size", number($0.byteCount))])
         }
         settings.say(table.text, JSONValue(array(json)))
+    }
+}
+
+extension API.Permission {
+    fileprivate var roleName: String {
+        switch self {
+        case .read: "viewer"
+        case .comment: "commenter"
+        case .write: "editor"
+        case .owner: "owner"
+        }
     }
 }
 

@@ -1,6 +1,8 @@
+internal import APIModel
 internal import Client
 internal import CommandLine
 internal import JSON
+internal import World
 
 /// Commands that create, move, delete and restore files and folders in the cluster.
 struct TreeCommands {
@@ -22,7 +24,7 @@ struct TreeCommands {
     }
 
     func emptyTrash() throws {
-        try client.ask("DELETE", "trash")
+        try client.call(API.EmptyTrash())
         settings.say("", object([("done", .boolean(true))]))
     }
 
@@ -99,7 +101,6 @@ struct TreeCommands {
 
     func remove() throws {
         var operands = PathArgumentRunner(settings)
-        let query = settings[Keys.isPermanent] ? "?permanent=true" : ""
         for path in settings[Keys.paths] {
             try operands.attempt("remove \"\(path)\"") {
                 guard !Self.endsInDots(path) else {
@@ -108,7 +109,11 @@ struct TreeCommands {
                 if settings[Keys.ignoresMissing], try client.itemIfExists(at: path) == nil {
                     return
                 }
-                try client.ask("DELETE", "files/\(client.item(at: path).id)\(query)")
+                try client.call(
+                    API.DeleteItem {
+                        $0.id = try client.item(at: path).id
+                        $0.isPermanent = settings[Keys.isPermanent] ? true : nil
+                    })
             }
         }
         operands.finish()
@@ -121,9 +126,9 @@ struct TreeCommands {
         for path in settings[Keys.trashedPaths] {
             try operands.attempt("restore \"\(path)\"") {
                 let id = try Self.find(path, in: trash).item.id
-                let answer = try client.ask("POST", "files/\(id)/restore", object([]))
+                let answer = try client.change(API.RestoreItem { $0.id = id })
                 trash.removeAll { $0.item.id == id }
-                settings.say("", answer)
+                settings.say("", answer?.json ?? object([]))
             }
         }
         operands.finish()
@@ -137,7 +142,7 @@ struct TreeCommands {
             found = trash.filter { [$0.item.name, $0.item.id, "id:\($0.item.id)"].contains(text) }
         }
         guard let latest = found.max(by: { $0.deleted < $1.deleted }) else {
-            let above = trash.compactMap(\.origin).first { path.names.starts(with: $0.names) }
+            let above = trash.compactMap(\.origin).first { path.isAtOrBelow($0) }
             throw FileCommandError(
                 above.map { "the folder \($0.text) is in the trash; restore that folder" }
                     ?? "it is not in the trash; see `cairn ls -l --trash`")

@@ -142,6 +142,7 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_COPY_TOO_LARGE = 20,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_DETAILS_TOO_LARGE = 21,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TRANSACTION_TOO_LARGE = 22,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_READ_LIMIT = 110,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_FORBIDDEN = 23,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_CURSOR_INVALID = 24,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_RESYNC = 25,
@@ -857,10 +858,15 @@ struct  Cairn__SetDetails
    */
   protobuf_c_boolean has_mode;
   uint32_t mode;
+  /*
+   * Removes all tags except those in `tags`.
+   */
+  protobuf_c_boolean has_replaces_tags;
+  protobuf_c_boolean replaces_tags;
 };
 #define CAIRN__SET_DETAILS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__set_details__descriptor) \
-    , NULL, NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, 0, NULL, 0, 0 }
+    , NULL, NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, 0, NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -1103,10 +1109,15 @@ struct  Cairn__TrashItem
 {
   ProtobufCMessage base;
   Cairn__ItemReference *item;
+  /*
+   * An item that is directly in the trash already stays there, and isn't refused.
+   */
+  protobuf_c_boolean has_accepts_trashed;
+  protobuf_c_boolean accepts_trashed;
 };
 #define CAIRN__TRASH_ITEM__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__trash_item__descriptor) \
-    , NULL }
+    , NULL, 0, 0 }
 
 
 /*

@@ -36,9 +36,13 @@ typedef struct Cairn__RequestQuery Cairn__RequestQuery;
 typedef struct Cairn__RequestAnswer Cairn__RequestAnswer;
 typedef struct Cairn__StatQuery Cairn__StatQuery;
 typedef struct Cairn__StatAnswer Cairn__StatAnswer;
+typedef struct Cairn__AncestorInfo Cairn__AncestorInfo;
+typedef struct Cairn__CollaboratorList Cairn__CollaboratorList;
+typedef struct Cairn__CollaboratorInfo Cairn__CollaboratorInfo;
 typedef struct Cairn__ItemInfo Cairn__ItemInfo;
 typedef struct Cairn__ListQuery Cairn__ListQuery;
 typedef struct Cairn__ListAnswer Cairn__ListAnswer;
+typedef struct Cairn__TrashedQuery Cairn__TrashedQuery;
 typedef struct Cairn__ChangesQuery Cairn__ChangesQuery;
 typedef struct Cairn__ChangesAnswer Cairn__ChangesAnswer;
 typedef struct Cairn__Change Cairn__Change;
@@ -363,6 +367,7 @@ struct  Cairn__ExportAnswer
 typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION__NOT_SET = 0,
   CAIRN__DRIVE_QUERY__QUESTION_STAT = 4,
+  CAIRN__DRIVE_QUERY__QUESTION_TRASHED = 110,
   CAIRN__DRIVE_QUERY__QUESTION_LIST = 5,
   CAIRN__DRIVE_QUERY__QUESTION_CHANGES = 6,
   CAIRN__DRIVE_QUERY__QUESTION_DRIVE_STAT = 7,
@@ -402,6 +407,7 @@ struct  Cairn__DriveQuery
   Cairn__DriveQuery__QuestionCase question_case;
   union {
     Cairn__StatQuery *stat;
+    Cairn__TrashedQuery *trashed;
     Cairn__ListQuery *list;
     Cairn__ChangesQuery *changes;
     Cairn__DriveStatQuery *drive_stat;
@@ -539,10 +545,14 @@ struct  Cairn__StatQuery
    */
   protobuf_c_boolean has_wants_changes;
   protobuf_c_boolean wants_changes;
+  protobuf_c_boolean has_wants_ancestors;
+  protobuf_c_boolean wants_ancestors;
+  protobuf_c_boolean has_wants_collaborators;
+  protobuf_c_boolean wants_collaborators;
 };
 #define CAIRN__STAT_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__stat_query__descriptor) \
-    , 0, 0, NULL, 0, 0 }
+    , 0, 0, NULL, 0, 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__StatAnswer
@@ -555,10 +565,64 @@ struct  Cairn__StatAnswer
    * The actor's role on the item.
    */
   Cairn__AccessRole role;
+  /*
+   * The folders above the item, from the top. They end below the first that the actor may not see.
+   * At most 128 items.
+   */
+  size_t n_ancestors;
+  Cairn__AncestorInfo **ancestors;
+  Cairn__CollaboratorList *collaborators;
 };
 #define CAIRN__STAT_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__stat_answer__descriptor) \
-    , NULL, NULL, 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED }
+    , NULL, NULL, 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0,NULL, NULL }
+
+
+struct  Cairn__AncestorInfo
+{
+  ProtobufCMessage base;
+  uint64_t item;
+  /*
+   * At most 255 bytes.
+   */
+  char *name;
+};
+#define CAIRN__ANCESTOR_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__ancestor_info__descriptor) \
+    , 0, NULL }
+
+
+/*
+ * The principals that grants give access to an item. An actor who may not share the item learns
+ * only about their own access.
+ */
+struct  Cairn__CollaboratorList
+{
+  ProtobufCMessage base;
+  /*
+   * At most 100 items.
+   */
+  size_t n_items;
+  Cairn__CollaboratorInfo **items;
+  /*
+   * The list may be incomplete.
+   */
+  protobuf_c_boolean is_cut;
+};
+#define CAIRN__COLLABORATOR_LIST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__collaborator_list__descriptor) \
+    , 0,NULL, 0 }
+
+
+struct  Cairn__CollaboratorInfo
+{
+  ProtobufCMessage base;
+  Cairn__Principal *principal;
+  Cairn__AccessRole role;
+};
+#define CAIRN__COLLABORATOR_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__collaborator_info__descriptor) \
+    , NULL, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED }
 
 
 /*
@@ -582,10 +646,15 @@ struct  Cairn__ItemInfo
    * At most 32 KiB.
    */
   char *path;
+  /*
+   * In lists: set if the actor has starred the item.
+   */
+  protobuf_c_boolean has_is_starred;
+  protobuf_c_boolean is_starred;
 };
 #define CAIRN__ITEM_INFO__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__item_info__descriptor) \
-    , 0, NULL, NULL, NULL, NULL }
+    , 0, NULL, NULL, NULL, NULL, 0, 0 }
 
 
 struct  Cairn__ListQuery
@@ -637,10 +706,34 @@ struct  Cairn__ListAnswer
    * The total number of children in the folder.
    */
   uint32_t child_count;
+  /*
+   * The number of children that the actor may see, if it is known.
+   */
+  protobuf_c_boolean has_visible_count;
+  uint32_t visible_count;
 };
 #define CAIRN__LIST_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__list_answer__descriptor) \
-    , 0,NULL, 0, {0,NULL}, 0 }
+    , 0,NULL, 0, {0,NULL}, 0, 0, 0 }
+
+
+/*
+ * Lists the items that the actor has moved to another user's trash and may restore, latest first.
+ * The answer is a `ListAnswer` without counts. A page can be short, or empty.
+ */
+struct  Cairn__TrashedQuery
+{
+  ProtobufCMessage base;
+  uint32_t count_max;
+  /*
+   * The cursor from the previous page. At most 1 KiB.
+   */
+  protobuf_c_boolean has_cursor;
+  ProtobufCBinaryData cursor;
+};
+#define CAIRN__TRASHED_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__trashed_query__descriptor) \
+    , 0, 0, {0,NULL} }
 
 
 struct  Cairn__ChangesQuery
@@ -1557,6 +1650,15 @@ void   cairn__stat_query__init
 /* Cairn__StatAnswer methods */
 void   cairn__stat_answer__init
                      (Cairn__StatAnswer         *message);
+/* Cairn__AncestorInfo methods */
+void   cairn__ancestor_info__init
+                     (Cairn__AncestorInfo         *message);
+/* Cairn__CollaboratorList methods */
+void   cairn__collaborator_list__init
+                     (Cairn__CollaboratorList         *message);
+/* Cairn__CollaboratorInfo methods */
+void   cairn__collaborator_info__init
+                     (Cairn__CollaboratorInfo         *message);
 /* Cairn__ItemInfo methods */
 void   cairn__item_info__init
                      (Cairn__ItemInfo         *message);
@@ -1566,6 +1668,9 @@ void   cairn__list_query__init
 /* Cairn__ListAnswer methods */
 void   cairn__list_answer__init
                      (Cairn__ListAnswer         *message);
+/* Cairn__TrashedQuery methods */
+void   cairn__trashed_query__init
+                     (Cairn__TrashedQuery         *message);
 /* Cairn__ChangesQuery methods */
 void   cairn__changes_query__init
                      (Cairn__ChangesQuery         *message);
@@ -1763,6 +1868,15 @@ typedef void (*Cairn__StatQuery_Closure)
 typedef void (*Cairn__StatAnswer_Closure)
                  (const Cairn__StatAnswer *message,
                   void *closure_data);
+typedef void (*Cairn__AncestorInfo_Closure)
+                 (const Cairn__AncestorInfo *message,
+                  void *closure_data);
+typedef void (*Cairn__CollaboratorList_Closure)
+                 (const Cairn__CollaboratorList *message,
+                  void *closure_data);
+typedef void (*Cairn__CollaboratorInfo_Closure)
+                 (const Cairn__CollaboratorInfo *message,
+                  void *closure_data);
 typedef void (*Cairn__ItemInfo_Closure)
                  (const Cairn__ItemInfo *message,
                   void *closure_data);
@@ -1771,6 +1885,9 @@ typedef void (*Cairn__ListQuery_Closure)
                   void *closure_data);
 typedef void (*Cairn__ListAnswer_Closure)
                  (const Cairn__ListAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__TrashedQuery_Closure)
+                 (const Cairn__TrashedQuery *message,
                   void *closure_data);
 typedef void (*Cairn__ChangesQuery_Closure)
                  (const Cairn__ChangesQuery *message,
@@ -1936,9 +2053,13 @@ extern const ProtobufCMessageDescriptor cairn__request_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__request_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__stat_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__stat_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__ancestor_info__descriptor;
+extern const ProtobufCMessageDescriptor cairn__collaborator_list__descriptor;
+extern const ProtobufCMessageDescriptor cairn__collaborator_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__item_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__list_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__list_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__trashed_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__changes_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__changes_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__change__descriptor;

@@ -1,7 +1,7 @@
 package import Schema
 
 /// The rows of a state machine while a command changes them, or a query reads them. Each row is a
-/// message under its key. A conforming type has the three properties, and gets the methods.
+/// message under its key. A conforming type has the requirements, and gets the other methods.
 package protocol TypedRows<Refusal>: AnyObject {
     associatedtype Refusal: CommandRefusal
     /// The rows as they were before the command.
@@ -9,6 +9,8 @@ package protocol TypedRows<Refusal>: AnyObject {
     /// The changes that the command has made so far.
     var changes: ChangedRows { get }
     var coder: RowCoder { get }
+    /// Called before each row is read. Throws if the command or query has spent its budget.
+    func countRead() throws(CommandFailure<Refusal>)
 }
 
 extension TypedRows {
@@ -20,6 +22,7 @@ extension TypedRows {
     }
 
     package func bytes(at key: [UInt8]) throws(CommandFailure<Refusal>) -> [UInt8]? {
+        try countRead()
         do throws(StoreError) {
             return try changes.read(key, over: state)
         } catch {
@@ -52,6 +55,8 @@ extension TypedRows {
         _ body: (_ rest: ArraySlice<UInt8>, _ value: [UInt8]) throws(CommandFailure<Refusal>) ->
             Bool
     ) throws(CommandFailure<Refusal>) {
+        // A scan that finds nothing costs as much as a row.
+        try countRead()
         var range = KeyRange(prefix: prefix)
         if let start {
             range =
@@ -63,6 +68,7 @@ extension TypedRows {
         do throws(StoreError) {
             try changes.scan(range, descending: descending, over: state) { key, value in
                 do throws(CommandFailure<Refusal>) {
+                    try countRead()
                     let key = [UInt8](copying: key)
                     return try body(key[prefix.count...], [UInt8](copying: value))
                 } catch {

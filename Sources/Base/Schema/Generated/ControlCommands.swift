@@ -87,6 +87,7 @@ package enum ControlErrorCode: UInt32, CaseIterable, Sendable {
     case domainMalformed = 81
     case noDomain = 82
     case tooManyDomains = 83
+    case readLimit = 110
     case noAccountToken = 84
     case tooManyAccountTokens = 85
     case requestReused = 100

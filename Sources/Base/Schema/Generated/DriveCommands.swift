@@ -50,6 +50,7 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case copyTooLarge = 20
     case detailsTooLarge = 21
     case transactionTooLarge = 22
+    case readLimit = 110
     case forbidden = 23
     case cursorInvalid = 24
     case resync = 25
@@ -1385,11 +1386,13 @@ package struct SetDetails: Message {
     package var type: String?
     /// POSIX permission bits. Only those of 0777 are stored.
     package var mode: UInt32?
+    /// Removes all tags except those in `tags`.
+    package var replacesTags: Bool?
 
     package init(
         item: ItemReference, description: String? = nil, properties: [Property] = [],
         propertiesRemoved: [String] = [], tags: [String] = [], tagsRemoved: [String] = [],
-        modified: UInt64? = nil, type: String? = nil, mode: UInt32? = nil
+        modified: UInt64? = nil, type: String? = nil, mode: UInt32? = nil, replacesTags: Bool? = nil
     ) {
         self.item = item
         self.description = description
@@ -1400,6 +1403,7 @@ package struct SetDetails: Message {
         self.modified = modified
         self.type = type
         self.mode = mode
+        self.replacesTags = replacesTags
     }
 
     package static let layout = unsafe Layout(cairn__set_details__init)
@@ -1433,6 +1437,7 @@ package struct SetDetails: Message {
             unsafe try c.pointee.type != nil
             ? readText(c.pointee.type, max: 127, "SetDetails.type") : nil
         mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
+        replacesTags = unsafe c.pointee.has_replaces_tags != 0 ? c.pointee.replaces_tags != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1468,6 +1473,10 @@ package struct SetDetails: Message {
         if let mode {
             unsafe c.pointee.has_mode = 1
             unsafe c.pointee.mode = mode
+        }
+        if let replacesTags {
+            unsafe c.pointee.has_replaces_tags = 1
+            unsafe c.pointee.replaces_tags = replacesTags ? 1 : 0
         }
         return unsafe Native(c)
     }
@@ -1899,9 +1908,12 @@ package struct DeleteVersion: Message {
 
 package struct TrashItem: Message {
     package var item: ItemReference
+    /// An item that is directly in the trash already stays there, and isn't refused.
+    package var acceptsTrashed: Bool?
 
-    package init(item: ItemReference) {
+    package init(item: ItemReference, acceptsTrashed: Bool? = nil) {
         self.item = item
+        self.acceptsTrashed = acceptsTrashed
     }
 
     package static let layout = unsafe Layout(cairn__trash_item__init)
@@ -1909,11 +1921,17 @@ package struct TrashItem: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__TrashItem.self)
         item = unsafe try ItemReference(Native(c.pointee.item))
+        acceptsTrashed =
+            unsafe c.pointee.has_accepts_trashed != 0 ? c.pointee.accepts_trashed != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__trash_item__init, for: "TrashItem")
         unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
+        if let acceptsTrashed {
+            unsafe c.pointee.has_accepts_trashed = 1
+            unsafe c.pointee.accepts_trashed = acceptsTrashed ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }

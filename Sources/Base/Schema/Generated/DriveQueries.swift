@@ -495,6 +495,7 @@ package struct ExportAnswer: Message {
 
 package enum DriveQueryQuestion: Equatable, Sendable {
     case stat(StatQuery)
+    case trashed(TrashedQuery)
     case list(ListQuery)
     case changes(ChangesQuery)
     case driveStat(DriveStatQuery)
@@ -543,6 +544,8 @@ package struct DriveQuery: Message {
         switch unsafe c.pointee.question_case.rawValue {
         case 4:
             question = unsafe try .stat(StatQuery(Native(c.pointee.stat)))
+        case 110:
+            question = unsafe try .trashed(TrashedQuery(Native(c.pointee.trashed)))
         case 5:
             question = unsafe try .list(ListQuery(Native(c.pointee.list)))
         case 6:
@@ -596,6 +599,9 @@ package struct DriveQuery: Message {
         case .stat(let value):
             unsafe c.pointee.question_case = .init(rawValue: 4)
             unsafe c.pointee.stat = try value.fill(arena).bound(to: Cairn__StatQuery.self)
+        case .trashed(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 110)
+            unsafe c.pointee.trashed = try value.fill(arena).bound(to: Cairn__TrashedQuery.self)
         case .list(let value):
             unsafe c.pointee.question_case = .init(rawValue: 5)
             unsafe c.pointee.list = try value.fill(arena).bound(to: Cairn__ListQuery.self)
@@ -882,11 +888,18 @@ package struct StatQuery: Message {
     package var path: String?
     /// Requests an up-to-date `change_last` for the folders in the answer.
     package var wantsChanges: Bool?
+    package var wantsAncestors: Bool?
+    package var wantsCollaborators: Bool?
 
-    package init(item: UInt64? = nil, path: String? = nil, wantsChanges: Bool? = nil) {
+    package init(
+        item: UInt64? = nil, path: String? = nil, wantsChanges: Bool? = nil,
+        wantsAncestors: Bool? = nil, wantsCollaborators: Bool? = nil
+    ) {
         self.item = item
         self.path = path
         self.wantsChanges = wantsChanges
+        self.wantsAncestors = wantsAncestors
+        self.wantsCollaborators = wantsCollaborators
     }
 
     package static let layout = unsafe Layout(cairn__stat_query__init)
@@ -898,6 +911,10 @@ package struct StatQuery: Message {
             unsafe try c.pointee.path != nil
             ? readText(c.pointee.path, max: 32768, "StatQuery.path") : nil
         wantsChanges = unsafe c.pointee.has_wants_changes != 0 ? c.pointee.wants_changes != 0 : nil
+        wantsAncestors =
+            unsafe c.pointee.has_wants_ancestors != 0 ? c.pointee.wants_ancestors != 0 : nil
+        wantsCollaborators =
+            unsafe c.pointee.has_wants_collaborators != 0 ? c.pointee.wants_collaborators != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -913,6 +930,14 @@ package struct StatQuery: Message {
             unsafe c.pointee.has_wants_changes = 1
             unsafe c.pointee.wants_changes = wantsChanges ? 1 : 0
         }
+        if let wantsAncestors {
+            unsafe c.pointee.has_wants_ancestors = 1
+            unsafe c.pointee.wants_ancestors = wantsAncestors ? 1 : 0
+        }
+        if let wantsCollaborators {
+            unsafe c.pointee.has_wants_collaborators = 1
+            unsafe c.pointee.wants_collaborators = wantsCollaborators ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }
@@ -923,12 +948,21 @@ package struct StatAnswer: Message {
     package var isStarred: Bool
     /// The actor's role on the item.
     package var role: AccessRole
+    /// The folders above the item, from the top. They end below the first that the actor may not see.
+    /// At most 128 items.
+    package var ancestors: [AncestorInfo]
+    package var collaborators: CollaboratorList?
 
-    package init(info: ItemInfo, details: DetailsRow, isStarred: Bool, role: AccessRole) {
+    package init(
+        info: ItemInfo, details: DetailsRow, isStarred: Bool, role: AccessRole,
+        ancestors: [AncestorInfo] = [], collaborators: CollaboratorList? = nil
+    ) {
         self.info = info
         self.details = details
         self.isStarred = isStarred
         self.role = role
+        self.ancestors = ancestors
+        self.collaborators = collaborators
     }
 
     package static let layout = unsafe Layout(cairn__stat_answer__init)
@@ -939,6 +973,12 @@ package struct StatAnswer: Message {
         details = unsafe try DetailsRow(Native(c.pointee.details))
         isStarred = unsafe c.pointee.is_starred != 0
         role = unsafe try readValue(c.pointee.role.rawValue, "StatAnswer.role")
+        ancestors = unsafe try readList(
+            c.pointee.ancestors, count: c.pointee.n_ancestors, max: 128, "StatAnswer.ancestors"
+        ) { item throws(SchemaError) in unsafe try AncestorInfo(Native(item)) }
+        collaborators =
+            unsafe try c.pointee.collaborators != nil
+            ? CollaboratorList(Native(c.pointee.collaborators)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -946,6 +986,101 @@ package struct StatAnswer: Message {
         unsafe c.pointee.info = try info.fill(arena).bound(to: Cairn__ItemInfo.self)
         unsafe c.pointee.details = try details.fill(arena).bound(to: Cairn__DetailsRow.self)
         unsafe c.pointee.is_starred = isStarred ? 1 : 0
+        unsafe c.pointee.role = Cairn__AccessRole(rawValue: role.rawValue)
+        unsafe (c.pointee.ancestors, c.pointee.n_ancestors) = try arena.list(
+            ancestors, max: 128, "StatAnswer.ancestors"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__AncestorInfo.self)
+        }
+        if let collaborators {
+            unsafe c.pointee.collaborators = try collaborators.fill(arena).bound(
+                to: Cairn__CollaboratorList.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct AncestorInfo: Message {
+    package var item: UInt64
+    /// At most 255 bytes.
+    package var name: String
+
+    package init(item: UInt64, name: String) {
+        self.item = item
+        self.name = name
+    }
+
+    package static let layout = unsafe Layout(cairn__ancestor_info__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__AncestorInfo.self)
+        item = unsafe c.pointee.item
+        name = unsafe try readText(c.pointee.name, max: 255, "AncestorInfo.name")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__ancestor_info__init, for: "AncestorInfo")
+        unsafe c.pointee.item = item
+        unsafe c.pointee.name = try arena.text(name, max: 255, "AncestorInfo.name")
+        return unsafe Native(c)
+    }
+}
+
+/// The principals that grants give access to an item. An actor who may not share the item learns
+/// only about their own access.
+package struct CollaboratorList: Message {
+    /// At most 100 items.
+    package var items: [CollaboratorInfo]
+    /// The list may be incomplete.
+    package var isCut: Bool
+
+    package init(items: [CollaboratorInfo] = [], isCut: Bool) {
+        self.items = items
+        self.isCut = isCut
+    }
+
+    package static let layout = unsafe Layout(cairn__collaborator_list__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__CollaboratorList.self)
+        items = unsafe try readList(
+            c.pointee.items, count: c.pointee.n_items, max: 100, "CollaboratorList.items"
+        ) { item throws(SchemaError) in unsafe try CollaboratorInfo(Native(item)) }
+        isCut = unsafe c.pointee.is_cut != 0
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__collaborator_list__init, for: "CollaboratorList")
+        unsafe (c.pointee.items, c.pointee.n_items) = try arena.list(
+            items, max: 100, "CollaboratorList.items"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__CollaboratorInfo.self)
+        }
+        unsafe c.pointee.is_cut = isCut ? 1 : 0
+        return unsafe Native(c)
+    }
+}
+
+package struct CollaboratorInfo: Message {
+    package var principal: Principal
+    package var role: AccessRole
+
+    package init(principal: Principal, role: AccessRole) {
+        self.principal = principal
+        self.role = role
+    }
+
+    package static let layout = unsafe Layout(cairn__collaborator_info__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__CollaboratorInfo.self)
+        principal = unsafe try Principal(Native(c.pointee.principal))
+        role = unsafe try readValue(c.pointee.role.rawValue, "CollaboratorInfo.role")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__collaborator_info__init, for: "CollaboratorInfo")
+        unsafe c.pointee.principal = try principal.fill(arena).bound(to: Cairn__Principal.self)
         unsafe c.pointee.role = Cairn__AccessRole(rawValue: role.rawValue)
         return unsafe Native(c)
     }
@@ -962,16 +1097,19 @@ package struct ItemInfo: Message {
     /// In search results: the slash-separated path of the ancestors that the actor may see.
     /// At most 32 KiB.
     package var path: String?
+    /// In lists: set if the actor has starred the item.
+    package var isStarred: Bool?
 
     package init(
         parent: UInt64, name: String, entry: EntryRow, trashed: TrashMark? = nil,
-        path: String? = nil
+        path: String? = nil, isStarred: Bool? = nil
     ) {
         self.parent = parent
         self.name = name
         self.entry = entry
         self.trashed = trashed
         self.path = path
+        self.isStarred = isStarred
     }
 
     package static let layout = unsafe Layout(cairn__item_info__init)
@@ -985,6 +1123,7 @@ package struct ItemInfo: Message {
         path =
             unsafe try c.pointee.path != nil
             ? readText(c.pointee.path, max: 32768, "ItemInfo.path") : nil
+        isStarred = unsafe c.pointee.has_is_starred != 0 ? c.pointee.is_starred != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -997,6 +1136,10 @@ package struct ItemInfo: Message {
         }
         if let path {
             unsafe c.pointee.path = try arena.text(path, max: 32768, "ItemInfo.path")
+        }
+        if let isStarred {
+            unsafe c.pointee.has_is_starred = 1
+            unsafe c.pointee.is_starred = isStarred ? 1 : 0
         }
         return unsafe Native(c)
     }
@@ -1073,11 +1216,17 @@ package struct ListAnswer: Message {
     package var cursor: [UInt8]?
     /// The total number of children in the folder.
     package var childCount: UInt32
+    /// The number of children that the actor may see, if it is known.
+    package var visibleCount: UInt32?
 
-    package init(items: [ItemInfo] = [], cursor: [UInt8]? = nil, childCount: UInt32) {
+    package init(
+        items: [ItemInfo] = [], cursor: [UInt8]? = nil, childCount: UInt32,
+        visibleCount: UInt32? = nil
+    ) {
         self.items = items
         self.cursor = cursor
         self.childCount = childCount
+        self.visibleCount = visibleCount
     }
 
     package static let layout = unsafe Layout(cairn__list_answer__init)
@@ -1091,6 +1240,7 @@ package struct ListAnswer: Message {
             unsafe try c.pointee.has_cursor != 0
             ? readBytes(c.pointee.cursor, max: 1024, "ListAnswer.cursor") : nil
         childCount = unsafe c.pointee.child_count
+        visibleCount = unsafe c.pointee.has_visible_count != 0 ? c.pointee.visible_count : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1104,6 +1254,43 @@ package struct ListAnswer: Message {
             unsafe c.pointee.cursor = try arena.bytes(cursor, max: 1024, "ListAnswer.cursor")
         }
         unsafe c.pointee.child_count = childCount
+        if let visibleCount {
+            unsafe c.pointee.has_visible_count = 1
+            unsafe c.pointee.visible_count = visibleCount
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Lists the items that the actor has moved to another user's trash and may restore, latest first.
+/// The answer is a `ListAnswer` without counts. A page can be short, or empty.
+package struct TrashedQuery: Message {
+    package var countMax: UInt32
+    /// The cursor from the previous page. At most 1 KiB.
+    package var cursor: [UInt8]?
+
+    package init(countMax: UInt32, cursor: [UInt8]? = nil) {
+        self.countMax = countMax
+        self.cursor = cursor
+    }
+
+    package static let layout = unsafe Layout(cairn__trashed_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__TrashedQuery.self)
+        countMax = unsafe c.pointee.count_max
+        cursor =
+            unsafe try c.pointee.has_cursor != 0
+            ? readBytes(c.pointee.cursor, max: 1024, "TrashedQuery.cursor") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__trashed_query__init, for: "TrashedQuery")
+        unsafe c.pointee.count_max = countMax
+        if let cursor {
+            unsafe c.pointee.has_cursor = 1
+            unsafe c.pointee.cursor = try arena.bytes(cursor, max: 1024, "TrashedQuery.cursor")
+        }
         return unsafe Native(c)
     }
 }

@@ -38,6 +38,9 @@ extension API {
         package var tags: [String]?
         package var ownerName: String?
         package var permissions: [Permission]?
+        package var sharedWith: [Collaborator]?
+        package var hasMoreSharedWith: Bool?
+        package var ancestors: [Ancestor]?
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -48,9 +51,11 @@ extension API {
             .required("modified_by", \.modifiedBy, "A user's id; `0` for a guest."),
             .optional("modified_by_name", \.modifiedByName),
             .optional("size", \.size), .optional("version", \.version),
-            .optional("mime_type", \.mediaType), .optional("etag", \.etag),
+            .optional("mime_type", \.mediaType, "A symbolic link has the type `inode/symlink`."),
+            .optional("etag", \.etag),
             .nullable("checksum", \.checksum, "The SHA-256 of a file's content, if it is known."),
-            .optional("version_created_at", \.versionCreated),
+            .optional(
+                "version_created_at", \.versionCreated, "When the cluster saved the version."),
             .optional("child_count", \.childCount), .optional("mode", \.mode),
             .optional("blur_hash", \.blurHash, "A placeholder for an image: https://blurha.sh"),
             .required("is_shared", \.isShared, "Whether the item has shares of its own."),
@@ -61,6 +66,42 @@ extension API {
             .optional("description", \.description), .optional("tags", \.tags),
             .optional("owner_name", \.ownerName),
             .optional("permissions", \.permissions, "What you may do with the item."),
+            .optional(
+                "shared_with", \.sharedWith,
+                "Who has access through shares of the item or its folders, without links. If you "
+                    + "may not share the item, only you are listed."),
+            .optional(
+                "shared_with_truncated", \.hasMoreSharedWith,
+                "Set if there are more than 100 shares. `GET shares` lists them."),
+            .optional("ancestors", \.ancestors, "The parent folders, from the top."),
+        ]
+    }
+
+    /// A user, group or domain that has access to an item.
+    package struct Collaborator: APIObject {
+        package enum Kind: String, APIEnumeration { case user, group, domain }
+
+        package var kind = Kind.user
+        package var id = ""
+        package var name = ""
+        package var permission = Permission.read
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("type", \.kind),
+            .required("id", \.id, "The id of a user or a group, or the name of a domain."),
+            .required("name", \.name), .required("permission", \.permission),
+        ]
+    }
+
+    package struct Ancestor: APIObject {
+        package var id = ""
+        package var name = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("id", \.id), .required("file_id", \.id, "The same as `id`."),
+            .required("name", \.name),
         ]
     }
 }

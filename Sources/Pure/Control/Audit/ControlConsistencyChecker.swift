@@ -21,8 +21,9 @@ package final class ControlConsistencyChecker {
         in state: some StoreReader, limits: ControlLimits = ControlLimits()
     ) throws(StoreError) -> [String] {
         do throws(Failure) {
-            let auditor = ControlConsistencyChecker(
-                try Transaction(actor: 0, time: 0, limits, on: state))
+            let rows = try Transaction(actor: 0, time: 0, limits, on: state)
+            rows.hasBudget = false
+            let auditor = ControlConsistencyChecker(rows)
             try auditor.audit()
             return auditor.problems
         } catch {

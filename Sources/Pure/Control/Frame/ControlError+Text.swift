@@ -87,6 +87,7 @@ extension ControlErrorCode {
         case .domainMalformed: "domain_malformed"
         case .noDomain: "no_domain"
         case .tooManyDomains: "too_many_domains"
+        case .readLimit: "read_limit"
         case .noAccountToken: "no_account_token"
         case .tooManyAccountTokens: "too_many_account_tokens"
         case .requestReused: "idempotency_key_reused"
@@ -246,6 +247,7 @@ extension ControlError: CustomStringConvertible {
             "\(name) is not a domain of up to \(ControlLimits.domainByteCountMax) ASCII "
                 + "characters; check it"
         case .noDomain: "no domain \(name); list the domains"
+        case .readLimit: "the request would read more than \(limit) rows; ask for less at once"
         case .tooManyDomains: "there are \(limit) domains, the most allowed; remove some"
         case .noAccountToken: "this token has expired or was revoked; log in again"
         case .tooManyAccountTokens:

@@ -26,6 +26,9 @@ final class Transaction: TypedRows {
     let state: any StoreReader
     let changes = ChangedRows()
     let coder = RowCoder()
+    /// Whether the limit on read rows applies. Only auditors and restores are exempt.
+    var hasBudget = true
+    private var readRowCount = 0
 
     /// Refused if there is no cluster yet.
     init(
@@ -107,6 +110,13 @@ final class Transaction: TypedRows {
     }
 
     // MARK: Rows
+
+    func countRead() throws(Failure) {
+        readRowCount += 1
+        guard readRowCount <= limits.readRowCountMax || !hasBudget else {
+            throw refusal(.readLimit, limit: UInt64(limits.readRowCountMax))
+        }
+    }
 
     func put(_ row: some Message, at key: [UInt8]) throws(Failure) {
         changes.put(key, try encode(row))

@@ -50,11 +50,14 @@ extension Transaction {
         return try role(on: walk(from: number)) != nil
     }
 
+    /// The actor must be able to see the folder.
     func isVisible(_ child: UInt64, in folder: AncestorWalk) throws(Failure) -> Bool {
         guard !isOwner else { return true }
         guard let item = try row(ItemRow.self, at: keys.item(child)) else {
             throw damaged("a child", keys.item(child))
         }
+        // Only a grant can hide a child.
+        if folder.isInTree, item.grantCount == nil, item.accessOf == nil { return true }
         let step = AncestorWalk.Step(number: child, item: item)
         return try role(on: AncestorWalk(steps: [step] + folder.steps)) != nil
     }
@@ -159,6 +162,14 @@ extension Transaction {
     }
 
     func rights(on item: UInt64, withOwn: Bool = true) throws(Failure) -> ItemRights {
+        guard withOwn else { return try readRights(on: item, withOwn: false) }
+        if let known = knownRights[item] { return known }
+        let rights = try readRights(on: item, withOwn: true)
+        knownRights[item] = rights
+        return rights
+    }
+
+    private func readRights(on item: UInt64, withOwn: Bool) throws(Failure) -> ItemRights {
         var rights = ItemRights()
         let own = Principal.user(actor.user)
         if withOwn, let grant = try liveGrant(to: own, on: item) {

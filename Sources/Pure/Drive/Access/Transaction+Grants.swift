@@ -94,7 +94,7 @@ extension Transaction {
 
     private func countComparedGrant() throws(Failure) {
         comparedGrantCount += 1
-        guard comparedGrantCount <= limits.comparedGrantCountMax else {
+        guard comparedGrantCount <= limits.comparedGrantCountMax || !hasBudget else {
             throw refusal(.transactionTooLarge, limit: UInt64(limits.comparedGrantCountMax))
         }
     }

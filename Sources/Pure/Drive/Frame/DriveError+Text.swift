@@ -26,6 +26,7 @@ extension DriveErrorCode {
         case .copyTooLarge: "copy_too_large"
         case .detailsTooLarge: "details_too_large"
         case .transactionTooLarge: "transaction_too_large"
+        case .readLimit: "read_limit"
         case .forbidden: "forbidden"
         case .cursorInvalid: "cursor_invalid"
         case .resync: "resync"
@@ -109,6 +110,9 @@ extension DriveError: CustomStringConvertible {
             "the item's tags or properties exceed a limit (\(value) of \(limit)); remove some"
         case .transactionTooLarge:
             "the change affects more than \(limit) rows; split it, or let the drive's owner do it"
+        case .readLimit:
+            "the request would read more than \(limit) rows; use a smaller `limit`, or change "
+                + "fewer items at once"
         case .forbidden: "permission denied; ask the owner for access"
         case .cursorInvalid: "the cursor doesn't belong to this list; start again without one"
         case .resync:

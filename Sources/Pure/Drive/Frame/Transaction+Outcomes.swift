@@ -29,6 +29,8 @@ extension Transaction {
             access.links = [try info(ofLink: put.token, on: walk(from: item))]
         case .updateLink(let update):
             access.links = [try info(ofLink: update.token, on: walk(from: item))]
+        case .move, .setDetails, .setStar, .restore:
+            return .stat(try stat(StatQuery(item: item, wantsCollaborators: true)))
         default: return .stat(try stat(StatQuery(item: item)))
         }
         return .access(access)

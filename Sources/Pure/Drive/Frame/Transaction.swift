@@ -13,7 +13,7 @@ final class Transaction: TypedRows {
     typealias Refusal = DriveError
 
     let keys: DriveKeys
-    var actor: Actor
+    var actor: Actor { didSet { knownRights = [:] } }
     let limits: Limits
     /// The group's time, in nanoseconds since 1970.
     let time: UInt64
@@ -23,7 +23,7 @@ final class Transaction: TypedRows {
     /// Grants examined so far. Moves count those above the old and new places, and copies those on
     /// the copied items.
     var comparedGrantCount = 0
-    /// Whether the limits on changed rows and on lookups apply. Sweeps and auditors are exempt: a
+    /// Whether the limits on changed and read rows apply. Sweeps and auditors are exempt: a
     /// sweep limits its own work, and a refused one would block all later sweeps of the shard.
     var hasBudget = true
     /// The time at which the gateway verified that the command's chunks are stored.
@@ -42,6 +42,10 @@ final class Transaction: TypedRows {
     private let workspace: TransactionWorkspace
     private(set) var changedRowCount = 0
     private var lookupCount = 0
+    private var readRowCount = 0
+    /// The actor's rights from the grants on single items. The items of a page or a batch have the
+    /// same ancestors, whose grants are therefore looked up once.
+    var knownRights: [UInt64: ItemRights] = [:]
 
     /// States of a drive that most commands refuse.
     struct RestrictedDriveStates: OptionSet {
@@ -80,6 +84,8 @@ final class Transaction: TypedRows {
         }
         guard drive.deleted == nil || others.contains(.deleted) else { throw refusal(.noDrive) }
         driveBefore = drive
+        // The drive's row may have been cached, so it doesn't count.
+        readRowCount = 0
     }
 
     /// Starts a transaction that creates the drive.
@@ -101,7 +107,7 @@ final class Transaction: TypedRows {
 
     deinit { ancestors?.giveBack(workspace) }
 
-    /// Returns to the state before the first operation. Lookups stay counted, so their budget also
+    /// Returns to the state before the first operation. Reads stay counted, so their budget also
     /// bounds the work that is repeated.
     func discardChanges() {
         workspace.clear()
@@ -109,6 +115,7 @@ final class Transaction: TypedRows {
         (made, changedKeys) = ([], [])
         (changedRowCount, comparedGrantCount) = (0, 0)
         sweepWanted = nil
+        knownRights = [:]
     }
 
     /// Returns all changes, to be put into the state. The caller must release the transaction
@@ -175,7 +182,7 @@ final class Transaction: TypedRows {
             workspace.rows.put(DriveKeys.note(number, slot.noteNext), key)
             slot.noteNext += 1
         }
-        guard slot.noteNext - slot.noteFirst <= limits.noteCountMax else {
+        guard slot.noteNext - slot.noteFirst <= limits.noteCountMax || !hasBudget else {
             throw refusal(.slotFrozen, value: UInt64(number))
         }
         let bytes = try encode(slot)
@@ -310,7 +317,12 @@ final class Transaction: TypedRows {
 
     private func countChange(at key: [UInt8]) throws(Failure) {
         changedRowCount += 1
-        if AncestorCache.isCacheable(key) { workspace.cachedKeys.append(key) }
+        if AncestorCache.isCacheable(key) {
+            workspace.cachedKeys.append(key)
+            if key[DriveKeys.prefixByteCount - 1] == DriveKeys.Table.grant.rawValue {
+                knownRights = [:]
+            }
+        }
         guard changedRowCount <= limits.changedRowCountMax || !hasBudget else {
             throw refusal(.transactionTooLarge, limit: UInt64(limits.changedRowCountMax))
         }
@@ -321,8 +333,22 @@ final class Transaction: TypedRows {
     func countLookups(_ count: Int) throws(Failure) {
         lookupCount += count
         guard lookupCount <= limits.lookupCountMax || !hasBudget else {
-            throw refusal(.transactionTooLarge, limit: UInt64(limits.lookupCountMax))
+            throw refusal(.readLimit, limit: UInt64(limits.lookupCountMax))
         }
+    }
+
+    /// Counts a row that is read without the cache.
+    func countRead() throws(Failure) {
+        readRowCount += 1
+        guard readRowCount <= limits.readRowCountMax || !hasBudget else {
+            throw refusal(.readLimit, limit: UInt64(limits.readRowCountMax))
+        }
+    }
+
+    /// Whether a query may examine another item for its page. Otherwise it returns a cursor. The
+    /// rest of the budget is for the last item, and for completing the answer.
+    var hasPageBudget: Bool {
+        readRowCount < limits.readRowCountMax / 4 && lookupCount < limits.lookupCountMax / 4
     }
 
     /// Allocates the next number. It is unique in the drive even after a move to another shard,

@@ -41,6 +41,9 @@ final class SlotTransaction: TypedRows {
     private let slot: UInt32
     private let limits: Limits
     private let ancestors: AncestorCache?
+
+    /// A step of a move must never be refused. It limits its own work to one batch of rows.
+    func countRead() {}
     private var row: SlotRow?
     let state: any StoreReader
     let changes = ChangedRows()

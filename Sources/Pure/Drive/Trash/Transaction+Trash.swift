@@ -10,6 +10,9 @@ internal import Schema
 extension Transaction {
     func trash(_ trash: TrashItem) throws(Failure) -> DriveResult {
         let walk = try visible(trash.item)
+        if trash.acceptsTrashed == true, walk.item.trashed != nil {
+            return result(walk.number, walk.item.name, try entry(of: walk))
+        }
         try requireInTree(walk)
         try require(.editor, on: walk)
         var item = walk.item
@@ -63,6 +66,28 @@ extension Transaction {
         }
         let left = try entry(of: trash).folder?.childCount ?? 0
         return DriveResult(count: UInt64(left))
+    }
+
+    /// Finds the actor's items in the owner's trash. An entry names the user who trashed it,
+    /// because nobody can change an item in the trash.
+    func trashed(_ query: TrashedQuery) throws(Failure) -> ListAnswer {
+        let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
+        let prefix = keys.entries(of: WellKnownItem.trash)
+        var answer = ListAnswer(childCount: 0)
+        var last: [UInt8]?
+        try scan(prefix, after: query.cursor?[...], descending: true) {
+            (rest, value) throws(Failure) in
+            guard last == nil || answer.items.count < countMax && hasPageBudget else {
+                answer.cursor = last
+                return false
+            }
+            last = Array(rest)
+            let entry = try decode(EntryRow.self, value, at: prefix + rest)
+            guard entry.user == actor.user, try isVisible(entry.item) else { return true }
+            answer.items.append(try info(WellKnownItem.trash, NameKey(stored: rest), entry))
+            return true
+        }
+        return answer
     }
 
     func oldestInTrash(countMax: Int, before time: UInt64) throws(Failure) -> [UInt64] {

@@ -71,7 +71,8 @@ extension Transaction {
         }
         // Two spellings of a tag that fold to the same are one tag.
         let replaced = Set((set.tags + set.tagsRemoved).map(UnicodeFolding.folded))
-        var tags = before.tags.filter { !replaced.contains(UnicodeFolding.folded($0)) }
+        let kept = set.replacesTags == true ? [] : before.tags
+        var tags = kept.filter { !replaced.contains(UnicodeFolding.folded($0)) }
         var added: Set<String> = []
         for tag in set.tags where added.insert(UnicodeFolding.folded(tag)).inserted {
             tags.append(UnicodeFolding.normalised(tag))

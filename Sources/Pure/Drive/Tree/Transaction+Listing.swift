@@ -10,10 +10,28 @@ extension Transaction {
             try raiseChanges(in: &items)
             answer.info = items[0]
         }
+        guard query.wantsAncestors == true || query.wantsCollaborators == true else {
+            return answer
+        }
+        let walk = try walk(from: answer.info.entry.item)
+        if query.wantsAncestors == true { answer.ancestors = try ancestorInfos(of: walk) }
+        if query.wantsCollaborators == true { answer.collaborators = try collaborators(on: walk) }
         return answer
     }
 
+    private func ancestorInfos(of walk: AncestorWalk) throws(Failure) -> [AncestorInfo] {
+        var found: [AncestorInfo] = []
+        for start in walk.steps.indices.dropFirst() {
+            let folder = AncestorWalk(steps: Array(walk.steps[start...]))
+            guard try role(on: folder) != nil else { break }
+            found.append(AncestorInfo(item: folder.number, name: folder.item.name))
+        }
+        return found.reversed()
+    }
+
     private func statWithoutChanges(_ query: StatQuery) throws(Failure) -> StatAnswer {
+        // A path can only start at a folder that the actor sees.
+        if !isOwner, query.path != nil, let start = query.item { _ = try visible(start) }
         let (number, found) = try place(of: query)
         // For the owner, the path lookup from the root has already found everything for the answer.
         if isOwner, let (parent, name, entry) = found, query.item == nil {
@@ -104,64 +122,50 @@ extension Transaction {
     /// Longer paths aren't cached, and are looked up name by name.
     private static var cachedPathByteCountMax: Int { 512 }
 
+    // MARK: Lists
+
     /// Lists a folder. Entries that the actor may not see are left out, so a page can be shorter
     /// than requested. The last page has no cursor.
     ///
     /// A cursor is the key after which the next page begins. So entries that are added or removed
-    /// between two pages don't cause others to be repeated or skipped.
+    /// between two pages don't cause others to be repeated or skipped. The key may contain a hidden
+    /// name, so gateways encrypt it.
     func list(_ query: ListQuery) throws(Failure) -> ListAnswer {
         let walk = try visible(query.folder)
         let shape = try folderShape(query.folder, entry(of: walk))
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
-        let isOrdered = query.order == .name || shape.isOrdered
-        var start = try query.cursor.map { (cursor) throws(Failure) in
-            try place(of: PageCursor(cursor), in: query)
-        }
-        func read(countMax: Int) throws(Failure) -> Page {
-            try isOrdered
-                ? storedPage(query, after: start, countMax: countMax)
-                : sortedPage(query, after: start, countMax: countMax)
-        }
-        // A cursor may be forged. The page begins after the hidden children that follow the cursor.
-        // Otherwise the answers to different cursors would reveal their names.
-        if !isOwner, start != nil, query.offset == 0 {
-            for _ in 0..<limits.pageCountMax {
-                guard let (name, entry) = try read(countMax: 1).children.first,
-                    try !isVisible(entry.item, in: walk)
-                else { break }
-                start = query.order.place(name, entry)[...]
-            }
-        }
-        let page = try read(countMax: countMax)
+        let page =
+            try query.order == .name || shape.isOrdered
+            ? storedPage(query, after: query.cursor?[...], countMax: countMax)
+            : sortedPage(query, after: query.cursor?[...], countMax: countMax)
         var answer = ListAnswer(childCount: shape.childCount)
-        var isLastShown = false
         for (name, entry) in page.children {
-            isLastShown = try isVisible(entry.item, in: walk)
-            guard isLastShown else { continue }
+            guard try isVisible(entry.item, in: walk) else { continue }
             answer.items.append(try info(query.folder, name, entry))
         }
         if query.wantsChanges == true { try raiseChanges(in: &answer.items) }
         if page.hasMore, let (name, entry) = page.children.last {
-            let key = query.order.place(name, entry)
-            let cursor: PageCursor =
-                isLastShown ? .shown(key[...]) : .hidden(entry.item, revision: entry.revision)
-            answer.cursor = cursor.bytes
+            answer.cursor = query.order.place(name, entry)
+        }
+        if page.children.count == shape.childCount {
+            answer.visibleCount = UInt32(answer.items.count)
+        } else if try !mayHaveHiddenItems() {
+            answer.visibleCount = shape.childCount
         }
         return answer
     }
 
-    private func place(
-        of cursor: PageCursor, in query: ListQuery
-    ) throws(Failure) -> ArraySlice<UInt8> {
-        switch cursor {
-        case .shown(let key): return key
-        case .hidden(let number, let revision, _):
-            guard let item = try row(ItemRow.self, at: keys.item(number)),
-                item.parent == query.folder,
-                case let entry = try entry(of: number, item), entry.revision == revision
-            else { throw refusal(.cursorInvalid) }
-            return query.order.place(nameKey(of: number, item), entry)[...]
+    /// Only denials hide a child of a visible folder, and they hide nothing from the owner.
+    private func mayHaveHiddenItems() throws(Failure) -> Bool {
+        guard !isOwner else { return false }
+        guard drive.grantCount ?? 0 <= limits.pageCountMax else { return true }
+        let prefix = keys.table(.grant)
+        var isFound = false
+        try scan(prefix) { (rest, value) throws(Failure) in
+            isFound = try decode(GrantRow.self, value, at: prefix + rest).role == .denied
+            return !isFound
         }
+        return isFound
     }
 
     private struct Page {
@@ -220,7 +224,13 @@ extension Transaction {
     }
 
     /// Builds a list item. In the trash, the key doesn't contain the name.
-    private func info(
+    func info(_ folder: UInt64, _ name: NameKey, _ entry: EntryRow) throws(Failure) -> ItemInfo {
+        var info = try infoWithoutStar(folder, name, entry)
+        info.isStarred = try isStarred(entry) ? true : nil
+        return info
+    }
+
+    private func infoWithoutStar(
         _ folder: UInt64, _ name: NameKey, _ entry: EntryRow
     ) throws(Failure) -> ItemInfo {
         guard folder == WellKnownItem.trash else {

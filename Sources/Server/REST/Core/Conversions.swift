@@ -39,6 +39,26 @@ extension API.Item {
             tags = details.tags
             permissions = API.Permission.allCases.filter { Role($0) <= details.role }
         }
+        sharedWith = item.collaborators?.list.map { API.Collaborator($0) }
+        hasMoreSharedWith = item.collaborators?.isComplete == false ? true : nil
+        ancestors = item.ancestors?.map { folder in
+            API.Ancestor { ($0.id, $0.name) = ("\(folder.id)", folder.name) }
+        }
+    }
+}
+
+extension API.Collaborator {
+    fileprivate init(_ collaborator: Item.Collaborator) {
+        self.init()
+        kind =
+            switch collaborator.kind {
+            case .user: .user
+            case .group: .group
+            case .domain: .domain
+            }
+        id = collaborator.id
+        name = collaborator.name
+        permission = API.Permission.allCases.last { Role($0) <= collaborator.role } ?? .read
     }
 }
 

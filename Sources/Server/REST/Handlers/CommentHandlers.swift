@@ -1,3 +1,59 @@
+internal import APIModel
+internal import Files
+internal import HTTP
+internal import Identity
+
+// Handlers for comments.
 extension RESTService {
-    static let commentRoutes: [Route] = []
+    static let commentRoutes = [
+        Route(listComments), Route(addComment), Route(editComment), Route(deleteComment),
+    ]
+
+    private func listComments(_ input: API.ListComments, _ call: Call) async throws
+        -> API.Page<API.Comment>
+    {
+        let page = try await files.comments(
+            on: call.item(input.item), PageRequest(input.paging), for: call.caller)
+        return await API.Page(page) { comment in
+            let name = await directory.name(of: comment.author)
+            return API.Comment {
+                $0.id = "\(comment.id)"
+                $0.user = "\(comment.author)"
+                $0.userName = name
+                $0.text = comment.text
+                $0.created = comment.created
+                $0.edited = comment.edited
+                $0.replyTo = comment.replyTo?.description
+            }
+        }
+    }
+
+    private func addComment(_ input: API.AddComment, _ call: Call) async throws -> API.CommentID {
+        let id = try await files.addComment(
+            input.text, on: call.item(input.item), replyingTo: input.replyTo.map(Self.comment),
+            for: call.caller)
+        return API.CommentID { $0.id = "\(id)" }
+    }
+
+    private func editComment(_ input: API.EditComment, _ call: Call) async throws -> API.CommentID {
+        let id = try Self.comment(input.comment)
+        try await files.editComment(
+            id, on: call.item(input.item), text: input.text, for: call.caller)
+        return API.CommentID { $0.id = "\(id)" }
+    }
+
+    private func deleteComment(_ input: API.DeleteComment, _ call: Call) async throws
+        -> API.NoContent
+    {
+        try await files.deleteComment(
+            Self.comment(input.comment), on: call.item(input.item), for: call.caller)
+        return API.NoContent()
+    }
+
+    private static func comment(_ id: String) throws -> UInt64 {
+        guard let number = UInt64(id) else {
+            throw HTTPError(status: 404, code: "no_comment", message: "\(id) is not a comment id")
+        }
+        return number
+    }
 }

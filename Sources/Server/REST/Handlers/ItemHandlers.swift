@@ -1,14 +1,118 @@
 internal import APIModel
 internal import Files
 
-// Handlers for files and folders.
+// Handlers for files, folders and the trash.
 extension RESTService {
-    static let itemRoutes = [Route(createFolder)]
+    static let itemRoutes = [
+        Route(findItem), Route(getItem), Route(updateItem), Route(createFolder), Route(listFolder),
+        Route(deleteItem), Route(restoreItem), Route(listTrash), Route(listSharedTrash),
+        Route(emptyTrash),
+    ]
+
+    private func findItem(_ input: API.FindItem, _ call: Call) async throws -> API.Item {
+        let get = API.GetItem {
+            ($0.id, $0.path, $0.includesAncestors) = ("root", input.path, input.includesAncestors)
+        }
+        return try await getItem(get, call)
+    }
+
+    private func getItem(_ input: API.GetItem, _ call: Call) async throws -> API.Item {
+        let path = (input.path ?? "").utf8.split(separator: UInt8(ascii: "/"))
+        return await describe(
+            try await files.item(
+                call.item(input.id), path: path.map { String(decoding: $0, as: UTF8.self) },
+                including: input.includesAncestors == true
+                    ? [.ancestors, .collaborators] : .collaborators, for: call.caller))
+    }
+
+    private func updateItem(_ input: API.UpdateItem, _ call: Call) async throws -> API.Item {
+        let update = ItemUpdate(
+            name: input.name, parent: try input.parent.map(call.item),
+            description: input.description, tags: input.tags, isStarred: input.isStarred,
+            modified: input.modified, mediaType: input.mediaType?.text, mode: input.mode?.bits)
+        let item = try await files.update(
+            call.item(input.id), update, if: Precondition(input.conditions, of: call.request),
+            for: call.caller)
+        return await describe(ifVisible: item, call)
+    }
+
+    /// The response has no body if the caller can't see the item after a change.
+    private func describe(ifVisible item: Item?, _ call: Call) async -> API.Item {
+        guard let item else {
+            call.status = 204
+            return API.Item()
+        }
+        return await describe(item)
+    }
 
     private func createFolder(_ input: API.CreateFolder, _ call: Call) async throws -> API.Item {
         await describe(
             try await files.createFolder(
                 input.name, in: call.item(input.parent), modified: input.modified,
                 mode: input.mode?.bits, for: call.caller))
+    }
+
+    private func listFolder(_ input: API.ListFolder, _ call: Call) async throws
+        -> API.Page<API.Item>
+    {
+        var page = await describe(
+            try await files.list(
+                call.item(input.id), by: ItemOrder(input.sorting), PageRequest(input.paging),
+                pageNumber: input.page ?? 1, for: call.caller))
+        page.page = input.page
+        return page
+    }
+
+    // MARK: The trash
+
+    private func deleteItem(_ input: API.DeleteItem, _ call: Call) async throws -> API.NoContent {
+        let id = try call.item(input.id)
+        let precondition = try Precondition(input.conditions, of: call.request)
+        if input.isPermanent == true {
+            try await files.delete(id, if: precondition, for: call.caller)
+        } else {
+            try await files.trash(id, if: precondition, for: call.caller)
+        }
+        return API.NoContent()
+    }
+
+    private func restoreItem(_ input: API.RestoreItem, _ call: Call) async throws -> API.Item {
+        let item = try await files.restore(
+            call.item(input.id), to: input.parent.map(call.item), for: call.caller)
+        return await describe(ifVisible: item, call)
+    }
+
+    private func listTrash(_ input: API.ListTrash, _ call: Call) async throws -> API.Page<API.Item>
+    {
+        var page = await describe(
+            try await files.listTrash(
+                by: ItemOrder(input.sorting), PageRequest(input.paging),
+                pageNumber: input.page ?? 1, for: call.caller))
+        page.page = input.page
+        return page
+    }
+
+    private func listSharedTrash(_ input: API.ListSharedTrash, _ call: Call) async throws
+        -> API.Page<API.Item>
+    {
+        await describe(try await files.listSharedTrash(PageRequest(input.paging), for: call.caller))
+    }
+
+    private func emptyTrash(_: API.EmptyTrash, _ call: Call) async throws -> API.NoContent {
+        try await files.emptyTrash(for: call.caller)
+        return API.NoContent()
+    }
+}
+
+extension ItemOrder {
+    init(_ sorting: API.Sorting) {
+        let key: Key =
+            switch sorting.key {
+            case .name, nil: .name
+            case .size: .size
+            case .time: .time
+            case .type: .type
+            }
+        self.init(key, isDescending: sorting.order == .desc)
     }
 }

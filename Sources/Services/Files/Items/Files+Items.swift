@@ -2,16 +2,64 @@ package import Identity
 internal import Schema
 package import World
 
+/// The parts of an item that cost extra reads.
+package struct ItemExtras: OptionSet, Sendable {
+    package let rawValue: Int
+
+    package static let ancestors = ItemExtras(rawValue: 1)
+    package static let collaborators = ItemExtras(rawValue: 2)
+
+    package init(rawValue: Int) { self.rawValue = rawValue }
+}
+
 // Reading and changing single items.
 extension Files {
     /// Returns the item, or with `path` the item at that path below it.
-    package func item(_ id: ItemID, path: [String] = [], for caller: Caller) async throws -> Item {
+    package func item(
+        _ id: ItemID, path: [String] = [], including extras: ItemExtras = [], for caller: Caller
+    ) async throws -> Item {
+        let text = path.joined(separator: "/")
+        let notFound = ServiceError(.notFound, "no_item", "no such file or folder: /\(text)")
+        guard text.utf8.count <= Self.pathByteCountMax else { throw DriveError(code: .noItem) }
         let stat = StatQuery(
-            item: id.number, path: path.isEmpty ? nil : path.joined(separator: "/"))
-        guard case .stat(let answer) = try await query(.stat(stat), in: id.drive, caller) else {
-            throw ServiceError.unexpectedAnswer
+            item: id.number, path: path.isEmpty ? nil : text,
+            wantsAncestors: extras.contains(.ancestors) ? true : nil,
+            wantsCollaborators: extras.contains(.collaborators) ? true : nil)
+        let found: DriveQueryAnswerAnswer
+        do { found = try await query(.stat(stat), in: id.drive, caller) } catch let error
+            as DriveError where [.noItem, .noDrive].contains(error.code) && !path.isEmpty
+        {
+            throw notFound
         }
-        return Item(answer, in: id.drive)
+        guard case .stat(let answer) = found else { throw ServiceError.unexpectedAnswer }
+        var item = await item(answer, in: id.drive)
+        if extras.contains(.ancestors) {
+            item.ancestors = answer.ancestors.map {
+                (ItemID(drive: id.drive, number: $0.item), $0.name)
+            }
+        }
+        return item
+    }
+
+    /// No item has a longer path.
+    private static let pathByteCountMax = 32 << 10
+
+    /// Converts an answer, and looks up the names of its collaborators.
+    func item(_ answer: StatAnswer, in drive: DriveID) async -> Item {
+        var item = Item(answer, in: drive)
+        guard let found = answer.collaborators else { return item }
+        var list: [Item.Collaborator] = []
+        for info in found.items {
+            let principal = info.principal
+            list.append(
+                Item.Collaborator(
+                    kind: principal.kind == .user
+                        ? .user : principal.kind == .group ? .group : .domain,
+                    id: principal.domain ?? "\(principal.number ?? 0)",
+                    name: await directory.name(of: principal), role: Role(info.role)))
+        }
+        item.collaborators = (list, !found.isCut)
+        return item
     }
 
     package func createFolder(
@@ -27,5 +75,26 @@ extension Files {
             throw ServiceError.unexpectedAnswer
         }
         return folder
+    }
+
+    /// Applies all changes or none. Returns nil if the caller can no longer see the item.
+    @discardableResult
+    package func update(
+        _ id: ItemID, _ update: ItemUpdate, if precondition: Precondition = Precondition(),
+        for caller: Caller
+    ) async throws -> Item? {
+        try update.checkLengths()
+        if let parent = update.parent, parent.drive != id.drive {
+            throw ServiceError(.invalid, "cross_drive", "the item can't move to another drive")
+        }
+        var operations = update.actions(on: id).map { DriveOperation(action: $0) }
+        guard !operations.isEmpty else {
+            return try await item(id, including: .collaborators, for: caller)
+        }
+        operations[0].expectations = precondition.expectations(of: id)
+        operations[operations.count - 1].wantsOutcome = true
+        let answer = try await change(operations, in: id.drive, caller, request: caller.request)
+        guard let stat = answer.results.last?.stat else { return nil }
+        return await item(stat, in: id.drive)
     }
 }

@@ -24,9 +24,20 @@ package struct Item: Sendable {
         package let role: Role
     }
 
+    /// A user, group or domain that shares give access to the item.
+    package struct Collaborator: Sendable {
+        package enum Kind: Sendable { case user, group, domain }
+
+        package let kind: Kind
+        /// The number of a user or a group, or the name of a domain.
+        package let id: String
+        package let name: String
+        package let role: Role
+    }
+
     package let id: ItemID
     package let name: String
-    /// Nil for a root, and if the caller can't see the folder.
+    /// Nil for a root. The caller may be unable to see this folder.
     package let parent: ItemID?
     package let created: WallTime
     package let modified: WallTime
@@ -45,6 +56,10 @@ package struct Item: Sendable {
     /// In search results: the path from the topmost folder that the caller can see.
     package internal(set) var path: String?
     package internal(set) var details: Details?
+    /// The folders above the item that the caller can see, from the top. Nil unless requested.
+    package internal(set) var ancestors: [(id: ItemID, name: String)]?
+    /// The collaborators that the caller may know of. Nil unless requested.
+    package internal(set) var collaborators: (list: [Collaborator], isComplete: Bool)?
     /// Whether the save that returned this item made a conflicted copy.
     package internal(set) var isConflict = false
 
@@ -66,6 +81,7 @@ package struct Item: Sendable {
         trashed = info.trashed.map {
             (WallTime(stored: $0.time), ItemID(drive: drive, number: $0.parent))
         }
+        isStarred = info.isStarred == true
         path = info.path.map { "/" + $0 }
     }
 

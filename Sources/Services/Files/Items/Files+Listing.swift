@@ -1,0 +1,73 @@
+internal import Drive
+package import Identity
+internal import Schema
+
+/// The order of a folder's listing.
+package struct ItemOrder: Sendable {
+    package enum Key: Sendable { case name, size, time, type }
+
+    package var key: Key
+    package var isDescending: Bool
+
+    package init(_ key: Key = .name, isDescending: Bool = false) {
+        self.key = key
+        self.isDescending = isDescending
+    }
+
+    var stored: ListOrder {
+        switch key {
+        case .name: .name
+        case .size: .size
+        case .time: .time
+        case .type: .type
+        }
+    }
+}
+
+// Listing folders.
+extension Files {
+    /// Lists the children that the caller can see. `pageNumber` counts from 1, and selects a page
+    /// without a cursor. It takes a query for every 10,000 children before that page.
+    package func list(
+        _ folder: ItemID, by order: ItemOrder = ItemOrder(), _ page: PageRequest = PageRequest(),
+        pageNumber: Int = 1, for caller: Caller
+    ) async throws -> Page<Item> {
+        let scope = CursorScope(
+            "list", [folder, order.stored.rawValue, order.isDescending], for: caller)
+        guard page.cursor == nil || pageNumber == 1 else { throw DriveError(code: .cursorInvalid) }
+        let question = ListQuery(
+            folder: folder.number, order: order.stored, isDescending: order.isDescending,
+            countMax: UInt32(clamping: page.limit),
+            cursor: try await position(of: page.cursor, in: scope))
+        let answer = try await list(
+            question, skipping: (pageNumber - 1) * page.limit, in: folder.drive, caller)
+        return Page(
+            elements: answer.items.map { Item($0, in: folder.drive) },
+            cursor: try await cursor(at: answer.cursor, in: scope),
+            total: answer.visibleCount.map { Int($0) })
+    }
+
+    /// Skips in steps of bounded length, each of which returns the position for the next.
+    private func list(
+        _ question: ListQuery, skipping offset: Int, in drive: DriveID, _ caller: Caller
+    ) async throws -> ListAnswer {
+        func ask(_ question: ListQuery) async throws -> ListAnswer {
+            guard case .list(let answer) = try await query(.list(question), in: drive, caller)
+            else { throw ServiceError.unexpectedAnswer }
+            return answer
+        }
+        var (question, rest) = (question, offset)
+        while rest > Limits.skippedCountMax {
+            var step = question
+            (step.skippedCount, step.countMax) = (Limits.skippedCountMax - 1, 1)
+            let answer = try await ask(step)
+            guard let position = answer.cursor, offset < answer.childCount else {
+                return ListAnswer(childCount: answer.childCount, visibleCount: answer.visibleCount)
+            }
+            question.cursor = position
+            rest -= Int(Limits.skippedCountMax)
+        }
+        if rest > 0 { question.skippedCount = UInt32(rest) }
+        return try await ask(question)
+    }
+}
