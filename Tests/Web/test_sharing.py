@@ -11,7 +11,7 @@ def copied_link(page):
     return page.evaluate("() => navigator.clipboard.readText()")
 
 
-def test_a_link_takes_two_clicks_and_needs_no_account(open_page, anna, folder):
+def test_a_link_is_created_only_on_request_and_needs_no_account(open_page, anna, folder):
     inner = anna.create_folder("Plans", folder)
     deep = anna.create_folder("Deep", inner)
     anna.put(inner, "plan.md", b"# The plan")
@@ -19,6 +19,9 @@ def test_a_link_takes_two_clicks_and_needs_no_account(open_page, anna, folder):
     page = open_page(f"/drive/folder/{folder}", permissions=["clipboard-read", "clipboard-write"])
     row(page, "Plans").click(button="right")
     page.get_by_role("menuitem", name="Copy link").click()
+    expect(page.get_by_role("heading", name="Create a public link")).to_be_visible()
+    assert anna.api("GET", f"shares?resource_id={inner}")["items"] == []
+    page.get_by_role("button", name="Create and copy link").click()
     guest = open_page(copied_link(page), user=None)
     expect(guest.get_by_role("heading", name="Plans")).to_be_visible()
     assert names(guest) == ["Deep", "plan.md"]
@@ -75,13 +78,32 @@ def test_a_link_is_reused_when_it_is_copied_again(open_page, anna, folder):
     file = anna.put(folder, "plan.txt", b"plan")
     row(page, "plan.txt").click()
     links = []
-    for _ in range(2):
+    for is_new in (True, False):
         page.keyboard.press("Alt+l")
+        if is_new:
+            page.get_by_role("button", name="Create and copy link").click()
         page.get_by_text("Link copied. Anyone with the link can view.").wait_for()
         links.append(page.evaluate("navigator.clipboard.readText()"))
         page.get_by_role("button", name="Close").click()
     assert links[0] == links[1] and links[0].startswith("https:")
     assert len(anna.api("GET", f"shares?resource_id={file}")["items"]) == 1
+
+
+def test_the_owner_sees_the_log_of_a_link_and_the_audit_trail(open_page, anna, folder):
+    file = anna.put(folder, "logged.txt", b"text")
+    link = anna.api("POST", "shares/public", {"resource_id": file})
+    guest = open_page(link["share_link"], user=None)
+    with guest.expect_download():
+        guest.get_by_role("button", name="Download").click()
+    page = open_page(f"/drive/folder/{folder}")
+    row(page, "logged.txt").click()
+    page.keyboard.press("Alt+a")
+    page.get_by_role("button", name="Anyone with the link: Viewer").click()
+    page.get_by_role("menuitem", name="Access log").click()
+    expect(page.get_by_text("A guest downloaded from “logged.txt”").first).to_be_visible()
+    page = open_page("/drive/settings")
+    page.get_by_role("button", name="Show audit trail").click()
+    expect(page.get_by_text("created or changed a link to “logged.txt”")).to_be_visible()
 
 
 def test_an_editor_can_change_a_shared_folder_until_access_is_removed(open_page, anna, bob, folder):

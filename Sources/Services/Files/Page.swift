@@ -53,7 +53,7 @@ extension Files {
     }
 
     func position(of cursor: String?, in scope: CursorScope) async throws -> [UInt8]? {
-        guard let cursor else { return nil }
+        guard let cursor, !cursor.isEmpty else { return nil }
         guard let sealed = Base64URL.decode(cursor),
             let bytes = try await authenticator.sealer().open(sealed, context: scope.context),
             let end = bytes.lastIndex(of: 1)

@@ -49,8 +49,8 @@ extension APIClient {
         description: "this link only accepts files, without subfolders; use `cairn put FILE LINK`")
 
     /// The items that others share with the user.
-    package func sharedItems() throws -> [RemoteItem] {
-        let found = try knownSharedItems ?? items(of: "shared-with-me")
+    package func sharedItems() throws -> [API.IncomingShare] {
+        let found = try knownSharedItems ?? list(API.ListSharedWithMe())
         knownSharedItems = found
         return found
     }
@@ -63,9 +63,9 @@ extension APIClient {
         return RemotePath("\(user):\(item.name)")
     }
 
-    private func sharedItem(named name: String, by user: String) throws -> RemoteItem {
+    private func sharedItem(named name: String, by user: String) throws -> API.IncomingShare {
         let found = try sharedItems().filter {
-            $0.name == name && $0.json["shared_by_user"]?.string == user
+            $0.name == name && $0.sharedByUser == user
         }
         guard let item = found.first else {
             throw Refused(

@@ -15,7 +15,7 @@ package final class APIClient: @unchecked Sendable {
     private let folder = UserConfigFolder()
     private var isLearning = false
     /// The cached result of `sharedItems`.
-    var knownSharedItems: [RemoteItem]?
+    var knownSharedItems: [API.IncomingShare]?
 
     var link: PublicLinkSession? { login.link }
     /// False for the guest of a public link.

@@ -1,4 +1,4 @@
-internal import JSON
+internal import APIModel
 
 /// The address of a public link: `https://HOST/s/CODE`.
 package struct PublicLinkURL: Equatable, Sendable {
@@ -45,20 +45,20 @@ extension Login {
         var guest = self
         (guest.gateway, guest.token, guest.name) = (address.gateway, "", nil)
         let client = try APIClient(guest)
-        let path = "links/\(address.code)"
-        var keyHeader: [String] = []
-        var answer = try client.ask("GET", path)
-        if answer["needs_password"]?.boolean == true {
-            let body = object([("password", .string(try password()))])
-            guard let key = try client.ask("POST", path + "/open", body)["key"]?.string,
-                PublicLinkURL.isToken(key)
-            else { throw APIClient.Refused.malformed }
-            keyHeader = ["Cairn-Link-Key: \(key)"]
-            answer = try APIClient.value(of: client.send("GET", path, .none, keyHeader))
+        var request = API.GetLink { $0.code = address.code }
+        var link = try client.call(request)
+        if link.needsPassword {
+            let entered = try password()
+            let open = API.OpenLink { ($0.code, $0.password) = (address.code, entered) }
+            let key = try client.call(open).key
+            guard PublicLinkURL.isToken(key) else { throw APIClient.Refused.malformed }
+            request.key = key
+            link = try client.call(request)
         }
+        let keyHeader = request.key.map { ["Cairn-Link-Key: \($0)"] } ?? []
         guest.link = PublicLinkSession(
             address: address, headers: ["Cairn-Link: \(address.code)"] + keyHeader,
-            item: try RemoteItem(answer), isUploadOnly: answer["permission"]?.string == "upload")
+            item: try RemoteItem(link.json), isUploadOnly: link.permission == .upload)
         return guest
     }
 }

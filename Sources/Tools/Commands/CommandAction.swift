@@ -11,4 +11,5 @@ package struct CommandAction: Sendable {
 package let clientCommands: [Command<CommandAction>] = [
     FileCommands.commands,
     SharingCommands.commands,
+    AuditCommands.commands,
 ].flatMap(\.self)

@@ -1,3 +1,4 @@
+internal import APIModel
 internal import Client
 internal import CommandLine
 internal import JSON
@@ -11,7 +12,8 @@ struct SharingCommands {
         help: "The users to share with, or group:NAME or domain:NAME.", reach: .flag)
     private static let permission = Key(
         "permission", .choice("PERMISSION"), default: Permission.read,
-        help: "The access to grant. With upload, a link accepts files and shows none.", reach: .flag
+        help: "The access to grant: read (viewer), comment (commenter), write (editor), owner or "
+            + "none. With upload, a link accepts files and shows none.", reach: .flag
     )
     private static let expires = Key(
         optional: "expires", .time,
@@ -38,7 +40,18 @@ struct SharingCommands {
         reach: .flag)
 
     private enum Permission: String, CaseIterable, Sendable {
-        case read, comment, write, owner, none, upload
+        case read, viewer, comment, commenter, write, editor, owner, none, upload
+
+        var value: API.SharePermission {
+            switch self {
+            case .read, .viewer: .read
+            case .comment, .commenter: .comment
+            case .write, .editor: .write
+            case .owner: .owner
+            case .none: .denied
+            case .upload: .upload
+            }
+        }
     }
 
     static let commands =
@@ -107,110 +120,95 @@ struct SharingCommands {
 
     func listShares() throws { try settings[Self.byMe] ? listSharedByMe() : listShared() }
 
-    private var expiry: String? {
-        settings[Self.expires]?.expiry(from: SystemClock.shared.wallTime()).text
+    private var expiry: WallTime? {
+        settings[Self.expires]?.expiry(from: SystemClock.shared.wallTime())
     }
 
     /// Revokes the item's shares with `names`. Revokes nothing if any name lacks a direct share.
     private func revokeShares(_ names: [String], on item: RemoteItem) throws {
-        let shares = try client.ask("GET", "shares?resource_id=\(item.id)")["items"]?.items ?? []
+        let shares = try client.call(API.ListShares { $0.item = item.id }).items
         var ids: Set<String> = []
         for name in names {
-            var found = shares.filter {
-                $0["name"]?.string == name || $0["share_id"]?.string == name
-            }
-            if found.isEmpty, name == "link" {
-                found = shares.filter { $0["kind"]?.string == name }
-            }
-            let own = found.filter { $0["resource_id"]?.string == item.id }
+            var found = shares.filter { $0.name == name || $0.id == name }
+            if found.isEmpty, name == "link" { found = shares.filter { $0.kind == .link } }
+            let own = found.filter { $0.item == item.id }
             guard !own.isEmpty else {
-                let folder = found.first?["resource_name"]?.string
                 throw FileCommandError(
-                    folder.map {
+                    found.first?.itemName.map {
                         "the share for \(name) is on the folder \"\($0)\"; revoke it there"
                     }
                         ?? "there is no share for \(name); `cairn share PATH` lists the shares")
             }
-            ids.formUnion(own.compactMap { $0["share_id"]?.string })
+            ids.formUnion(own.map(\.id))
         }
-        for id in ids.sorted() { try client.ask("DELETE", "shares/\(id)") }
+        for id in ids.sorted() { try client.call(API.RevokeShare { $0.id = id }) }
     }
 
     private func share(_ item: RemoteItem) throws {
         if let names = settings[Self.revoke] { try revokeShares(names, on: item) }
         if let names = settings[Self.with] {
-            var body: [(String, JSONValue.Content)] = [
-                ("resource_id", .string(item.id)),
-                ("share_with", array(names.map { JSONValue(.string($0)) })),
-                ("permission", .string(settings[Self.permission].rawValue)),
-            ]
-            if let expiry { body.append(("expiry", .string(expiry))) }
-            _ = try client.ask("POST", "shares", object(body))
+            try client.call(
+                API.CreateShares {
+                    ($0.item, $0.recipients) = (item.id, names)
+                    ($0.permission, $0.expires) = (settings[Self.permission].value, expiry)
+                })
         }
-        let answer = try client.ask("GET", "shares?resource_id=\(item.id)")
+        let access = try client.call(API.ListShares { $0.item = item.id })
         var table = Table(["who", "permission", "shared item", "expires", "id"])
-        table.add([answer["owner"]?["name"]?.string ?? "?", "owner", item.name, "", ""])
-        for share in answer["items"]?.items ?? [] {
+        table.add([access.owner.name, "owner", item.name, "", ""])
+        for share in access.items {
             table.add([
-                share["name"]?.string ?? "?", share["permission"]?.string ?? "?",
-                share["resource_name"]?.string ?? "-",
-                secondsText(share["expires_at"]?.string ?? ""),
-                share["share_id"]?.string ?? "",
+                share.name, share.permission.label, share.itemName ?? "-",
+                share.expires?.text ?? "", share.id,
             ])
         }
-        settings.say(table.text, answer)
+        settings.say(table.text, access.json)
+        if access.isTruncated, !settings[Terminal.json] {
+            Terminal.say("More shares are inherited; list those of the parent folder.\n")
+        }
     }
 
     private func makeLink(to item: RemoteItem) throws {
-        var body: [(String, JSONValue.Content)] = [
-            ("resource_id", .string(item.id)),
-            ("permission", .string(settings[Self.permission].rawValue)),
-        ]
-        if let expiry { body.append(("expiry", .string(expiry))) }
-        if let password = settings[Self.linkPassword] {
-            body.append(("password", .string(password)))
-        }
-        if let count = settings[Self.downloads] { body.append(("download_limit", number(count))) }
-        let answer = try client.ask("POST", "shares/public", object(body))
-        settings.say(Terminal.escaped(answer["share_link"]?.string ?? ""), answer)
+        let link = try client.call(
+            API.CreateLink {
+                ($0.item, $0.expires) = (item.id, expiry)
+                $0.permission = settings[Self.permission].value
+                $0.password = settings[Self.linkPassword]
+                $0.downloadLimit = settings[Self.downloads]
+            })
+        settings.say(Terminal.escaped(link.url), link.json)
     }
 
     private func listShared() throws {
-        let items = try client.sharedItems()
-        let paths = items.map { "\($0.json["shared_by_user"]?.string ?? "?"):\($0.name)" }
+        let shares = try client.sharedItems()
+        let paths = shares.map { "\($0.sharedByUser ?? "?"):\($0.name)" }
+        let counts = Dictionary(paths.map { ($0, 1) }, uniquingKeysWith: +)
         var table = Table(["path", "permission", "expires", "id"])
         var json: [JSONValue] = []
-        for (item, named) in zip(items, paths) {
-            let path = paths.count(where: { $0 == named }) == 1 ? named : "id:\(item.id)"
+        for (share, named) in zip(shares, paths) {
             table.add([
-                named + (item.isFolder ? "/" : ""), item.json["permission"]?.string ?? "?",
-                secondsText(item.json["expires_at"]?.string ?? ""), "id:\(item.id)",
+                named + (share.kind == .folder ? "/" : ""), share.permission.label,
+                share.expires?.text ?? "", "id:\(share.id)",
             ])
-            json.append(item.answer(adding: "full_path", path))
+            guard case .object(let members) = share.json.content else { continue }
+            let path = counts[named] == 1 ? named : "id:\(share.id)"
+            json.append(JSONValue(.object(members + [JSONMember("full_path", path.json)])))
         }
         settings.say(table.text, object([("items", array(json))]))
     }
 
     private func listSharedByMe() throws {
-        var items: [JSONValue] = []
-        var cursor: String? = ""
-        while let page = cursor {
-            let answer = try client.ask("GET", "shared-by-me?limit=1000&cursor=\(page)")
-            items += answer["items"]?.items ?? []
-            cursor = answer["cursor"]?.string
-        }
+        let items = try client.list(API.ListSharedByMe())
         var table = Table(["name", "who", "permission", "expires", "id"])
-        for item in items {
-            for share in item["shares"]?.items ?? [] {
+        for shared in items {
+            for share in shared.shares {
                 table.add([
-                    item["name"]?.string ?? "?", share["name"]?.string ?? "?",
-                    share["permission"]?.string ?? "?",
-                    secondsText(share["expires_at"]?.string ?? ""),
-                    share["share_id"]?.string ?? "",
+                    shared.item.name, share.name, share.permission.label,
+                    share.expires?.text ?? "", share.id,
                 ])
             }
         }
-        settings.say(table.text, object([("items", array(items))]))
+        settings.say(table.text, object([("items", items.json.content)]))
     }
 
     func search() throws {
@@ -239,4 +237,9 @@ struct SharingCommands {
             Terminal.say("There are more than \(limit) results; add words, or raise --limit.\n")
         }
     }
+}
+
+extension API.SharePermission {
+    /// The API's word, and the web page's word if that is another one: `write (editor)`.
+    var label: String { rawValue + (roleName.map { " (\($0))" } ?? "") }
 }

@@ -3,6 +3,7 @@
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { timeText } from "../base/format.js";
+import { openAuditLog } from "../sharing/audit-log.js";
 import { drawQRCode } from "./qr-code.js";
 
 const themeNames = { system: "System", light: "Light", dark: "Dark" };
@@ -30,6 +31,7 @@ customElements.define(
                 h("section", {}, h("h2", {}, "Two-factor authentication"), this.secondFactor),
                 h("section", {}, h("h2", {}, "Active sessions"), this.sessions),
                 h("section", {}, h("h2", {}, "Linked devices"), this.devices),
+                this.#auditSection(),
                 h(
                     "section",
                     {},
@@ -173,6 +175,17 @@ customElements.define(
                         this.#showSecondFactor();
                     },
                 ));
+        }
+
+        #auditSection() {
+            const onclick = () => openAuditLog("Audit trail", "audit", this.host.api);
+            return h(
+                "section",
+                {},
+                h("h2", {}, "Audit trail"),
+                h("p.hint", {}, "See who has shared or permanently deleted your files, and when."),
+                h("button.command.outlined", { type: "button", onclick }, "Show audit trail"),
+            );
         }
 
         async #showDevices() {

@@ -1,6 +1,7 @@
 // The share dialog, and the commands for public links.
 import { accessText, effectiveShares, permissionPhrases } from "./access.js";
 import { nameOfShare, recipientOfShare, roleNames } from "./access.js";
+import { openAuditLog } from "./audit-log.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { errorMessage } from "../api/request.js";
 import { defineCommands } from "../base/commands.js";
@@ -96,28 +97,37 @@ async function createLink(item, options) {
     return share;
 }
 
-// Creates a new link if `options` are given. Otherwise an existing link is reused if possible.
-async function copyLink(item, options = null) {
-    let known = null;
-    const found = (async () => {
-        known = options ? null : await knownLink(item);
-        return known ?? await createLink(item, options);
-    })();
+function linkCopiedText({ has_password, permission }) {
+    const audience = has_password ? "Anyone with the link and password" : "Anyone with the link";
+    return `Link copied. ${audience} ${permissionPhrases[permission]}.`;
+}
+
+// Copies an existing link. A new link makes the item public, so the user has to confirm it.
+async function copyLink(item, oncreated = () => {}) {
+    const known = knownLink(item);
+    const url = known.then((share) =>
+        share ? loadPreference("links", {})[share.share_id] : Promise.reject(new Error("no link"))
+    );
+    const copied = copyText(url).catch(() => false);
     try {
-        const url = found.then(({ share_id }) => loadPreference("links", {})[share_id]);
-        if (!await copyText(url)) return;
-        const share = await found;
-        const audience = options?.password
-            ? "Anyone with the link and password"
-            : "Anyone with the link";
+        const share = await known;
+        if (!share) openLinkSettings(item, oncreated);
+        else if (await copied) showToast(linkCopiedText(share));
+    } catch (error) {
+        showError("Couldn't copy the link.", error);
+    }
+}
+
+async function createAndCopyLink(item, options) {
+    const created = createLink(item, options);
+    try {
+        if (!await copyText(created.then((share) => share.share_link))) return;
+        const share = await created;
         const undo = () =>
             api("DELETE", `shares/${share.share_id}`).catch((error) =>
                 showError("Couldn't delete the link.", error)
             );
-        showToast(
-            `Link copied. ${audience} ${permissionPhrases[share.permission]}.`,
-            known ? null : { title: "Undo", run: undo },
-        );
+        showToast(linkCopiedText(share), { title: "Undo", run: undo });
     } catch (error) {
         showError("Couldn't create a link.", error);
     }
@@ -125,9 +135,10 @@ async function copyLink(item, options = null) {
 
 // Asks for the link's settings, then creates and copies it.
 function openLinkSettings(item, oncreated) {
-    openDialog(`Link settings for “${item.name}”`, (close) =>
+    openDialog(`Create a public link to “${item.name}”`, (close) =>
         form(
             [
+                h("p", {}, "A public link works for anyone who has it, without signing in."),
                 h(
                     "label.field",
                     {},
@@ -168,7 +179,7 @@ function openLinkSettings(item, oncreated) {
             "Create and copy link",
             async ({ permission, days, password, limit }) => {
                 close();
-                await copyLink(item, {
+                await createAndCopyLink(item, {
                     permission,
                     expiry: expiryAfter(days),
                     ...(password && { password }),
@@ -201,13 +212,14 @@ export function openSharing(item) {
     const show = async () => {
         try {
             const access = await api("GET", `shares?resource_id=${item.file_id}`);
+            const isOwnDrive = access.owner.user_id === state.user?.user_id;
             summary.replaceChildren(
                 icon(access.items.length > 0 ? "people" : "lock"),
                 accessText(access, state.user?.display_name),
             );
             replaceKeepingFocus(
                 list,
-                effectiveShares(access.items).map((share) => shareRow(share, item, show)),
+                effectiveShares(access.items).map((share) => shareRow(share, item, isOwnDrive, show)),
             );
         } catch (error) {
             summary.textContent = errorMessage(error);
@@ -222,7 +234,7 @@ export function openSharing(item) {
             {},
             h(
                 "button.primary",
-                { type: "button", onclick: () => copyLink(item).then(show) },
+                { type: "button", onclick: () => copyLink(item, show) },
                 icon("link"),
                 "Copy link",
             ),
@@ -281,7 +293,7 @@ function peopleForm(item, onshared) {
     );
 }
 
-function shareRow(share, item, onchanged) {
+function shareRow(share, item, isOwnDrive, onchanged) {
     const isInherited = share.resource_id !== item.file_id;
     const isLink = share.kind === "link";
     const change = async (method, body, path = `shares/${share.share_id}`) => {
@@ -327,6 +339,11 @@ function shareRow(share, item, onchanged) {
         null,
         isLink && share.share_id in loadPreference("links", {}) &&
         { title: "Copy link", icon: "link", run: () => copyKnownLink(share) },
+        isLink && isOwnDrive && hasRoute("GET shares/{}/log") &&
+        {
+            title: "Access log",
+            run: () => openAuditLog("Access log", `shares/${share.share_id}/log`, api),
+        },
         isLink &&
         {
             title: share.is_disabled ? "Enable link" : "Disable link",

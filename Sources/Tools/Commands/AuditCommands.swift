@@ -1,0 +1,55 @@
+internal import APIModel
+internal import Client
+internal import CommandLine
+internal import JSON
+internal import World
+
+/// The command that shows a drive's audit trail, or the access log of a public link.
+struct AuditCommands {
+    private static let link = Key(
+        optional: "link", .string,
+        help: "List the downloads through this link instead. `cairn shared --by-me` shows its ID.",
+        reach: .flag)
+    private static let limit = Key(
+        "limit", .integer(1...1_000_000), default: 50, help: "The maximum number of entries.",
+        reach: .flag)
+
+    static let commands = [
+        Command<CommandAction>(
+            "audit", summary: "List the changes of access and the deletions in your drive.",
+            discussion: "The newest entry comes first. Only permanent deletions are listed.",
+            sections: [HelpSection("Options", [link, limit]), FileCommands.connection],
+            action: CommandAction { try list($0) }
+        ).listed(under: "Sharing commands")
+    ]
+
+    private static func list(_ settings: Settings) throws {
+        let client = try APIClient(FileCommands.login(settings))
+        client.refreshGateways()
+        let limit = settings[limit]
+        // One entry beyond the limit tells whether there are more.
+        let found =
+            if let id = settings[link] {
+                try client.list(API.ListLinkLog { $0.id = id }, limit: limit + 1)
+            } else {
+                try client.list(API.ListAuditTrail(), limit: limit + 1)
+            }
+        let (events, hasMore) = (Array(found.prefix(limit)), found.count > limit)
+        var table = Table(["time", "who", "from", "action", "item", "details"])
+        for event in events {
+            let details = [
+                event.recipient, event.permission?.label, event.version.map { "version \($0)" },
+                event.affectedDevice.map { "device \($0)" },
+            ]
+            table.add([
+                event.time.text, event.userName, event.address ?? "", event.action.rawValue,
+                event.itemName ?? "", details.compactMap(\.self).joined(separator: ", "),
+            ])
+        }
+        settings.say(
+            table.text, object([("items", events.json.content), ("has_more", .boolean(hasMore))]))
+        if hasMore, !settings[Terminal.json] {
+            Terminal.say("There are more than \(limit) entries; raise --limit to see them.\n")
+        }
+    }
+}
