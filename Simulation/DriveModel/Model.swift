@@ -217,6 +217,9 @@ package struct Model {
             if let version = expectation.version, version != items[number]?.versionLast ?? 0 {
                 throw Refusal(code: .changed)
             }
+            if let change = expectation.changeLast, change != items[number]?.changeLast ?? 0 {
+                throw Refusal(code: .changed)
+            }
             if !holds(expectation.conditions, for: number) { throw Refusal(code: .changed) }
         }
         switch operation.action {
@@ -474,13 +477,13 @@ package struct Model {
         let name = try free(
             checked(copy.name ?? original.name), in: parent, copy.onClash)
         try checkDepth(parent, original.height)
-        return try copyTree(original, number, to: parent, name)
+        return try copyTree(original, number, to: parent, name, isShallow: copy.isShallow == true)
     }
 
     /// Numbers are allocated folder by folder, starting with the last folder seen. Children are
     /// numbered in name order.
     private mutating func copyTree(
-        _ original: Item, _ number: UInt64, to parent: UInt64, _ name: String
+        _ original: Item, _ number: UInt64, to parent: UInt64, _ name: String, isShallow: Bool
     ) throws(Refusal) -> DriveResult {
         func plain(_ item: Item, in parent: UInt64, _ name: String) throws(Refusal) -> Item {
             var copy = Item(
@@ -508,7 +511,7 @@ package struct Model {
         }
         let first = try add(try plain(original, in: parent, name))
         var copiedCount = 1
-        var waiting = [(number, first.item ?? 0)]
+        var waiting = isShallow ? [] : [(number, first.item ?? 0)]
         while let (from, to) = waiting.popLast() {
             copiedCount += children(of: from).count
             if copiedCount > limits.copiedCountMax { throw Refusal(code: .copyTooLarge) }

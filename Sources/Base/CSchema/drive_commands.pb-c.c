@@ -1799,7 +1799,7 @@ const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__expectation__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__expectation__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1849,21 +1849,34 @@ static const ProtobufCFieldDescriptor cairn__expectation__field_descriptors[4] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    120,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__Expectation, has_change_last),
+    offsetof(Cairn__Expectation, change_last),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__expectation__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__expectation__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 120, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__expectation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__Expectation),
-  4,
+  5,
   cairn__expectation__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__expectation__number_ranges,
+  2,  cairn__expectation__number_ranges,
   (ProtobufCMessageInit) cairn__expectation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2259,7 +2272,7 @@ const ProtobufCMessageDescriptor cairn__move_item__descriptor =
   (ProtobufCMessageInit) cairn__move_item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__copy_item__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__copy_item__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2309,21 +2322,34 @@ static const ProtobufCFieldDescriptor cairn__copy_item__field_descriptors[4] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    120,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__CopyItem, has_is_shallow),
+    offsetof(Cairn__CopyItem, is_shallow),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__copy_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__copy_item__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 120, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__copy_item__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CopyItem),
-  4,
+  5,
   cairn__copy_item__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__copy_item__number_ranges,
+  2,  cairn__copy_item__number_ranges,
   (ProtobufCMessageInit) cairn__copy_item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

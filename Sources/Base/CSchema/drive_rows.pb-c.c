@@ -175,7 +175,7 @@ void   cairn__notice_row__init
   static const Cairn__NoticeRow init_value = CAIRN__NOTICE_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[24] =
+static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[25] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -465,22 +465,35 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[24] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    120,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__DriveRow, has_fees),
+    offsetof(Cairn__DriveRow, fees),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_row__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__drive_row__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 20, 14 },
-  { 0, 24 }
+  { 120, 24 },
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRow),
-  24,
+  25,
   cairn__drive_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__drive_row__number_ranges,
+  3,  cairn__drive_row__number_ranges,
   (ProtobufCMessageInit) cairn__drive_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -936,7 +949,7 @@ const ProtobufCMessageDescriptor cairn__folder_shape__descriptor =
   (ProtobufCMessageInit) cairn__folder_shape__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__details_row__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__details_row__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -974,21 +987,34 @@ static const ProtobufCFieldDescriptor cairn__details_row__field_descriptors[3] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    120,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__DetailsRow, has_fee),
+    offsetof(Cairn__DetailsRow, fee),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__details_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__details_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 120, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__details_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DetailsRow),
-  3,
+  4,
   cairn__details_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__details_row__number_ranges,
+  2,  cairn__details_row__number_ranges,
   (ProtobufCMessageInit) cairn__details_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1176,7 +1202,7 @@ const ProtobufCMessageDescriptor cairn__change_row__descriptor =
   (ProtobufCMessageInit) cairn__change_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1274,21 +1300,46 @@ static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[8] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    120,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__VersionRow, has_byte_count_shared),
+    offsetof(Cairn__VersionRow, byte_count_shared),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    121,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__VersionRow, has_fee),
+    offsetof(Cairn__VersionRow, fee),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__version_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__version_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 120, 8 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__version_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__VersionRow),
-  8,
+  10,
   cairn__version_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__version_row__number_ranges,
+  2,  cairn__version_row__number_ranges,
   (ProtobufCMessageInit) cairn__version_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1360,7 +1411,7 @@ const ProtobufCMessageDescriptor cairn__manifest_row__descriptor =
   (ProtobufCMessageInit) cairn__manifest_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[9] =
+static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1470,21 +1521,46 @@ static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[9] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    120,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__UploadMark, has_base_file),
+    offsetof(Cairn__UploadMark, base_file),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    121,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__UploadMark, has_byte_count_waived),
+    offsetof(Cairn__UploadMark, byte_count_waived),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__upload_mark__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__upload_mark__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 120, 9 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__upload_mark__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__UploadMark),
-  9,
+  11,
   cairn__upload_mark__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__upload_mark__number_ranges,
+  2,  cairn__upload_mark__number_ranges,
   (ProtobufCMessageInit) cairn__upload_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2124,7 +2200,7 @@ const ProtobufCMessageDescriptor cairn__delivery_row__descriptor =
   (ProtobufCMessageInit) cairn__delivery_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__link_row__field_descriptors[11] =
+static const ProtobufCFieldDescriptor cairn__link_row__field_descriptors[12] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2258,25 +2334,38 @@ static const ProtobufCFieldDescriptor cairn__link_row__field_descriptors[11] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    120,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__LinkRow, has_fee),
+    offsetof(Cairn__LinkRow, fee),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__link_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__link_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 120, 11 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor cairn__link_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__LinkRow),
-  11,
+  12,
   cairn__link_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__link_row__number_ranges,
+  2,  cairn__link_row__number_ranges,
   (ProtobufCMessageInit) cairn__link_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__comment_row__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__comment_row__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2338,21 +2427,34 @@ static const ProtobufCFieldDescriptor cairn__comment_row__field_descriptors[5] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    120,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__CommentRow, has_fee),
+    offsetof(Cairn__CommentRow, fee),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__comment_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__comment_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 120, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__comment_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CommentRow),
-  5,
+  6,
   cairn__comment_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__comment_row__number_ranges,
+  2,  cairn__comment_row__number_ranges,
   (ProtobufCMessageInit) cairn__comment_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

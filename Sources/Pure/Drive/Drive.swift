@@ -426,6 +426,10 @@ extension Transaction {
         }
         try check(expectation.revision, entry.revision)
         try check(expectation.version, entry.version ?? 0)
+        if expectation.changeLast != nil {
+            let latest = try changesToRaise()[walk.number] ?? entry.folder?.changeLast
+            try check(expectation.changeLast, latest ?? 0)
+        }
         guard expectation.conditions.allSatisfy({ $0.holds(for: entry) }) else {
             throw refusal(.changed, item: walk.number, name: walk.item.name)
         }

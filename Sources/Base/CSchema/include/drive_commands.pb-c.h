@@ -647,10 +647,15 @@ struct  Cairn__Expectation
    */
   size_t n_conditions;
   Cairn__FileCondition **conditions;
+  /*
+   * The latest change below the item (`FolderShape.change_last`); 0 for none.
+   */
+  protobuf_c_boolean has_change_last;
+  uint64_t change_last;
 };
 #define CAIRN__EXPECTATION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__expectation__descriptor) \
-    , NULL, 0, 0, 0, 0, 0,NULL }
+    , NULL, 0, 0, 0, 0, 0,NULL, 0, 0 }
 
 
 /*
@@ -810,10 +815,15 @@ struct  Cairn__CopyItem
    */
   char *name;
   Cairn__OnClash on_clash;
+  /*
+   * Copies a folder without its children.
+   */
+  protobuf_c_boolean has_is_shallow;
+  protobuf_c_boolean is_shallow;
 };
 #define CAIRN__COPY_ITEM__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__copy_item__descriptor) \
-    , NULL, NULL, NULL, CAIRN__ON_CLASH__ON_CLASH_REFUSE }
+    , NULL, NULL, NULL, CAIRN__ON_CLASH__ON_CLASH_REFUSE, 0, 0 }
 
 
 /*

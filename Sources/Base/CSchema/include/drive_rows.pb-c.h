@@ -196,7 +196,7 @@ struct  Cairn__DriveRow
    */
   uint64_t byte_count_max;
   /*
-   * The bytes used by all stored versions, including those in the trash.
+   * The bytes that all stored versions are charged for, including those in the trash.
    */
   uint64_t byte_count_used;
   /*
@@ -271,10 +271,16 @@ struct  Cairn__DriveRow
    */
   protobuf_c_boolean has_deleted;
   uint64_t deleted;
+  /*
+   * The sum of the fees that versions, comments, details and links state. The fees of items, grants
+   * and uploads follow from their counts.
+   */
+  protobuf_c_boolean has_fees;
+  uint64_t fees;
 };
 #define CAIRN__DRIVE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -454,10 +460,15 @@ struct  Cairn__DetailsRow
    */
   size_t n_tags;
   char **tags;
+  /*
+   * The quota that this row costs, in bytes.
+   */
+  protobuf_c_boolean has_fee;
+  uint64_t fee;
 };
 #define CAIRN__DETAILS_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__details_row__descriptor) \
-    , NULL, 0,NULL, 0,NULL }
+    , NULL, 0,NULL, 0,NULL, 0, 0 }
 
 
 struct  Cairn__Property
@@ -549,10 +560,20 @@ struct  Cairn__VersionRow
    */
   protobuf_c_boolean has_manifest;
   uint64_t manifest;
+  /*
+   * The bytes that earlier versions of the file hold too, and that cost no quota here.
+   */
+  protobuf_c_boolean has_byte_count_shared;
+  uint64_t byte_count_shared;
+  /*
+   * The quota that this row and its list of chunks cost, in bytes.
+   */
+  protobuf_c_boolean has_fee;
+  uint64_t fee;
 };
 #define CAIRN__VERSION_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__version_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -611,10 +632,21 @@ struct  Cairn__UploadMark
   protobuf_c_boolean has_missing_count;
   uint32_t missing_count;
   Cairn__FileDraft *draft;
+  /*
+   * Set if the upload replaces this file in a drive that has no space for all of it.
+   */
+  protobuf_c_boolean has_base_file;
+  uint64_t base_file;
+  /*
+   * The part of `byte_count_reserved` that isn't taken from the quota, because `base_file` holds
+   * these chunks or they aren't declared yet.
+   */
+  protobuf_c_boolean has_byte_count_waived;
+  uint64_t byte_count_waived;
 };
 #define CAIRN__UPLOAD_MARK__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__upload_mark__descriptor) \
-    , 0, 0, 0, 0, {0,NULL}, 0, NULL, 0, 0, 0, 0, NULL }
+    , 0, 0, 0, 0, {0,NULL}, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -859,10 +891,15 @@ struct  Cairn__LinkRow
    */
   protobuf_c_boolean has_is_upload_only;
   protobuf_c_boolean is_upload_only;
+  /*
+   * The quota that this row costs, in bytes.
+   */
+  protobuf_c_boolean has_fee;
+  uint64_t fee;
 };
 #define CAIRN__LINK_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__link_row__descriptor) \
-    , 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0, 0, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+    , 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0, 0, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__CommentRow
@@ -884,10 +921,15 @@ struct  Cairn__CommentRow
    * At most 8 KiB.
    */
   char *text;
+  /*
+   * The quota that this row costs, in bytes.
+   */
+  protobuf_c_boolean has_fee;
+  uint64_t fee;
 };
 #define CAIRN__COMMENT_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__comment_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, NULL }
+    , 0, 0, 0, 0, 0, 0, NULL, 0, 0 }
 
 
 struct  Cairn__DeviceRow

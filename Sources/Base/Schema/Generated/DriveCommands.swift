@@ -1015,15 +1015,18 @@ package struct Expectation: Message {
     package var version: UInt64?
     /// At most 2 items.
     package var conditions: [FileCondition]
+    /// The latest change below the item (`FolderShape.change_last`); 0 for none.
+    package var changeLast: UInt64?
 
     package init(
         item: ItemReference, revision: UInt64? = nil, version: UInt64? = nil,
-        conditions: [FileCondition] = []
+        conditions: [FileCondition] = [], changeLast: UInt64? = nil
     ) {
         self.item = item
         self.revision = revision
         self.version = version
         self.conditions = conditions
+        self.changeLast = changeLast
     }
 
     package static let layout = unsafe Layout(cairn__expectation__init)
@@ -1036,6 +1039,7 @@ package struct Expectation: Message {
         conditions = unsafe try readList(
             c.pointee.conditions, count: c.pointee.n_conditions, max: 2, "Expectation.conditions"
         ) { item throws(SchemaError) in unsafe try FileCondition(Native(item)) }
+        changeLast = unsafe c.pointee.has_change_last != 0 ? c.pointee.change_last : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1053,6 +1057,10 @@ package struct Expectation: Message {
             conditions, max: 2, "Expectation.conditions"
         ) { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__FileCondition.self)
+        }
+        if let changeLast {
+            unsafe c.pointee.has_change_last = 1
+            unsafe c.pointee.change_last = changeLast
         }
         return unsafe Native(c)
     }
@@ -1335,13 +1343,18 @@ package struct CopyItem: Message {
     /// If absent, the copy gets the original's name. At most 1 KiB.
     package var name: String?
     package var onClash: OnClash
+    /// Copies a folder without its children.
+    package var isShallow: Bool?
 
-    package init(item: ItemReference, parent: ItemReference, name: String? = nil, onClash: OnClash)
-    {
+    package init(
+        item: ItemReference, parent: ItemReference, name: String? = nil, onClash: OnClash,
+        isShallow: Bool? = nil
+    ) {
         self.item = item
         self.parent = parent
         self.name = name
         self.onClash = onClash
+        self.isShallow = isShallow
     }
 
     package static let layout = unsafe Layout(cairn__copy_item__init)
@@ -1354,6 +1367,7 @@ package struct CopyItem: Message {
             unsafe try c.pointee.name != nil
             ? readText(c.pointee.name, max: 1024, "CopyItem.name") : nil
         onClash = unsafe try readValue(c.pointee.on_clash.rawValue, "CopyItem.on_clash")
+        isShallow = unsafe c.pointee.has_is_shallow != 0 ? c.pointee.is_shallow != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1364,6 +1378,10 @@ package struct CopyItem: Message {
             unsafe c.pointee.name = try arena.text(name, max: 1024, "CopyItem.name")
         }
         unsafe c.pointee.on_clash = Cairn__OnClash(rawValue: onClash.rawValue)
+        if let isShallow {
+            unsafe c.pointee.has_is_shallow = 1
+            unsafe c.pointee.is_shallow = isShallow ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }

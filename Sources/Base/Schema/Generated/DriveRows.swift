@@ -96,7 +96,7 @@ package struct DriveRow: Message {
     package var changeFirst: UInt64
     /// The quota, in bytes of content.
     package var byteCountMax: UInt64
-    /// The bytes used by all stored versions, including those in the trash.
+    /// The bytes that all stored versions are charged for, including those in the trash.
     package var byteCountUsed: UInt64
     /// The bytes reserved for uploads in progress.
     package var byteCountReserved: UInt64
@@ -130,6 +130,9 @@ package struct DriveRow: Message {
     /// The time at which the owner's account was deleted. All access is refused, and sweeps remove the
     /// drive.
     package var deleted: UInt64?
+    /// The sum of the fees that versions, comments, details and links state. The fees of items, grants
+    /// and uploads follow from their counts.
+    package var fees: UInt64?
 
     package init(
         owner: UInt64, created: UInt64, numberNext: UInt64, changeNext: UInt64, changeFirst: UInt64,
@@ -138,7 +141,8 @@ package struct DriveRow: Message {
         deliveryCount: UInt64? = nil, sharedCount: UInt64? = nil, auditNext: UInt64? = nil,
         auditFirst: UInt64? = nil, noticeNext: UInt64? = nil, noticeFirst: UInt64? = nil,
         noticeSeen: UInt64? = nil, downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil,
-        requestCount: UInt64? = nil, changeRaised: UInt64? = nil, deleted: UInt64? = nil
+        requestCount: UInt64? = nil, changeRaised: UInt64? = nil, deleted: UInt64? = nil,
+        fees: UInt64? = nil
     ) {
         self.owner = owner
         self.created = created
@@ -164,6 +168,7 @@ package struct DriveRow: Message {
         self.requestCount = requestCount
         self.changeRaised = changeRaised
         self.deleted = deleted
+        self.fees = fees
     }
 
     package static let layout = unsafe Layout(cairn__drive_row__init)
@@ -194,6 +199,7 @@ package struct DriveRow: Message {
         requestCount = unsafe c.pointee.has_request_count != 0 ? c.pointee.request_count : nil
         changeRaised = unsafe c.pointee.has_change_raised != 0 ? c.pointee.change_raised : nil
         deleted = unsafe c.pointee.has_deleted != 0 ? c.pointee.deleted : nil
+        fees = unsafe c.pointee.has_fees != 0 ? c.pointee.fees : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -263,6 +269,10 @@ package struct DriveRow: Message {
         if let deleted {
             unsafe c.pointee.has_deleted = 1
             unsafe c.pointee.deleted = deleted
+        }
+        if let fees {
+            unsafe c.pointee.has_fees = 1
+            unsafe c.pointee.fees = fees
         }
         return unsafe Native(c)
     }
@@ -558,11 +568,17 @@ package struct DetailsRow: Message {
     package var properties: [Property]
     /// The tags, sorted. At most 32 items of at most 64 bytes.
     package var tags: [String]
+    /// The quota that this row costs, in bytes.
+    package var fee: UInt64?
 
-    package init(description: String? = nil, properties: [Property] = [], tags: [String] = []) {
+    package init(
+        description: String? = nil, properties: [Property] = [], tags: [String] = [],
+        fee: UInt64? = nil
+    ) {
         self.description = description
         self.properties = properties
         self.tags = tags
+        self.fee = fee
     }
 
     package static let layout = unsafe Layout(cairn__details_row__init)
@@ -578,6 +594,7 @@ package struct DetailsRow: Message {
         tags = unsafe try readList(
             c.pointee.tags, count: c.pointee.n_tags, max: 32, "DetailsRow.tags"
         ) { item throws(SchemaError) in unsafe try readText(item, max: 64, "DetailsRow.tags") }
+        fee = unsafe c.pointee.has_fee != 0 ? c.pointee.fee : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -592,6 +609,10 @@ package struct DetailsRow: Message {
         }
         unsafe (c.pointee.tags, c.pointee.n_tags) = try arena.list(tags, max: 32, "DetailsRow.tags")
         { item throws(SchemaError) in unsafe try arena.text(item, max: 64, "DetailsRow.tags") }
+        if let fee {
+            unsafe c.pointee.has_fee = 1
+            unsafe c.pointee.fee = fee
+        }
         return unsafe Native(c)
     }
 }
@@ -718,10 +739,15 @@ package struct VersionRow: Message {
     package var chunks: [UInt8]?
     /// For all other content: the manifest's number.
     package var manifest: UInt64?
+    /// The bytes that earlier versions of the file hold too, and that cost no quota here.
+    package var byteCountShared: UInt64?
+    /// The quota that this row and its list of chunks cost, in bytes.
+    package var fee: UInt64?
 
     package init(
         byteCount: UInt64, created: UInt64, user: UInt64, device: UInt64? = nil, modified: UInt64,
-        checksum: FixedBytes<32>? = nil, chunks: [UInt8]? = nil, manifest: UInt64? = nil
+        checksum: FixedBytes<32>? = nil, chunks: [UInt8]? = nil, manifest: UInt64? = nil,
+        byteCountShared: UInt64? = nil, fee: UInt64? = nil
     ) {
         self.byteCount = byteCount
         self.created = created
@@ -731,6 +757,8 @@ package struct VersionRow: Message {
         self.checksum = checksum
         self.chunks = chunks
         self.manifest = manifest
+        self.byteCountShared = byteCountShared
+        self.fee = fee
     }
 
     package static let layout = unsafe Layout(cairn__version_row__init)
@@ -749,6 +777,9 @@ package struct VersionRow: Message {
             unsafe try c.pointee.has_chunks != 0
             ? readBytes(c.pointee.chunks, max: 288, "VersionRow.chunks") : nil
         manifest = unsafe c.pointee.has_manifest != 0 ? c.pointee.manifest : nil
+        byteCountShared =
+            unsafe c.pointee.has_byte_count_shared != 0 ? c.pointee.byte_count_shared : nil
+        fee = unsafe c.pointee.has_fee != 0 ? c.pointee.fee : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -772,6 +803,14 @@ package struct VersionRow: Message {
         if let manifest {
             unsafe c.pointee.has_manifest = 1
             unsafe c.pointee.manifest = manifest
+        }
+        if let byteCountShared {
+            unsafe c.pointee.has_byte_count_shared = 1
+            unsafe c.pointee.byte_count_shared = byteCountShared
+        }
+        if let fee {
+            unsafe c.pointee.has_fee = 1
+            unsafe c.pointee.fee = fee
         }
         return unsafe Native(c)
     }
@@ -834,11 +873,16 @@ package struct UploadMark: Message {
     /// The number of chunks whose bytes haven't arrived, over all pages.
     package var missingCount: UInt32?
     package var draft: FileDraft?
+    /// Set if the upload replaces this file in a drive that has no space for all of it.
+    package var baseFile: UInt64?
+    /// The part of `byte_count_reserved` that isn't taken from the quota, because `base_file` holds
+    /// these chunks or they aren't declared yet.
+    package var byteCountWaived: UInt64?
 
     package init(
         user: UInt64, expires: UInt64, byteCountReserved: UInt64, link: FixedBytes<32>? = nil,
         item: UInt64, label: String? = nil, isOpen: Bool? = nil, missingCount: UInt32? = nil,
-        draft: FileDraft? = nil
+        draft: FileDraft? = nil, baseFile: UInt64? = nil, byteCountWaived: UInt64? = nil
     ) {
         self.user = user
         self.expires = expires
@@ -849,6 +893,8 @@ package struct UploadMark: Message {
         self.isOpen = isOpen
         self.missingCount = missingCount
         self.draft = draft
+        self.baseFile = baseFile
+        self.byteCountWaived = byteCountWaived
     }
 
     package static let layout = unsafe Layout(cairn__upload_mark__init)
@@ -868,6 +914,9 @@ package struct UploadMark: Message {
         isOpen = unsafe c.pointee.has_is_open != 0 ? c.pointee.is_open != 0 : nil
         missingCount = unsafe c.pointee.has_missing_count != 0 ? c.pointee.missing_count : nil
         draft = unsafe try c.pointee.draft != nil ? FileDraft(Native(c.pointee.draft)) : nil
+        baseFile = unsafe c.pointee.has_base_file != 0 ? c.pointee.base_file : nil
+        byteCountWaived =
+            unsafe c.pointee.has_byte_count_waived != 0 ? c.pointee.byte_count_waived : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -893,6 +942,14 @@ package struct UploadMark: Message {
         }
         if let draft {
             unsafe c.pointee.draft = try draft.fill(arena).bound(to: Cairn__FileDraft.self)
+        }
+        if let baseFile {
+            unsafe c.pointee.has_base_file = 1
+            unsafe c.pointee.base_file = baseFile
+        }
+        if let byteCountWaived {
+            unsafe c.pointee.has_byte_count_waived = 1
+            unsafe c.pointee.byte_count_waived = byteCountWaived
         }
         return unsafe Native(c)
     }
@@ -1323,11 +1380,13 @@ package struct LinkRow: Message {
     package var isFirm: Bool?
     /// For a folder link: guests can upload files, but can't see any.
     package var isUploadOnly: Bool?
+    /// The quota that this row costs, in bytes.
+    package var fee: UInt64?
 
     package init(
         item: UInt64, role: AccessRole, expires: UInt64? = nil, password: [UInt8]? = nil,
         downloadCountMax: UInt64? = nil, downloadCount: UInt64, isDisabled: Bool, grantedBy: UInt64,
-        granted: UInt64, isFirm: Bool? = nil, isUploadOnly: Bool? = nil
+        granted: UInt64, isFirm: Bool? = nil, isUploadOnly: Bool? = nil, fee: UInt64? = nil
     ) {
         self.item = item
         self.role = role
@@ -1340,6 +1399,7 @@ package struct LinkRow: Message {
         self.granted = granted
         self.isFirm = isFirm
         self.isUploadOnly = isUploadOnly
+        self.fee = fee
     }
 
     package static let layout = unsafe Layout(cairn__link_row__init)
@@ -1361,6 +1421,7 @@ package struct LinkRow: Message {
         isFirm = unsafe c.pointee.has_is_firm != 0 ? c.pointee.is_firm != 0 : nil
         isUploadOnly =
             unsafe c.pointee.has_is_upload_only != 0 ? c.pointee.is_upload_only != 0 : nil
+        fee = unsafe c.pointee.has_fee != 0 ? c.pointee.fee : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1391,6 +1452,10 @@ package struct LinkRow: Message {
             unsafe c.pointee.has_is_upload_only = 1
             unsafe c.pointee.is_upload_only = isUploadOnly ? 1 : 0
         }
+        if let fee {
+            unsafe c.pointee.has_fee = 1
+            unsafe c.pointee.fee = fee
+        }
         return unsafe Native(c)
     }
 }
@@ -1404,15 +1469,19 @@ package struct CommentRow: Message {
     package var replyTo: UInt64?
     /// At most 8 KiB.
     package var text: String
+    /// The quota that this row costs, in bytes.
+    package var fee: UInt64?
 
     package init(
-        user: UInt64, created: UInt64, changed: UInt64? = nil, replyTo: UInt64? = nil, text: String
+        user: UInt64, created: UInt64, changed: UInt64? = nil, replyTo: UInt64? = nil, text: String,
+        fee: UInt64? = nil
     ) {
         self.user = user
         self.created = created
         self.changed = changed
         self.replyTo = replyTo
         self.text = text
+        self.fee = fee
     }
 
     package static let layout = unsafe Layout(cairn__comment_row__init)
@@ -1424,6 +1493,7 @@ package struct CommentRow: Message {
         changed = unsafe c.pointee.has_changed != 0 ? c.pointee.changed : nil
         replyTo = unsafe c.pointee.has_reply_to != 0 ? c.pointee.reply_to : nil
         text = unsafe try readText(c.pointee.text, max: 8192, "CommentRow.text")
+        fee = unsafe c.pointee.has_fee != 0 ? c.pointee.fee : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1439,6 +1509,10 @@ package struct CommentRow: Message {
             unsafe c.pointee.reply_to = replyTo
         }
         unsafe c.pointee.text = try arena.text(text, max: 8192, "CommentRow.text")
+        if let fee {
+            unsafe c.pointee.has_fee = 1
+            unsafe c.pointee.fee = fee
+        }
         return unsafe Native(c)
     }
 }

@@ -107,7 +107,7 @@ extension Transaction {
 }
 
 extension FileCondition {
-    func holds(for entry: EntryRow) -> Bool {
+    package func holds(for entry: EntryRow) -> Bool {
         (isAny || entry.kind == .file && tags.contains(entry.tag)) != isNegated
     }
 }

@@ -60,6 +60,7 @@ extension Transaction {
         try checkDepth(below: parent, height: entry.folder?.height ?? 0)
 
         let first = try addCopy(of: entry, in: parent.number, name)
+        if copy.isShallow == true { return first }
         var copied = 1
         // Folders whose children still have to be copied, with the numbers of their copies.
         var waiting = entry.folder.map { [(from: walk.number, $0, to: first.item ?? 0)] } ?? []

@@ -20,9 +20,12 @@ package struct IdempotencyKey: Sendable {
     package private(set) var memo: [UInt8]?
     fileprivate var sealer: Sealer?
 
-    package init(id: FixedBytes<16>, digest: FixedBytes<32> = FixedBytes { _ in 0 }) {
+    package init(
+        id: FixedBytes<16>, digest: FixedBytes<32> = FixedBytes { _ in 0 }, memo: [UInt8]? = nil
+    ) {
         self.id = id
         self.digest = digest
+        self.memo = memo
     }
 
     /// Adds something to the digest that wasn't known at first, such as the checksum of a body.

@@ -1,0 +1,35 @@
+package import Schema
+
+/// The bytes of quota that metadata costs. Every replica stores it, so it can't be free.
+///
+/// Items, grants and uploads are charged by their counts, so changing their fees is like changing a
+/// stored format. Other rows state the fee that was charged for them, and their removal refunds
+/// exactly that. Rows from before there were fees state none.
+package enum Fee {
+    /// The fee of a file or folder covers its name and its index rows.
+    package static let item: UInt64 = 512
+    package static let upload: UInt64 = 1_024
+    /// The fee of a version, a comment, a grant, a link or an item's details, without their text.
+    package static let row: UInt64 = 128
+
+    static func version(chunkCount: Int) -> UInt64 {
+        row + UInt64(chunkCount * ChunkList.itemByteCount)
+    }
+
+    static func comment(_ text: String) -> UInt64 { row + UInt64(text.utf8.count) }
+
+    static func details(_ details: DetailsRow) -> UInt64 {
+        let texts =
+            [details.description ?? ""] + details.tags
+            + details.properties.flatMap { [$0.name, $0.value] }
+        return texts.reduce(row) { $0 + UInt64($1.utf8.count) }
+    }
+}
+
+extension DriveRow {
+    /// The quota that the drive's metadata takes. `byteCountUsed` doesn't include it.
+    package var byteCountOfMetadata: UInt64 {
+        itemCount * Fee.item + UInt64(uploadCount) * Fee.upload + (grantCount ?? 0) * Fee.row
+            + (fees ?? 0)
+    }
+}

@@ -1,0 +1,115 @@
+package import Identity
+internal import Schema
+
+/// The progress of a copy, or of a move to another drive.
+package struct Transfer: Sendable {
+    package enum Status: Sendable {
+        /// `Files.continueTransfer` takes the token, on any gateway.
+        case running(token: String)
+        case complete(Item)
+    }
+
+    package struct Amount: Sendable {
+        package var itemCount: UInt64 = 0
+        package var byteCount: UInt64 = 0
+    }
+
+    package let status: Status
+    /// Both amounts are zero for a copy that was a single transaction.
+    package var done = Amount()
+    package var total = Amount()
+}
+
+// Copies of any size, and moves between drives. `TransferRun` has the steps.
+extension Files {
+    /// Copies the current content of an item, without the items that the caller can't see. A name
+    /// that is taken gets a number.
+    package func copy(
+        _ source: ItemID, to parent: ItemID, name: String? = nil, for caller: Caller
+    ) async throws -> Transfer {
+        if source.drive == parent.drive {
+            let copy = CopyItem(
+                item: source.reference, parent: parent.reference, name: name, onClash: .rename)
+            do {
+                let answer = try await change(
+                    [DriveOperation(wantsOutcome: true, action: .copy(copy))], in: source.drive,
+                    caller, request: caller.request)
+                // An answer with a memo is from a first attempt that has begun a transfer.
+                if answer.memo == nil {
+                    guard let result = answer.results.first,
+                        let item = Item(result, in: source.drive)
+                    else { throw ServiceError.unexpectedAnswer }
+                    return Transfer(status: .complete(item))
+                }
+            } catch let error as DriveError
+                where error.code == .copyTooLarge || error.code == .transactionTooLarge
+            {}
+        }
+        return try await begin(source, parent, name, isMove: false, Precondition(), caller)
+    }
+
+    /// Copies an item with its description and tags, and then moves the original to the trash. The
+    /// original keeps the old versions, comments and shares.
+    package func moveToAnotherDrive(
+        _ source: ItemID, to parent: ItemID, name: String? = nil,
+        if precondition: Precondition = Precondition(), for caller: Caller
+    ) async throws -> Transfer {
+        try await begin(source, parent, name, isMove: true, precondition, caller)
+    }
+
+    /// Does the next part of a transfer. A token can be used again, also after an error.
+    package func continueTransfer(_ token: String, for caller: Caller) async throws -> Transfer {
+        guard
+            let bytes = try? await position(of: token, in: transferScope(caller)),
+            let state = decoded(TransferState.self, bytes)
+        else {
+            _ = try await authenticator.sealer()  // Its failure says nothing about the token.
+            throw ServiceError(
+                .invalid, "token_invalid",
+                "this is not a token of one of your transfers; send the `token` of the last "
+                    + "response unchanged")
+        }
+        return try await advance(TransferRun(self, state, caller))
+    }
+
+    private func begin(
+        _ source: ItemID, _ parent: ItemID, _ name: String?, isMove: Bool,
+        _ precondition: Precondition, _ caller: Caller
+    ) async throws -> Transfer {
+        let key =
+            caller.request
+            ?? IdempotencyKey(id: FixedBytes(array: authenticator.random.bytes(count: 16)))
+        let nothing = TransferCounts(itemCount: 0, byteCount: 0)
+        let state = TransferState(
+            isMove: isMove, sourceDrive: source.drive.rawValue, source: source.number,
+            targetDrive: parent.drive.rawValue, parent: parent.number, name: name, request: key.id,
+            digest: key.digest, survey: TransferSurvey(revision: 0, changeLast: 0, total: nothing),
+            copied: nothing, skippedCount: 0)
+        var run = try TransferRun(self, state, caller)
+        try await run.begin(if: precondition)
+        return try await advance(run)
+    }
+
+    private func advance(_ run: TransferRun) async throws -> Transfer {
+        var run = run
+        let status: Transfer.Status
+        if let item = try await run.advance() {
+            status = .complete(item)
+        } else {
+            let scope = transferScope(run.caller)
+            status = .running(token: try await cursor(at: run.state.encoded(), in: scope) ?? "")
+        }
+        let (done, total) = (run.state.copied, run.state.survey.total)
+        return Transfer(
+            status: status,
+            done: Transfer.Amount(itemCount: done.itemCount, byteCount: done.byteCount),
+            total: Transfer.Amount(
+                itemCount: max(total.itemCount, done.itemCount),
+                byteCount: max(total.byteCount, done.byteCount)))
+    }
+
+    /// A restored cluster gives old ids to other items, so tokens end with their epoch.
+    private func transferScope(_ caller: Caller) -> CursorScope {
+        CursorScope("transfer", [epoch], for: caller)
+    }
+}

@@ -1,0 +1,266 @@
+internal import Cluster
+internal import Drive
+internal import Identity
+internal import Schema
+internal import Storage
+
+// Copying the children of one folder.
+//
+// 1. Within a drive, the shard copies each item itself, with its denials.
+// 2. For another drive, no chunk is read or sent. The target refers to the source's chunks as it does
+//    to uploaded ones: a command lists a few, and more are declared in an upload. Either way the
+//    storage nodes confirm them, so garbage collection spares them even if the source is deleted.
+// 3. The owner of the source may have stated a false checksum for several chunks. So such a checksum
+//    is only copied into the caller's own drive.
+extension TransferRun {
+    /// An item that is ready to be created in the target.
+    struct Draft {
+        var info: ItemInfo
+        var content: Content?
+        var details: DetailsRow?
+        /// The time before the storage nodes confirmed the chunks that `content` lists.
+        var checked: UInt64?
+
+        fileprivate var inlineByteCount: Int {
+            let details = details == nil ? 0 : 24 << 10
+            guard case .small(let small) = content?.source else { return details }
+            return details + small.data.count
+        }
+    }
+
+    /// The limit on the content and details in one command.
+    private static let commandByteCountMax = 256 << 10
+    /// The work of declaring one page of chunks, counted in copied items.
+    private static let pageWork = 50
+    private static let listedChunkCountMax = 8
+
+    /// Returns the number of each child's copy, or nil for a child that was skipped. Returns nil if
+    /// the request is spent in the middle of a large file. The next request repeats the step.
+    mutating func copy(_ children: [ItemInfo], into folder: UInt64) async throws -> [UInt64?]? {
+        var copies: [UInt64: UInt64] = [:]
+        var batch: [Draft] = []
+        for child in children {
+            do {
+                guard let draft = try await draft(of: child, into: folder) else { return nil }
+                batch.append(draft)
+            } catch let found as ExistingCopy {
+                copies[child.entry.item] = found.number
+            } catch is SourceGone {}
+            guard let last = batch.last else { continue }
+            // A large file is saved at once, so a transfer has only one upload in progress.
+            if last.upload != nil
+                || batch.reduce(0, { $0 + $1.inlineByteCount }) > Self.commandByteCountMax
+            {
+                try await place(batch, into: folder, &copies)
+                batch = []
+            }
+        }
+        try await place(batch, into: folder, &copies)
+        work += children.count
+        return children.map { copies[$0.entry.item] }
+    }
+
+    /// Creates the items in one command. If some exist already or are gone, it handles each alone.
+    private func place(
+        _ drafts: [Draft], into folder: UInt64, _ copies: inout [UInt64: UInt64]
+    ) async throws {
+        guard !drafts.isEmpty else { return }
+        do {
+            var results = try await commit(drafts, into: folder, .refuse).results[...]
+            for draft in drafts {
+                copies[draft.info.entry.item] = results.first?.item
+                results = results.dropFirst(draft.details == nil ? 1 : 2)
+            }
+        } catch let error as DriveError
+            where [.nameTaken, .noItem, .transactionTooLarge].contains(error.code)
+        {
+            for draft in drafts {
+                let number = draft.info.entry.item
+                if let found = try await existingCopy(of: draft.info, in: folder) {
+                    copies[number] = found.number
+                } else if drafts.count > 1 {
+                    try await place([draft], into: folder, &copies)
+                } else if error.code != .nameTaken,
+                    error.code != .noItem || error.item != number || sourceDrive != targetDrive
+                {
+                    throw error
+                }
+            }
+        }
+    }
+
+    func commit(
+        _ drafts: [Draft], into folder: UInt64, _ onClash: OnClash, request: IdempotencyKey? = nil
+    ) async throws -> DriveAnswer {
+        let parent = ItemReference(number: folder)
+        var operations: [DriveOperation] = []
+        for draft in drafts {
+            let (entry, name) = (draft.info.entry, draft.info.name)
+            guard sourceDrive != targetDrive else {
+                let copy = CopyItem(
+                    item: ItemReference(number: entry.item), parent: parent, name: name,
+                    onClash: onClash, isShallow: true)
+                operations.append(DriveOperation(action: .copy(copy)))
+                continue
+            }
+            let create = CreateItem(
+                parent: parent, name: name, kind: entry.kind, onClash: onClash,
+                modified: entry.modified, type: entry.type, content: draft.content, mode: entry.mode
+            )
+            operations.append(DriveOperation(action: .create(create)))
+            guard let details = draft.details else { continue }
+            let set = SetDetails(
+                item: ItemReference(operation: UInt32(operations.count - 1)),
+                description: details.description, properties: details.properties, tags: details.tags
+            )
+            operations.append(DriveOperation(action: .setDetails(set)))
+        }
+        do {
+            return try await files.change(
+                operations, in: targetDrive, caller, request: request,
+                checked: drafts.compactMap(\.checked).min())
+        } catch let error as DriveError {
+            // A refused batch is tried again item by item, and still needs its upload.
+            if drafts.count == 1, let upload = drafts[0].upload {
+                await files.cancel(upload, in: targetDrive, caller)
+            }
+            throw error
+        }
+    }
+
+    // MARK: Reading the source
+
+    /// The item was deleted or hidden after its folder was listed.
+    private struct SourceGone: ServiceErrorConvertible {
+        var serviceError: ServiceError { DriveError(code: .noItem).serviceError }
+    }
+
+    /// The target has an item with the source's name.
+    private struct ExistingCopy: Error {
+        /// Nil if the item differs from the source.
+        let number: UInt64?
+    }
+
+    /// Returns nil if the request is spent before all chunks of a large file are declared.
+    mutating func draft(of info: ItemInfo, into folder: UInt64) async throws -> Draft? {
+        var draft = Draft(info: info)
+        guard sourceDrive != targetDrive else { return draft }
+        let number = info.entry.item
+        if state.isMove, info.entry.hasDetails == true {
+            guard case .stat(let stat) = try await read(.stat(StatQuery(item: number))) else {
+                throw ServiceError.unexpectedAnswer
+            }
+            draft.details = stat.details
+        }
+        guard info.entry.version != nil else { return draft }
+        let first = try await manifest(ManifestQuery(item: number, page: 0))
+        draft.info.entry = first.info?.entry ?? info.entry
+        let chunks = ChunkList.decoded(first.chunks)
+        // Invariant 3: a checksum that may be false stays out of other users' drives.
+        let checksum = chunks.count <= 1 || targetDrive == caller.drive ? first.checksum : nil
+        if chunks.isEmpty {
+            let small = SmallContent(data: first.data ?? [])
+            draft.content = Content(checksum: checksum, source: .small(small))
+        } else if first.pageCount == 1, chunks.count <= Self.listedChunkCountMax {
+            draft.checked = await files.groups.timeAgreed()
+            try await files.checkStored(chunks)
+            draft.content = Content(
+                checksum: checksum, source: .inlineChunks(ShortContent(chunks: first.chunks)))
+        } else {
+            if state.copy != nil, let found = try await existingCopy(of: draft.info, in: folder) {
+                throw found
+            }
+            guard let upload = try await declare(first, of: number, in: folder) else { return nil }
+            draft.content = Content(
+                checksum: checksum, source: .upload(UploadReference(number: upload)))
+        }
+        return draft
+    }
+
+    private func manifest(_ question: ManifestQuery) async throws -> ManifestAnswer {
+        guard case .manifest(let answer) = try await read(.manifest(question)) else {
+            throw ServiceError.unexpectedAnswer
+        }
+        return answer
+    }
+
+    private func read(_ question: DriveQueryQuestion) async throws -> DriveQueryAnswerAnswer {
+        do { return try await files.query(question, in: sourceDrive, caller) } catch let error
+            as DriveError where [.noItem, .noVersion, .forbidden].contains(error.code)
+        { throw SourceGone() }
+    }
+
+    private func existingCopy(of source: ItemInfo, in folder: UInt64) async throws -> ExistingCopy?
+    {
+        let answer: DriveQueryAnswerAnswer
+        do {
+            let question = StatQuery(item: folder, path: source.name)
+            answer = try await files.query(.stat(question), in: targetDrive, caller)
+        } catch let error as DriveError where error.code == .noItem { return nil }
+        guard case .stat(let stat) = answer else { throw ServiceError.unexpectedAnswer }
+        let (found, wanted) = (stat.info.entry, source.entry)
+        let isEqual =
+            found.kind == wanted.kind && found.byteCount == wanted.byteCount
+            && found.modified == wanted.modified && found.user == caller.account.rawValue
+            && (found.checksum == nil || found.checksum == wanted.checksum)
+        return ExistingCopy(number: isEqual ? found.item : nil)
+    }
+
+    // MARK: Large files
+
+    /// Declares a file's chunks in an upload of the target drive. Returns nil if pages remain.
+    private mutating func declare(
+        _ first: ManifestAnswer, of file: UInt64, in folder: UInt64
+    ) async throws -> UInt64? {
+        let (upload, declaredCount) = try await upload(for: first, of: file, in: folder)
+        do {
+            // The last declared page is confirmed again, since its request may have failed there.
+            for page in (max(declaredCount, 1) - 1)..<first.pageCount {
+                if page >= declaredCount, isSpent { return nil }
+                let question = ManifestQuery(item: file, version: first.version, page: page)
+                let chunks = page == 0 ? first.chunks : try await manifest(question).chunks
+                if page >= declaredCount {
+                    let add = AddChunks(upload: upload, page: page, chunks: chunks)
+                    _ = try await files.change(.addChunks(add), in: targetDrive, caller)
+                    work += Self.pageWork
+                }
+                try await files.checkStored(ChunkList.decoded(chunks))
+            }
+        } catch let error as SourceGone {
+            await files.cancel(upload, in: targetDrive, caller)
+            throw error
+        }
+        return upload
+    }
+
+    /// Begins the upload for a version, or finds it again by its idempotency key. An upload that was
+    /// cancelled is followed by one under the next key.
+    private func upload(
+        for version: ManifestAnswer, of file: UInt64, in folder: UInt64
+    ) async throws -> (number: UInt64, pageCount: UInt32) {
+        let begin = BeginUpload(byteCount: version.byteCount, item: ItemReference(number: folder))
+        let base = [2, file, folder, version.version].reduce(key) { $0.part(Int(clamping: $1)) }
+        for attempt in 1...100 {
+            let number =
+                try await files.change(
+                    .beginUpload(begin), in: targetDrive, caller, request: base.part(attempt)
+                ).upload ?? 0
+            do {
+                let question = UploadQuery(upload: number)
+                guard
+                    case .upload(let answer) = try await files.query(
+                        .upload(question), in: targetDrive, caller)
+                else { throw ServiceError.unexpectedAnswer }
+                return (number, answer.upload.pageCount)
+            } catch let error as DriveError where error.code == .noUpload {}
+        }
+        throw DriveError(code: .noUpload)
+    }
+}
+
+extension TransferRun.Draft {
+    fileprivate var upload: UInt64? {
+        guard case .upload(let reference) = content?.source else { return nil }
+        return reference.number
+    }
+}

@@ -1,0 +1,83 @@
+package import Crypto
+package import Identity
+internal import Schema
+package import World
+
+/// One version of a file's content.
+package struct FileVersion: Sendable {
+    package let number: UInt64
+    package let byteCount: UInt64
+    /// The bytes that earlier versions don't hold already.
+    package let byteCountCharged: UInt64
+    package let saved: WallTime
+    package let savedBy: AccountID
+    /// The file's modification time, as its client stated it.
+    package let modified: WallTime
+    package let tag: EntityTag
+    package let checksum: Digest?
+    /// Whether the version is exempt from the retention policy.
+    package let isKept: Bool
+
+    fileprivate init(_ stored: Version, of file: ItemID) {
+        let row = stored.version
+        number = stored.number
+        byteCount = row.byteCount
+        byteCountCharged = row.byteCount - min(row.byteCount, row.byteCountShared ?? 0)
+        saved = WallTime(stored: row.created)
+        savedBy = AccountID(rawValue: row.user)
+        modified = WallTime(stored: row.modified)
+        tag = EntityTag(FileTag(item: file.number, version: number, saved: row.created))
+        checksum = row.checksum.map { Digest(bytes: $0.bytes) }
+        isKept = stored.isKept
+    }
+}
+
+// The versions of a file. Only editors and owners see them.
+extension Files {
+    /// Lists the newest version first.
+    package func versions(
+        of file: ItemID, _ page: PageRequest = PageRequest(), for caller: Caller
+    ) async throws -> Page<FileVersion> {
+        let scope = CursorScope("versions", [file], for: caller)
+        var question = VersionsQuery(item: file.number, countMax: UInt32(clamping: page.limit))
+        question.before = try await number(of: page.cursor, in: scope)
+        guard
+            case .versions(let answer) = try await query(
+                .versions(question), in: file.drive, caller)
+        else { throw ServiceError.unexpectedAnswer }
+        let last = answer.hasMore ? answer.versions.last?.number : nil
+        return Page(
+            elements: answer.versions.map { FileVersion($0, of: file) },
+            cursor: try await cursor(atNumber: last, in: scope),
+            total: page.cursor == nil && !answer.hasMore ? answer.versions.count : nil)
+    }
+
+    /// Saves an old version's content as a new version.
+    package func restoreVersion(
+        _ version: UInt64, of file: ItemID, if precondition: Precondition = Precondition(),
+        for caller: Caller
+    ) async throws -> Item {
+        let result = try await change(
+            .restoreVersion(RestoreVersion(item: file.reference, version: version)),
+            expecting: precondition.expectations(of: file), in: file.drive, caller,
+            request: caller.request)
+        guard let item = Item(result, in: file.drive) else { throw ServiceError.unexpectedAnswer }
+        return item
+    }
+
+    /// Exempts a version from the retention policy. Only an owner may end the exemption.
+    package func keepVersion(
+        _ version: UInt64, of file: ItemID, forever isKept: Bool, for caller: Caller
+    ) async throws {
+        let keep = KeepVersion(item: file.reference, version: version, isKept: isKept)
+        _ = try await change(.keepVersion(keep), in: file.drive, caller, request: caller.request)
+    }
+
+    /// Permanently deletes a version other than the current one. Only an owner may.
+    package func deleteVersion(_ version: UInt64, of file: ItemID, for caller: Caller) async throws
+    {
+        let delete = DeleteVersion(item: file.reference, version: version)
+        _ = try await change(
+            .deleteVersion(delete), in: file.drive, caller, request: caller.request)
+    }
+}
