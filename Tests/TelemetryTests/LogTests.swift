@@ -34,6 +34,17 @@ private struct LogFixture {
 }
 
 @Suite struct LogTests {
+    @Test func `only a valid traceparent gives a trace id`() {
+        let id = "00f7651916cd43dd8448eb211c80319c"
+        #expect(TraceID(traceparent: "00-\(id)-b7ad6b7169203331-01")?.text == id)
+        for text in [
+            "", "00-\(id)", id.uppercased(), "+" + id.dropFirst(),
+            String(repeating: "0", count: 32),
+        ] {
+            #expect(TraceID(traceparent: "00-\(text)-b7ad6b7169203331-01") == nil, "\(text)")
+        }
+    }
+
     @Test func `a line has all of its fields, in a fixed order`() {
         var options = Log.Options()
         options.node = 3

@@ -334,7 +334,7 @@ import Testing
             #expect(change.code == 1)
             #expect(
                 change.talk.contains("a majority of the nodes must be running"), "\(change.talk)")
-            let deep = try first.answer(to: "GET /health/deep")
+            let deep = try first.metricsAnswer(to: "GET /health/deep")
             #expect(deep.contains("no connection to nodes [2]"), "\(deep)")
         }
     }

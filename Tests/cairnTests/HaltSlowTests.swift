@@ -33,7 +33,8 @@ import Testing
         #expect(try three.cairn(at: [0], "kv", "put", "a", "1").code == 0)
         let refused = try gateway.answer(to: list, token: anna.token)
         #expect(refused.hasPrefix("HTTP/1.1 503") && refused.contains(#""halted""#), "\(refused)")
-        #expect(try gateway.answer(to: "GET /metrics").contains("cairn_raft_groups_halted 1\n"))
+        #expect(
+            try gateway.metricsAnswer(to: "GET /metrics").contains("cairn_raft_groups_halted 1\n"))
 
         func skip(_ words: String...) throws -> Run {
             try gateway.cairn(["admin", "group", "skip-entry", "1"] + words)

@@ -6,7 +6,7 @@ import Testing
 @Suite(.ownThread) struct MetricsTests {
     /// Returns each metric's description and samples.
     private static func metrics(of server: RunningServer) throws -> String {
-        let answer = try server.answer(to: "GET /metrics")
+        let answer = try server.metricsAnswer(to: "GET /metrics")
         #expect(answer.hasPrefix("HTTP/1.1 200 "), "\(answer.prefix(200))")
         let head = try #require(answer.range(of: "\r\n\r\n"))
         return String(answer[head.upperBound...])
@@ -24,7 +24,7 @@ import Testing
                 #"cairn_raft_leader{group="0"} 1"#, #"cairn_raft_groups_leaderless 0"#,
                 #"cairn_disk_state{state="healthy"} 1"#, #"cairn_peers_connected 0"#,
                 #"cairn_native_requests_total{kind="read"} 1"#,
-                #"cairn_http_requests_total{path="/metrics"} 1"#, "cairn_clock_skewed 0",
+                "cairn_storage_chunks_below_target 0", "cairn_clock_skewed 0",
             ] {
                 #expect(lines.contains { $0 == sample }, "\(sample)")
             }
@@ -77,7 +77,7 @@ import Testing
     @Test func `the deep health check reports each component`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let deep = try server.answer(to: "GET /health/deep")
+            let deep = try server.metricsAnswer(to: "GET /health/deep")
             #expect(deep.hasPrefix("HTTP/1.1 200 "), "\(deep)")
             for part in ["replicas", "journal", "state", "links", "clock", "certificate"] {
                 #expect(deep.contains(#""\#(part)":"healthy""#), "\(deep)")

@@ -32,7 +32,7 @@ final class RunningServer {
                 "server", "--data", folder + "/data", "--loops", "2",
             ]
             + (flags.contains("--client-listen") ? [] : ["--client-listen", "127.0.0.1:0"])
-            + (isPlain ? ["--client-plain"] : [])
+            + ["--metrics-listen", "127.0.0.1:0"] + (isPlain ? ["--client-plain"] : [])
             + (flags.contains("--storage-listen") ? [] : ["--storage-listen", "127.0.0.1:0"])
             + (flags.contains("--node-listen")
                 ? [] : ["--node-listen", "127.0.0.1:0", "--native-listen", "127.0.0.1:0"]) + flags
@@ -107,13 +107,21 @@ final class RunningServer {
         try begin(request, token: token)()
     }
 
+    /// Sends a request to the operators' address, and returns the response.
+    func metricsAnswer(to request: String) throws -> String {
+        try begin(request, at: "metrics")()
+    }
+
     /// Sends a request. The returned function waits for the answer.
-    func begin(_ request: String, token: String? = nil) throws -> () throws -> String {
+    func begin(
+        _ request: String, token: String? = nil, headers: [String] = [], body: String = "",
+        at field: String = "clients"
+    ) throws -> () throws -> String {
         let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         let handle = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
         var address = sockaddr_in()
         address.sin_family = sa_family_t(AF_INET)
-        address.sin_port = try port(of: "clients").bigEndian
+        address.sin_port = try port(of: field).bigEndian
         address.sin_addr.s_addr = UInt32(0x7F00_0001).bigEndian
         let code = unsafe withUnsafePointer(to: &address) { address in
             unsafe address.withMemoryRebound(to: sockaddr.self, capacity: 1) { address in
@@ -121,8 +129,10 @@ final class RunningServer {
             }
         }
         guard code == 0 else { throw NotReady(talk: talk) }
-        let login = token.map { "Authorization: Bearer \($0)\r\n" } ?? ""
-        let text = "\(request) HTTP/1.1\r\nHost: cairn\r\n\(login)Connection: close\r\n\r\n"
+        var lines = ["\(request) HTTP/1.1", "Host: cairn", "Connection: close"] + headers
+        if let token { lines.append("Authorization: Bearer \(token)") }
+        if !body.isEmpty { lines.append("Content-Length: \(body.utf8.count)") }
+        let text = lines.joined(separator: "\r\n") + "\r\n\r\n" + body
         _ = unsafe send(descriptor, text, text.utf8.count, Int32(MSG_NOSIGNAL))
         return { String(decoding: try handle.readToEnd() ?? Data(), as: UTF8.self) }
     }

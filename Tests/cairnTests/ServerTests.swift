@@ -14,13 +14,17 @@ import World
             let live = try server.answer(to: "GET /health/live")
             #expect(live.hasPrefix("HTTP/1.1 200 ") && live.hasSuffix("ok\n"), "\(live)")
             #expect(try server.answer(to: "GET /health/ready").hasPrefix("HTTP/1.1 200 "))
-            let metrics = try server.answer(to: "GET /metrics")
+            #expect(try server.answer(to: "GET /health").contains(#""healthy""#))
+            for path in ["/metrics", "/health/deep"] {
+                #expect(try server.answer(to: "GET \(path)").hasPrefix("HTTP/1.1 404 "))
+            }
+            let metrics = try server.metricsAnswer(to: "GET /metrics")
             #expect(metrics.contains(#"cairn_http_events_total{kind="accepted"}"#), "\(metrics)")
             #expect(!metrics.contains("\nprocess_max_fds 256\n"), "\(metrics)")
             let nothing = try server.answer(to: "GET /nothing")
             #expect(nothing.hasPrefix("HTTP/1.1 404 "))
             #expect(nothing.contains(#"{"error": {"code": "not_found""#), "\(nothing)")
-            #expect(try server.answer(to: "PUT /metrics").hasPrefix("HTTP/1.1 405 "))
+            #expect(try server.metricsAnswer(to: "PUT /metrics").hasPrefix("HTTP/1.1 405 "))
             #expect(server.stop() == 0)
             #expect(server.line(with: #""message":"stopped""#) != nil)
         }

@@ -58,7 +58,7 @@ import Testing
                 usleep(100_000)
             }
             #expect(ready.contains("the node is drained"), "\(ready)")
-            let metrics = try nodes.servers[1].answer(to: "GET /metrics")
+            let metrics = try nodes.servers[1].metricsAnswer(to: "GET /metrics")
             for sample in ["cairn_node_drained 1", "cairn_raft_groups_leaderless 0"] {
                 #expect(metrics.contains("\n\(sample)\n"), "\(sample)")
             }

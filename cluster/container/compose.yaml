@@ -9,6 +9,8 @@
 #   export JOIN_TOKEN=cairn-join-…
 #   podman-compose -f cluster/container/compose.yaml up -d
 #
+# Prometheus can scrape port 7404 of each node from within the same network.
+#
 # In production, run one node per machine, each with its own disk.
 x-node: &node
   image: cairn
@@ -33,6 +35,7 @@ services:
     hostname: node1
     environment:
       CAIRN_ADVERTISE: node1
+      CAIRN_METRICS_LISTEN: 0.0.0.0:7404
     volumes: ["data1:/data"]
     ports: ["7400:7400", "7402:7402"]
   node2:
@@ -40,6 +43,7 @@ services:
     hostname: node2
     environment:
       CAIRN_ADVERTISE: node2
+      CAIRN_METRICS_LISTEN: 0.0.0.0:7404
       CAIRN_JOIN: node1:7402
       CAIRN_TOKEN: ${JOIN_TOKEN:-}
     volumes: ["data2:/data"]
@@ -49,6 +53,7 @@ services:
     hostname: node3
     environment:
       CAIRN_ADVERTISE: node3
+      CAIRN_METRICS_LISTEN: 0.0.0.0:7404
       CAIRN_JOIN: node1:7402
       CAIRN_TOKEN: ${JOIN_TOKEN:-}
     volumes: ["data3:/data"]

@@ -74,8 +74,7 @@ spec:
       labels: { app: cairn }
       annotations:
         prometheus.io/scrape: "true"
-        prometheus.io/port: "7400"
-        prometheus.io/scheme: https
+        prometheus.io/port: "7404"
     spec:
       terminationGracePeriodSeconds: 60
       # Service links would set variables such as CAIRN_PORT, which Cairn rejects as unknown.
@@ -133,6 +132,8 @@ spec:
               fi
               exec cairn server --no-auto-init --advertise "$HOSTNAME.cairn-nodes"
           env:
+            # No service exposes this port, because it needs no login.
+            - { name: CAIRN_METRICS_LISTEN, value: "0.0.0.0:7404" }
             - name: CAIRN_TOKEN
               valueFrom:
                 secretKeyRef: { name: cairn-join, key: token, optional: true }
@@ -141,6 +142,7 @@ spec:
             - { name: nodes, containerPort: 7401 }
             - { name: native, containerPort: 7402 }
             - { name: storage, containerPort: 7403 }
+            - { name: metrics, containerPort: 7404 }
           startupProbe:
             httpGet: { path: /health/live, port: https, scheme: HTTPS }
             periodSeconds: 2

@@ -1,5 +1,5 @@
 # Scrapes the nodes of a cluster: `promtool check config prometheus.yml`. Replace the targets with
-# the --client-listen addresses of your nodes.
+# the --metrics-listen addresses of your nodes.
 global:
   scrape_interval: 10s
   evaluation_interval: 10s
@@ -8,11 +8,8 @@ rule_files: [rules.yml]
 
 scrape_configs:
   - job_name: cairn
-    scheme: https
-    # The cluster's own authority signs the certificates of its nodes: tls/authority.crt.
-    tls_config: { insecure_skip_verify: true }
     static_configs:
-      - targets: ["127.0.0.1:7410", "127.0.0.1:7420", "127.0.0.1:7430"]
+      - targets: ["127.0.0.1:7414", "127.0.0.1:7424", "127.0.0.1:7434"]
 
 alerting:
   alertmanagers:

@@ -51,6 +51,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has detected corruption ({{ $labels.kind }})"
           action: The node repairs its data from its peers. Replace the disk before a second one fails.
+      - alert: CairnChunksLost
+        expr: cairn_storage_chunks_lost > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} knows {{ $value }} chunks without a readable replica"
+          action: Some files cannot be downloaded. `cairn admin storage status` says whether nodes are down or a backup is needed.
 
   - name: cairn-high
     rules:
@@ -110,6 +117,34 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: its clock differs from most nodes'"
           action: Synchronize the clock. Certificates and expiry dates depend on it; consistency does not.
+      - alert: CairnChunksUnderReplicated
+        expr: sum by (job) (cairn_storage_chunks_below_target) > 0
+        for: 30m
+        labels: { severity: high }
+        annotations:
+          summary: "{{ $value }} chunks have too few replicas"
+          action: Start the nodes that are down, or add a node. `cairn admin storage status` shows the repair.
+      - alert: CairnRepairStalled
+        expr: cairn_storage_repair_pending_chunks > 0 and increase(cairn_storage_repaired_chunks_total[15m]) == 0
+        for: 15m
+        labels: { severity: high }
+        annotations:
+          summary: "{{ $labels.instance }} lacks {{ $value }} chunks, and fetches none"
+          action: Check its free space, and that it reaches the --storage-listen addresses of the other nodes.
+      - alert: CairnChunkDiskFailed
+        expr: cairn_storage_disk_failed == 1
+        for: 1m
+        labels: { severity: high }
+        annotations:
+          summary: "{{ $labels.instance }}: the disk for chunks is out of service"
+          action: Repair or replace the disk, and restart the node.
+      - alert: CairnRequestsFailing
+        expr: sum by (instance) (rate(cairn_api_requests_total{status=~"5.."}[5m])) / sum by (instance) (rate(cairn_api_requests_total{status!~"4.."}[5m])) > 0.05
+        for: 5m
+        labels: { severity: high }
+        annotations:
+          summary: "{{ $labels.instance }} fails {{ $value | humanizePercentage }} of its API requests"
+          action: Run `cairn admin status`, and search the node's log for "request failed".
 
   - name: cairn-warning
     rules:
@@ -174,6 +209,26 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has few file descriptors left"
           action: Raise LimitNOFILE in its systemd unit.
+      - alert: CairnChunksDamaged
+        expr: increase(cairn_storage_damaged_chunks_total[1h]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has found damaged chunks"
+          action: The node repairs them from other replicas. If it happens again, replace the disk.
+      - alert: CairnSlowRequests
+        expr: histogram_quantile(0.99, sum by (le, instance) (rate(cairn_api_request_seconds_bucket{kind="interactive"}[5m]))) > 1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: p99 API latency is {{ $value | humanizeDuration }}"
+          action: The dashboard shows which operations are slow, and whether they wait for admission or for the disk.
+      - alert: CairnGatewaySaturated
+        expr: cairn_admission_used{resource=~"memory|response_buffers|requests|watchers"} / cairn_admission_limit > 0.9
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has nearly run out of {{ $labels.resource }} for its clients"
+          action: Add a gateway, or raise --transfer-memory or --connections-max.
 
   - name: cairn-info
     rules:
@@ -203,3 +258,10 @@ groups:
         labels: { severity: info }
         annotations:
           summary: "{{ $labels.instance }} rejected {{ $value }} connections on its peer port"
+      - alert: CairnClientsThrottled
+        expr: sum by (instance) (rate(cairn_api_requests_total{status="429"}[5m])) > 1
+        for: 10m
+        labels: { severity: info }
+        annotations:
+          summary: "{{ $labels.instance }} keeps refusing clients that exceed their share"
+          action: With --access-log, the node's log names them.

@@ -5,6 +5,7 @@ import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog, promptForText } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { countText, sizeText, timeText } from "../base/format.js";
+import { activityCharts } from "./activity-charts.js";
 import { renderClusterStatus } from "./cluster-status.js";
 import { table } from "./table.js";
 
@@ -75,7 +76,8 @@ customElements.define(
             this.className = "panel wide";
             this.status = h("section", {});
             this.lists = h("div.panel-sections", {});
-            this.replaceChildren(this.status, this.lists);
+            this.charts = activityCharts((...request) => this.host.api(...request));
+            this.replaceChildren(this.status, this.charts.element, this.lists);
             this.#load();
             this.#timer = setInterval(() => {
                 if (!document.hidden) this.#loadStatus();
@@ -87,6 +89,7 @@ customElements.define(
         }
 
         async #loadStatus() {
+            this.charts.refresh();
             try {
                 const status = await this.host.api("GET", "admin/status");
                 const hadFocus = this.status.contains(document.activeElement);

@@ -1,0 +1,118 @@
+// Charts of one node's requests, latency and disk space, from `GET admin/history`.
+import { errorMessage } from "../api/request.js";
+import { h } from "../base/dom.js";
+import { sizeText } from "../base/format.js";
+
+const minute = 60_000;
+const chartPeriods = {
+    hour: { title: "Last hour", start: "1 hour ago", minuteCount: 60 },
+    day: { title: "Last day", start: "24 hours ago", minuteCount: 24 * 60 },
+};
+const plotWidth = 300;
+const plotHeight = 100;
+
+// Each line is a label and a field of the samples. The first line is the chart's main one.
+const chartKinds = [
+    {
+        title: "Requests per minute",
+        format: (count) => count.toLocaleString("en"),
+        lines: [["All", "requests"], ["Throttled", "throttled"], ["Failed", "failed"]],
+    },
+    {
+        title: "Latency",
+        format: (microseconds) => `${Number((microseconds / 1000).toPrecision(2))} ms`,
+        lines: [["Median", "latency_p50_us"], ["99th percentile", "latency_p99_us"]],
+    },
+    {
+        title: "Disk space",
+        format: sizeText,
+        lines: [["Used", "bytes"], ["Free", "bytes_free"]],
+    },
+];
+
+// Returns the section, and a function that reloads it.
+export function activityCharts(api) {
+    const charts = h("div.cards", {});
+    const note = h("p.hint", {});
+    const picker = h(
+        "select",
+        { "aria-label": "Period of the charts", onchange: () => refresh() },
+        Object.entries(chartPeriods).map(([value, { title }]) => h("option", { value }, title)),
+    );
+    const element = h(
+        "section",
+        { hidden: true },
+        h("div.chart-heading", {}, h("h2", {}, "Load"), picker),
+        note,
+        charts,
+    );
+    async function refresh() {
+        const period = picker.value;
+        try {
+            const { node, samples } = await api("GET", `admin/history?period=${period}`);
+            if (period !== picker.value) return; // a newer request is running
+            note.textContent = `Node ${node}, which serves this page, since its last start.`;
+            charts.replaceChildren(
+                ...chartKinds.map((kind) => chart(kind, samples, chartPeriods[period])),
+            );
+            element.hidden = false;
+        } catch (error) {
+            note.textContent = errorMessage(error);
+            element.hidden = error.status === 403; // the status section shows this error
+        }
+    }
+    return { element, refresh };
+}
+
+function chart({ title, format, lines }, samples, { start, minuteCount }) {
+    const highest = Math.max(
+        1,
+        ...lines.flatMap(([, field]) => samples.map((sample) => sample[field] ?? 0)),
+    );
+    const plot = svgElement("svg", {
+        class: "chart-plot",
+        viewBox: `0 0 ${plotWidth} ${plotHeight}`,
+        preserveAspectRatio: "none",
+        role: "img",
+        "aria-label": `${title} since ${start}, at most ${format(highest)}`,
+    });
+    const legend = lines.map(([label, field], index) => {
+        const d = linePath(samples, field, highest, minuteCount);
+        plot.prepend(svgElement("path", { class: `chart-line-${index}`, d }));
+        const latest = samples.findLast((sample) => sample[field] !== null)?.[field];
+        return h(
+            `li.chart-line-${index}`,
+            {},
+            `${label}: ${latest === undefined ? "–" : format(latest)}`,
+        );
+    });
+    return h(
+        "div.card",
+        {},
+        h("h3", {}, title),
+        h("p.hint", { "aria-hidden": true }, format(highest)),
+        plot,
+        h("p.hint.chart-axis", { "aria-hidden": true }, h("span", {}, start), h("span", {}, "now")),
+        h("ul.chart-legend", {}, legend),
+    );
+}
+
+// Returns SVG path data. Minutes without a value are gaps, and a single value is a dot.
+function linePath(samples, field, highest, minuteCount) {
+    const end = Date.parse(samples.at(-1)?.time);
+    let previous;
+    return samples.filter((sample) => sample[field] !== null).map((sample) => {
+        const time = Date.parse(sample.time);
+        const x = plotWidth * (1 - (end - time) / minute / (minuteCount - 1));
+        const point = `${x.toFixed(1)} ${(plotHeight * (1 - sample[field] / highest)).toFixed(1)}`;
+        const isConnected = time - previous === minute;
+        previous = time;
+        return isConnected ? `L${point}` : `M${point}h0`;
+    }).join("");
+}
+
+function svgElement(tag, attributes) {
+    const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
+    for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
+    return element;
+}
