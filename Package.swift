@@ -105,7 +105,8 @@ let package = Package(
         module(
             "Gateway", in: "Server",
             uses: [
-                "APIModel", "Coding", "Crypto", "Files", "HTTP", "Identity", "JSON", "Node",
+                "APIModel", "Coding", "Control", "Crypto", "Files", "HTTP", "Identity", "JSON",
+                "Node",
                 "Platform", "Replication", "REST", "Schema", "Telemetry", "Thumbnails", "Web",
                 "World",
             ]),

@@ -16,6 +16,7 @@ package final class HTTPService: Sendable {
     private let servers: [Server]
     private let metricsServer: Server?
     private let sampling: Task<Void, Never>
+    private let proxyWatching: Task<Void, Never>
 
     package init(
         _ settings: GatewaySettings, _ folder: DataFolder, node: NodeServer,
@@ -55,6 +56,9 @@ package final class HTTPService: Sendable {
             at: settings.metricsListen,
             MetricsRouter(node, api, admission, registry: registry, on: loops[0]), on: loops[0],
             logger: log.logger(for: "http"))
+        proxyWatching = Task { [servers] in
+            await ProxySettingsWatcher.run(api.authenticator, servers)
+        }
         sampling = Task {
             repeat {
                 await history.sampleSpace(of: node)
@@ -95,6 +99,7 @@ package final class HTTPService: Sendable {
 
     package func stop(within time: Duration) async {
         sampling.cancel()
+        proxyWatching.cancel()
         for server in servers { await server.stop(within: time) }
         await metricsServer?.stop(within: time)
     }

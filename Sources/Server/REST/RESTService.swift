@@ -33,7 +33,7 @@ package struct RESTService: Sendable {
     }
 
     let files: Files
-    let authenticator: Authenticator
+    package let authenticator: Authenticator
     let thumbnails: Thumbnails
     let node: Node
     let gate: RequestGate

@@ -3,6 +3,7 @@ internal import JSON
 internal import CommandLine
 internal import struct CommandLine.Kind
 internal import struct CommandLine.Refusal
+internal import Platform
 internal import Schema
 internal import World
 
@@ -174,10 +175,20 @@ extension Setting {
                 guard text.utf8.count <= byteCountMax else {
                     throw Refusal("must be \(byteCountMax) bytes or shorter")
                 }
+                try checkSyntax(of: text)
                 return SettingValue(text: text)
             }
         } catch let refusal as Refusal {
             throw UsageError(description: "\(name) \(text): \(refusal.reason)")
+        }
+    }
+
+    private func checkSyntax(of text: String) throws(Refusal) {
+        if name == Self.clusterURL.name, !text.isEmpty, WebOrigin(text) == nil {
+            throw Refusal("must be a URL without a path, such as https://cairn.example.org")
+        }
+        if name == Self.trustedProxies.name, IPNetwork.list(text) == nil {
+            throw Refusal("must be IP addresses or networks, such as 127.0.0.1,10.0.0.0/8")
         }
     }
 

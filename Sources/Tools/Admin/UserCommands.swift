@@ -5,6 +5,7 @@ internal import Control
 internal import Crypto
 internal import JSON
 internal import CommandLine
+internal import Platform
 internal import Schema
 internal import World
 
@@ -33,8 +34,8 @@ struct UserCommands {
 
     private static let page = Key(
         optional: "web-url", .string,
-        help: "The URL of the web page, such as https://cairn.example.org. Defaults to the first "
-            + "gateway.", reach: .flag)
+        help: "The URL of the web page, such as https://cairn.example.org. Defaults to the "
+            + "setting `cluster.url`, or else to the first gateway.", reach: .flag)
 
     private static let data = Key(
         required: "data", .path, help: "The data folder of a running node on this machine.",
@@ -253,6 +254,11 @@ struct UserCommands {
     private func pageAddress() async throws -> String? {
         if let page = settings[Self.page] {
             return page.hasSuffix("/") ? String(page.dropLast()) : page
+        }
+        if case .settings(let all) = try await admin.cluster.control(.settings(SettingsQuery())),
+            let url = WebOrigin(all[.clusterURL].text ?? "")
+        {
+            return url.description
         }
         return try await admin.cluster.nodes().first { $0.row.state == .active }
             .flatMap(\.row.httpAddress).map { "https://\($0)" }

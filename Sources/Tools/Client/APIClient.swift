@@ -29,7 +29,8 @@ package final class APIClient: @unchecked Sendable {
     ) throws {
         self.login = login
         gateways = [login.gateway]
-        gateways += folder.gateways(knownTo: login.gateway).list.filter { $0 != login.gateway }
+        gateways += Self.alternatives(
+            to: login.gateway, in: folder.gateways(knownTo: login.gateway).list)
         connection = try HTTPConnection(authority: login.authority, progress: progress)
     }
 
@@ -42,10 +43,17 @@ package final class APIClient: @unchecked Sendable {
         guard link == nil else { return }
         isLearning = true
         defer { isLearning = false }
-        guard let known = try? call(API.ListGateways()).urls else { return }
+        guard let urls = try? call(API.ListGateways()).urls else { return }
+        let known = Self.alternatives(to: login.gateway, in: urls)
         folder.remember(known, knownTo: login.gateway)
         gateways = gateways.filter { $0 == login.gateway || known.contains($0) }
         gateways += known.filter { !gateways.contains($0) }
+    }
+
+    /// A client that has logged in over HTTPS never sends its token over plain HTTP.
+    package static func alternatives(to gateway: String, in urls: [String]) -> [String] {
+        func isSecure(_ url: String) -> Bool { url.lowercased().hasPrefix("https://") }
+        return urls.filter { $0 != gateway && (isSecure($0) || !isSecure(gateway)) }
     }
 
     /// An error response from the server.

@@ -15,6 +15,9 @@ extension GatewaySettings {
         http.idleTimeout = settings[ServerConfigKeys.idleTimeout]
         http.byteRateMin = settings[ServerConfigKeys.uploadRateMin]
         http.certificate = try Self.certificate(settings, folder)
+        http.hasPublicCertificate =
+            http.certificate != nil && settings[ServerConfigKeys.clientCertificate] != nil
+            && settings[ServerConfigKeys.clientKey] != nil
         admission.memory = settings[ServerConfigKeys.transferMemory]
         admission.memoryPerClient = settings[ServerConfigKeys.clientMemoryMax]
         admission.requestsPerClient = settings[ServerConfigKeys.clientRequestsMax]

@@ -55,7 +55,8 @@ package struct Setting: Sendable {
     /// All settings, sorted by name.
     package static let all = [
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
-        auditTime, clusterTitle, garbageCollectionInterval, linksAllowed, nodeLostTime, repairRate,
+        auditTime, clusterTitle, trustedProxies, clusterURL, garbageCollectionInterval,
+        linksAllowed, nodeLostTime, repairRate,
         repairRateBusy, requestsOfAccount, requestsOfAddress, scrubTime, replicaCount,
         concurrentMovesMax,
         manualUpgrades,
@@ -88,6 +89,12 @@ package struct Setting: Sendable {
     package static let clusterTitle = Setting(
         "cluster.title", .text(byteCountMax: 255, default: "Cairn"),
         "The name of the cluster on the web page.")
+    package static let trustedProxies = Setting(
+        "cluster.trusted-proxies", .text(byteCountMax: 1_024, default: ""),
+        "The addresses or networks of reverse proxies, such as 127.0.0.1,10.0.0.0/8.")
+    package static let clusterURL = Setting(
+        "cluster.url", .text(byteCountMax: 255, default: ""),
+        "The public address of the web page, such as https://cairn.example.org.")
     package static let linksAllowed = Setting(
         "links.allowed", .flag(default: true),
         "Whether files may be shared with anyone who has a link.")
@@ -100,8 +107,7 @@ package struct Setting: Sendable {
     package static let repairRateBusy = Setting(
         "repair.bytes-per-second-busy", .byteCount(1 << 20...1 << 40, default: 4 << 20),
         "The maximum repair rate under user load. Chunks with one replica left are exempt.")
-    /// No limit by default: one folder of small files takes thousands of requests, and behind a
-    /// proxy all guests have the same address.
+    /// No limit by default: one folder of small files takes thousands of requests.
     package static let requestsOfAccount = Setting(
         "requests.per-minute-account", .count(0...1_000_000, default: 0),
         "The rate limit of each account on each node; 0 for no limit.")

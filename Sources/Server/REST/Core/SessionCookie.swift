@@ -31,8 +31,7 @@ enum SessionCookie {
     private static func isSafe(_ request: Request) -> Bool {
         if ["GET", "HEAD"].contains(request.method) { return true }
         if let site = request.header("Sec-Fetch-Site") { return site == "same-origin" }
-        guard let host = request.header("Host") else { return false }
-        return request.header("Origin")?.hasSuffix("://" + host) ?? false
+        return request.header("Origin").map(RequestOrigin(of: request).isOwnPage) ?? false
     }
 
     /// Returns the `Set-Cookie` header. Without a token, the header deletes the cookie.

@@ -27,7 +27,9 @@ extension RESTService {
         await node.history(input.period)
     }
 
+    /// A client behind a proxy can't reach the nodes, and the proxy fails over for it.
     func gatewayURLs(_ call: Call) async -> [String] {
-        await node.gateways().map { "\(call.origin.isSecure ? "https" : "http")://\($0)" }
+        if call.origin.isProxied { return [call.origin.url] }
+        return await node.gateways().map { "\(call.origin.isSecure ? "https" : "http")://\($0)" }
     }
 }

@@ -16,6 +16,8 @@ struct FairQueue<Waiter: Sendable>: Sendable {
         let deadline: Instant
         /// Orders requests by their arrival, so that no decision depends on a dictionary's order.
         let ticket: UInt64
+        /// Orders the clients that hold the same amount. A client that was served goes to the back.
+        var turn: UInt64
     }
 
     private let limits: FairShare.Limits
@@ -42,7 +44,8 @@ struct FairQueue<Waiter: Sendable>: Sendable {
     }
 
     mutating func enqueue(_ waiter: Waiter, _ amount: Int, for client: ClientID, until: Instant) {
-        let request = Request(waiter: waiter, amount: amount, deadline: until, ticket: ticketNext)
+        let request = Request(
+            waiter: waiter, amount: amount, deadline: until, ticket: ticketNext, turn: ticketNext)
         ticketNext += 1
         queues[client, default: []].append(request)
         waitingCount += 1
@@ -92,8 +95,8 @@ struct FairQueue<Waiter: Sendable>: Sendable {
     private func nextClient() -> ClientID? {
         queues.lazy.filter { isWithinShare($0.value[0].amount, of: $0.key) }
             .min {
-                (heldBy[$0.key, default: 0], $0.value[0].ticket)
-                    < (heldBy[$1.key, default: 0], $1.value[0].ticket)
+                (heldBy[$0.key, default: 0], $0.value[0].turn)
+                    < (heldBy[$1.key, default: 0], $1.value[0].turn)
             }?.key
     }
 
@@ -103,6 +106,8 @@ struct FairQueue<Waiter: Sendable>: Sendable {
         {
             add(first.amount, to: client)
             finished.append((remove(at: 0, of: client).waiter, .granted))
+            queues[client]?[0].turn = ticketNext
+            ticketNext += 1
         }
     }
 

@@ -18,6 +18,8 @@ package import World
     package let isSecure: Bool
 
     let loop: EventLoop
+    /// The server's settings at the time when the request arrived.
+    let proxy: ProxySettings
     let expectsContinue: Bool
     let byteCountBodyMax: Int
     package private(set) var byteCountReceived = 0
@@ -75,6 +77,7 @@ package import World
         byteCountBodyMax = connection.server.settings.byteCountBodyMax
         isSecure = connection.server.settings.certificate != nil
         loop = connection.server.loop
+        proxy = connection.server.proxy
     }
 
     // MARK: Header

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import Platform
 internal import World
 
 /// Identifies a client for the connection limit: an IPv4 address, or an IPv6 /64 network, which is
@@ -29,6 +30,11 @@ internal import World
             high = .max
             low = .max
         }
+    }
+
+    init(_ address: IPAddress) {
+        high = UInt64(address.bits >> 64).bigEndian
+        low = address.isIPv4 ? UInt64(UInt32(truncatingIfNeeded: address.bits).bigEndian) : 0
     }
 }
 

@@ -19,7 +19,8 @@ internal import World
 /// `@unchecked Sendable`: used on the server's loop only.
 @safe final class Connection: @unchecked Sendable {
     unowned let server: Server
-    let address: ClientAddressKey
+    /// The client that this connection counts for.
+    var address: ClientAddressKey
     /// The connection's index in the server's list.
     var position = 0
     /// The time by which the client must make progress, on the same clock as the server's `now`.
@@ -131,6 +132,7 @@ internal import World
             if request.byteCountDeclared ?? 0 > request.byteCountBodyMax {
                 throw HTTPError.bodyTooLarge(byteCountMax: request.byteCountBodyMax)
             }
+            try server.countForClient(of: request, connection: self)
             // Without a body the request is complete, and libmicrohttpd calls again at once. A
             // response sent now would close the connection.
             request.phase = request.hasBody ? .head : .complete
@@ -242,6 +244,9 @@ internal import World
             guard unsafe MHD_add_response_header(native, field.name, field.value) == .YES else {
                 return false
             }
+        }
+        if server.requiresHTTPS(for: request) {
+            unsafe MHD_add_response_header(native, "Strict-Transport-Security", "max-age=15552000")
         }
         if server.isStopping {
             unsafe MHD_add_response_header(native, "Connection", "close")

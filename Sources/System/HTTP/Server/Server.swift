@@ -29,6 +29,7 @@ package import World
     private(set) var now: UInt64
     let limits: Limits
     private(set) var isStopping = false
+    private(set) var proxy = ProxySettings()
     private let handler: any RequestHandler
     private let reportEvent: @Sendable (ServerEvent) -> Void
     private let listener: Int32
@@ -116,12 +117,15 @@ package import World
 
     // MARK: Daemon
 
+    /// TLS 1.2 or later, with authenticated encryption and forward secrecy only.
+    private static let tlsPriorities =
+        "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:-MAC-ALL:+AEAD:-RSA:%SERVER_PRECEDENCE"
+
     private func startDaemon() -> NetworkError? {
         let settings = settings
         // Allow a few more than the limit, so that excess clients can get an error response.
         let countMax = UInt32(settings.connectionCountMax + 64)
-        unsafe "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:%SERVER_PRECEDENCE".withCString {
-            priorities in
+        unsafe Self.tlsPriorities.withCString { priorities in
             unsafe log.initialize(
                 to: daemon_log(
                     context: Unmanaged.passUnretained(self).toOpaque(), note: Self.note))
@@ -285,7 +289,9 @@ package import World
             connection.end(.stopping)
         } else if openCount > countMax {
             refuse(connection, .tooManyConnections(countMax))
-        } else if openCountOfAddress[connection.address, default: 0] > perAddressMax {
+        } else if openCountOfAddress[connection.address, default: 0] > perAddressMax,
+            !proxy.trusts(peer: connection.remote.host)
+        {
             refuse(connection, .tooManyConnectionsFromAddress(perAddressMax))
         } else {
             report(.connectionAccepted)
@@ -310,8 +316,40 @@ package import World
 
     private func release(_ address: ClientAddressKey) {
         openCount -= 1
+        uncount(address)
+    }
+
+    private func uncount(_ address: ClientAddressKey) {
         guard let count = openCountOfAddress[address] else { return }
         openCountOfAddress[address] = count > 1 ? count - 1 : nil
+    }
+
+    // MARK: Proxies
+
+    /// New requests get these settings.
+    package func replace(proxy: ProxySettings) {
+        loop.run { [self] in self.proxy = proxy }
+    }
+
+    /// Counts a trusted proxy's connection for the client of this request. Throws if that client
+    /// has too many.
+    func countForClient(of request: Request, connection: Connection) throws(HTTPError) {
+        guard proxy.trusts(peer: connection.remote.host),
+            let client = IPAddress(RequestOrigin(of: request).address)
+        else { return }
+        uncount(connection.address)
+        connection.address = ClientAddressKey(client)
+        openCountOfAddress[connection.address, default: 0] += 1
+        let countMax = settings.connectionCountPerAddressMax
+        if openCountOfAddress[connection.address, default: 0] > countMax {
+            throw .tooManyConnectionsFromAddress(countMax)
+        }
+    }
+
+    /// Whether the response tells browsers to use only HTTPS for its host (HSTS, RFC 6797).
+    func requiresHTTPS(for request: Request) -> Bool {
+        settings.hasPublicCertificate
+            || proxy.publicURL?.isSecure == true && RequestOrigin(of: request).isAtSecurePublicURL
     }
 
     // MARK: Requests

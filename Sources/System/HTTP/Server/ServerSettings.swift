@@ -3,8 +3,8 @@
 package struct ServerSettings: Sendable {
     /// The limit on concurrent connections. Further connections get status 503 and are closed.
     package var connectionCountMax = 16_384
-    /// The limit on connections from one IPv4 address or IPv6 /64 network. It allows for many users
-    /// behind one proxy.
+    /// The limit on connections from one IPv4 address or IPv6 /64 network. A trusted proxy's
+    /// connection counts for the client of its latest request.
     package var connectionCountPerAddressMax = 4_096
     /// The limit on requests in asynchronous handlers. Further requests get status 503.
     package var requestCountMax = 4_096
@@ -29,6 +29,8 @@ package struct ServerSettings: Sendable {
     package var byteCountConnection = 36 << 10
     /// The certificate to serve TLS with. See `Server.replace(certificate:)`.
     package var certificate: Certificate? = nil
+    /// Whether browsers trust the certificate, and are told never to use plain HTTP for its host.
+    package var hasPublicCertificate = false
     /// Lets servers on other loops listen at the same port, each with a share of the connections.
     package var sharesPort = false
     package var webSocket = WebSocketSettings()

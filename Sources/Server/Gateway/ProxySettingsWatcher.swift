@@ -1,0 +1,21 @@
+internal import Control
+internal import HTTP
+internal import Identity
+internal import Platform
+internal import Schema
+
+/// Passes the cluster's public address and trusted proxies to the HTTP servers.
+enum ProxySettingsWatcher {
+    /// Runs until it is cancelled. While the control group is unreachable, the last settings stay.
+    static func run(_ authenticator: Authenticator, _ servers: [Server]) async {
+        var current: ProxySettings?
+        repeat {
+            guard let settings = try? await authenticator.settings() else { continue }
+            let proxy = ProxySettings(
+                publicURL: WebOrigin(settings[.clusterURL].text ?? ""),
+                trustedProxies: IPNetwork.list(settings[.trustedProxies].text ?? "") ?? [])
+            if proxy != current { for server in servers { server.replace(proxy: proxy) } }
+            current = proxy
+        } while (try? await Task.sleep(for: .milliseconds(current == nil ? 100 : 2_000))) != nil
+    }
+}
