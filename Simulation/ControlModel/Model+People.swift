@@ -24,7 +24,7 @@ extension Model {
 
     private func nextNumber(after last: UInt64) -> UInt64 { max(last + 1, time / 1_000) }
 
-    private func livingAccount(_ number: UInt64, _ revision: UInt64?) throws(Refusal) -> Account {
+    func livingAccount(_ number: UInt64, _ revision: UInt64?) throws(Refusal) -> Account {
         guard let account = accounts[number] else { throw Refusal(.noAccount) }
         if account.row.status == .deleted { throw Refusal(.accountDeleted) }
         try check(revision, account.row.revision)
@@ -95,8 +95,13 @@ extension Model {
         account.password = set.password
         account.failures = []
         account.lockedUntil = nil
+        account.networks = account.networks.filter(\.isKnown).map {
+            LoginNetwork(name: $0.name, isKnown: true, failureCount: 0, failed: 0)
+        }
+        let revoked: [AccountTokenKind] =
+            set.revokesTokens == true ? [.session, .program] : [.session]
         account.tokens = account.tokens.filter {
-            $0.value.kind != .session || $0.key == set.session
+            !revoked.contains($0.value.kind) || $0.key == set.session
         }
         return try put(account, set.account, .passwordSet)
     }
@@ -106,6 +111,10 @@ extension Model {
         if account.row.status != .active { throw Refusal(.accountNotActive) }
         if create.kind == .administrator, !account.row.isAdministrator {
             throw Refusal(.forbidden)
+        }
+        if create.password != nil, create.password != account.password { throw Refusal(.changed) }
+        if let session = create.session, account.tokens[session] == nil {
+            throw Refusal(.noAccountToken)
         }
         try checkDisplay(create.name)
         let hashes = accounts.values.flatMap { $0.tokens.values.map(\.hash) }
@@ -150,57 +159,6 @@ extension Model {
         account.step = set.secondFactor == nil ? nil : set.step
         account.row.hasSecondFactor = set.secondFactor != nil
         return try put(account, set.account, .secondFactorSet)
-    }
-
-    private func usable(_ number: UInt64) throws(Refusal) -> Account {
-        let account = try livingAccount(number, nil)
-        if account.row.status != .active { throw Refusal(.accountNotActive) }
-        if let until = account.lockedUntil, until > time { throw Refusal(.accountLocked) }
-        return account
-    }
-
-    mutating func record(_ attempt: RecordLogin) throws(Refusal) -> ControlAnswer {
-        var account = try usable(attempt.account)
-        let lockTime = number("account.lockout-duration")
-        account.lockedUntil = nil
-        if attempt.hasSucceeded || account.failures.last.map({ $0 + lockTime <= time }) ?? false {
-            account.failures = []
-        }
-        if !attempt.hasSucceeded { account.failures.append(time) }
-        var answer = ControlAnswer(number: attempt.account)
-        if account.failures.count >= number("account.login-failures") {
-            account.failures = []
-            account.lockedUntil = time + lockTime
-            answer = record(
-                .accountLocked, attempt.account, account.row.name, account.lockedUntil)
-            answer.lockedUntil = account.lockedUntil
-        }
-        accounts[attempt.account] = account
-        return answer
-    }
-
-    mutating func use(_ use: UseSecondFactor) throws(Refusal) -> ControlAnswer {
-        let account = try usable(use.account)
-        if account.factor == nil { throw Refusal(.noSecondFactor) }
-        if let step = account.step, use.step <= step { throw Refusal(.codeUsed) }
-        accounts[use.account]?.step = use.step
-        return ControlAnswer(number: use.account)
-    }
-
-    mutating func use(_ use: UseRecoveryCode) throws(Refusal) -> ControlAnswer {
-        let account = try usable(use.account)
-        guard let factor = account.factor else { throw Refusal(.noSecondFactor) }
-        var codes = stride(from: 0, to: factor.recoveryCodes.count, by: 32).map {
-            Array(factor.recoveryCodes[$0..<($0 + 32)])
-        }
-        let code = (0..<32).map { use.code[$0] }
-        guard let place = codes.firstIndex(of: code) else { throw Refusal(.codeUnknown) }
-        codes.remove(at: place)
-        accounts[use.account]?.factor?.recoveryCodes = codes.flatMap { $0 }
-        var answer = record(
-            .recoveryCodeUsed, use.account, account.row.name, UInt64(codes.count))
-        answer.count = UInt32(codes.count)
-        return answer
     }
 
     mutating func revoke(_ revoke: RevokeSessions) throws(Refusal) -> ControlAnswer {

@@ -17,6 +17,9 @@ extension Model {
     package func exchanges(countMax: UInt32) -> [Exchange] {
         [
             Exchange(.cluster(ClusterQuery()), .cluster(clusterAnswer)),
+            Exchange(
+                .clusterKey(ClusterKeyQuery()),
+                .clusterKey(ClusterKeyAnswer(row: key.map { ClusterKeyRow(key: $0) }))),
             Exchange(.settings(SettingsQuery()), .settings(settingsAnswer)),
             Exchange(.placement(PlacementQuery()), .placement(placementAnswer)),
             Exchange(.due(ControlDueQuery()), .due(ControlDueAnswer(due: sweepDue))),
@@ -41,9 +44,10 @@ extension Model {
     // MARK: The cluster
 
     private var clusterAnswer: ClusterAnswer {
+        let first = trail.first?.index ?? audit.count
         var row = ClusterRow(
             cluster: cluster, created: founded, formatVersion: version,
-            changeNext: UInt64(audit.count) + 1, changeFirst: UInt64(trimmedCount) + 1,
+            changeNext: UInt64(audit.count) + 1, changeFirst: UInt64(first) + 1,
             nodeNext: last.node + 1, tokenNext: last.token + 1, shardNext: last.shard + 1,
             moveNext: last.move + 1, accountNext: (given.accounts.last ?? 0) + 1,
             groupNext: (given.groups.last ?? 0) + 1, nodeCount: UInt32(nodes.count),
@@ -59,6 +63,10 @@ extension Model {
             placementNext: isChanging ? UInt64(placements.count) : nil,
             accountTokenNext: given.tokens.last.map { $0 + 1 })
         row.requestCount = requests.isEmpty ? nil : UInt64(requests.count)
+        let gapCount = audit.count - first - trail.count
+        row.changeGapCount = gapCount == 0 ? nil : UInt64(gapCount)
+        let selfServiceCount = trail.count(where: \.isSelfService)
+        row.selfServiceCount = selfServiceCount == 0 ? nil : UInt64(selfServiceCount)
         return ClusterAnswer(cluster: row)
     }
 
@@ -72,7 +80,7 @@ extension Model {
     }
 
     private func trailExchanges(_ countMax: UInt32) -> [Exchange] {
-        let items = audit.indices.dropFirst(trimmedCount).reversed().map {
+        let items = trail.map(\.index).reversed().map {
             AuditRowInfo(sequence: UInt64($0) + 1, row: audit[$0])
         }
         return pages(items, countMax) {
@@ -252,13 +260,16 @@ extension Model {
             domain: domain, byteCountMax: account.row.byteCountMax ?? self.number("account.quota"),
             lockedUntil: account.lockedUntil, drive: SharedWithMeDrives.drive(ofAccount: number),
             domainDrive: domain.map(SharedWithMeDrives.drive(ofDomain:)),
-            needsSecondFactor: isFactorWanted && account.factor == nil ? true : nil)
+            needsSecondFactor: isFactorWanted && account.factor == nil ? true : nil,
+            areLinksForbidden: settings["links.allowed"]?.value.flag == false ? true : nil)
     }
 
     private func credentials(of account: Account, _ number: UInt64) -> CredentialsAnswer {
         let login = LoginRow(
-            failureCount: UInt32(account.failures.count), failed: account.failures.last ?? 0,
-            lockedUntil: account.lockedUntil, secondFactorStep: account.step)
+            failureCount: UInt32(account.failures.count),
+            failed: account.failures.isEmpty ? 0 : account.failed,
+            lockedUntil: account.lockedUntil, secondFactorStep: account.step,
+            networks: account.networks)
         return CredentialsAnswer(
             account: AccountInfo(account: number, row: account.row),
             credentials: CredentialsRow(password: account.password, secondFactor: account.factor),

@@ -17,7 +17,10 @@ package struct Model {
         package var factor: SecondFactor?
         package var step: UInt64?
         package var failures: [UInt64] = []
+        /// The time from which `failures` age.
+        var failed: UInt64 = 0
         package var lockedUntil: UInt64?
+        var networks: [LoginNetwork] = []
         package var groups: Set<UInt64> = []
         package var tokens: [UInt64: AccountTokenRow] = [:]
     }
@@ -29,6 +32,8 @@ package struct Model {
     package var actor: UInt64 = 0
     package var origin: String? = "test"
     package var request: ControlRequest?
+    package var isSelfService = false
+    var key: FixedBytes<32>?
     /// The stored answers, oldest first.
     var requests: [(actor: UInt64, request: ControlRequest, time: UInt64, answer: ControlAnswer)] =
         []
@@ -50,9 +55,10 @@ package struct Model {
     package var groups: [UInt64: AccountGroupRow] = [:]
     package var domains: [String: DomainRow] = [:]
     package var settings: [String: SettingRow] = [:]
-    /// The audit rows of all changes. The group has trimmed the first `trimmedCount`.
+    /// The audit rows of all changes.
     package var audit: [AuditRow] = []
-    var trimmedCount = 0
+    /// The rows of `audit` that the group hasn't trimmed.
+    var trail: [(index: Int, isSelfService: Bool)] = []
     /// The highest allocated number of each kind.
     package var last: (node: UInt64, token: UInt64, shard: UInt64, move: UInt64) = (0, 0, 1, 0)
     /// All numbers that were ever allocated, in order.
@@ -155,7 +161,7 @@ package struct Model {
             default: throw Refusal(.forbidden)
             }
         case .initCluster, .sweep, .registerNode, .reportNode, .advanceMove, .confirmPartitions,
-            .finishPlacement, .useSecondFactor, .useRecoveryCode, .recordLogin:
+            .finishPlacement, .useSecondFactor, .useRecoveryCode, .recordLogin, .createClusterKey:
             throw Refusal(.forbidden)
         default: if !account.row.isAdministrator { throw Refusal(.forbidden) }
         }
@@ -165,6 +171,7 @@ package struct Model {
         switch body {
         case .initCluster: throw Refusal(.clusterExists)
         case .restoreCluster: throw Refusal(.forbidden)  // never sent here
+        case .createClusterKey(let command): create(command)
         case .raiseVersion(let command): try raise(command)
         case .putSetting(let command): try put(command)
         case .resetSetting(let command): try reset(command)
@@ -220,6 +227,7 @@ package struct Model {
     mutating func record(
         _ kind: AuditKind, _ subject: UInt64? = nil, _ name: String? = nil, _ value: UInt64? = nil
     ) -> ControlAnswer {
+        trail.append((audit.count, isSelfService))
         audit.append(
             AuditRow(
                 kind: kind, time: time, actor: actor, origin: origin, subject: subject, name: name,
@@ -249,6 +257,11 @@ package struct Model {
     }
 
     // MARK: The cluster
+
+    private mutating func create(_ create: CreateClusterKey) -> ControlAnswer {
+        key = key ?? create.key
+        return ControlAnswer()
+    }
 
     private mutating func raise(_ raise: RaiseVersion) throws(Refusal) -> ControlAnswer {
         if raise.version == version { return ControlAnswer() }
@@ -310,15 +323,17 @@ package struct Model {
     private mutating func trim(countMax: UInt64) {
         for _ in 0..<countMax {
             guard let due = trimDue, due <= time else { return }
-            trimmedCount += 1
+            let isOld = audit[trail[0].index].time + number("audit.retention") <= time
+            let isCrowded = trail.count(where: \.isSelfService) > number("audit.max-entries") / 2
+            trail.remove(at: trail.firstIndex { isOld || !isCrowded || $0.isSelfService } ?? 0)
         }
     }
 
     /// The time at which the oldest audit row is due for removal, by age or by count.
     private var trimDue: UInt64? {
-        guard trimmedCount < audit.count else { return nil }
-        if audit.count - trimmedCount > number("audit.max-entries") { return 0 }
-        return audit[trimmedCount].time + number("audit.retention")
+        guard let first = trail.first else { return nil }
+        if trail.count > number("audit.max-entries") { return 0 }
+        return audit[first.index].time + number("audit.retention")
     }
 
     /// When the first token or audit record expires.

@@ -13,8 +13,8 @@ package struct Workload {
 
     private static let names = ["a", "A", "b", "c1", "d.e", "n1", "root"]
     private static let badNames = ["", "-a", "a b", "é", String(repeating: "x", count: 64), "a/b"]
-    private static let emails = ["a@x.org", "A@X.ORG", "b@x.org", "b@y.net", "c@z"]
-    private static let badEmails = ["a", "@x.org", "a@", "a b@x.org", "a@x..org", "é@x.org"]
+    static let emails = ["a@x.org", "A@X.ORG", "b@x.org", "b@y.net", "c@z"]
+    static let badEmails = ["a", "@x.org", "a@", "a b@x.org", "a@x..org", "é@x.org"]
 
     package mutating func actor(_ model: Model) -> UInt64 {
         if draws.chance(75) { return 0 }
@@ -35,7 +35,11 @@ package struct Workload {
 
     private mutating func clusterCommand(_ model: Model) -> ControlCommandBody {
         switch draws.below(6) {
-        case 0: return .initCluster(InitialClusterState.initial)
+        case 0:
+            let create = CreateClusterKey(key: InitialClusterState.bytes(draws.below(3)))
+            return draws.pick([
+                .initCluster(InitialClusterState.initial), .createClusterKey(create),
+            ])
         case 1: return .raiseVersion(RaiseVersion(version: UInt32(draws.below(5))))
         case 2:
             let setting = draws.pick(Setting.all)
@@ -60,11 +64,11 @@ package struct Workload {
         }
     }
 
-    private mutating func revision(_ row: SettingRow?) -> UInt64? {
+    mutating func revision(_ row: SettingRow?) -> UInt64? {
         revision(row?.revision ?? 0)
     }
 
-    private mutating func revision(_ found: UInt64?) -> UInt64? {
+    mutating func revision(_ found: UInt64?) -> UInt64? {
         switch draws.below(10) {
         case 0..<5: nil
         case 5..<9: found ?? 3
@@ -257,104 +261,6 @@ package struct Workload {
         }
     }
 
-    // MARK: Accounts
-
-    private mutating func accountCommand(_ model: Model) -> ControlCommandBody {
-        let account = number(among: model.given.accounts)
-        let revision = revision(model.accounts[account]?.row.revision)
-        switch draws.below(20) {
-        case 0..<3:
-            return .createAccount(
-                CreateAccount(
-                    name: name(), displayName: display(), email: draws.chance(50) ? email() : nil,
-                    isAdministrator: draws.chance(20), password: password(),
-                    byteCountMax: draws.chance(20) ? 5 : nil))
-        case 3..<6:
-            return .updateAccount(
-                UpdateAccount(
-                    account: account, revision: revision, name: draws.chance(30) ? name() : nil,
-                    displayName: draws.chance(20) ? display() : nil,
-                    email: draws.chance(40) ? draws.pick([email(), ""]) : nil,
-                    isAdministrator: draws.chance(30) ? draws.chance(50) : nil,
-                    byteCountMax: draws.chance(20) ? 7 : nil,
-                    hasDefaultQuota: draws.chance(20) ? draws.chance(50) : nil))
-        case 6..<9:
-            return .setAccountStatus(
-                SetAccountStatus(
-                    account: account, revision: revision,
-                    status: draws.pick([.active, .active, .disabled, .deleted])))
-        case 9: return .forgetAccount(ForgetAccount(account: account))
-        case 10:
-            let set = SetPassword(account: account, revision: revision, password: password())
-            guard account % 3 == 0 else { return .setPassword(set) }
-            return .changeAccount(
-                ChangeAccount(
-                    status: SetAccountStatus(account: account, status: .active),
-                    update: UpdateAccount(account: account, byteCountMax: 9), password: set))
-        case 11..<13:
-            return .setSecondFactor(
-                SetSecondFactor(
-                    account: account, revision: revision, secondFactor: factor(),
-                    step: account % 3 == 0 ? 10 : nil))
-        case 13:
-            return .useSecondFactor(
-                UseSecondFactor(account: account, step: UInt64(draws.below(30))))
-        case 14:
-            return .useRecoveryCode(
-                UseRecoveryCode(account: account, code: InitialClusterState.bytes(draws.below(3))))
-        case 15: return tokenCommand(model, account)
-        default: return .login(account, draws.chance(30))
-        }
-    }
-
-    private mutating func tokenCommand(_ model: Model, _ account: UInt64) -> ControlCommandBody {
-        switch draws.below(10) {
-        case 0: return .revokeSessions(RevokeSessions(account: account))
-        case 1..<3:
-            let tokens = model.accounts[account]?.tokens.keys.sorted() ?? []
-            return .revokeAccountToken(
-                RevokeAccountToken(account: account, token: draws.pick(tokens + [7])))
-        default:
-            // Many tokens go to the first account, so that it reaches its limit.
-            let owner = draws.chance(40) ? 1 : account
-            return .createAccountToken(
-                CreateAccountToken(
-                    account: owner, kind: draws.pick(AccountTokenKind.allCases),
-                    hash: InitialClusterState.bytes(draws.below(30)), name: display(),
-                    expires: draws.chance(50)
-                        ? model.time + UInt64(draws.below(400)) * InitialClusterState.second : nil,
-                    isReadOnly: draws.chance(20)))
-        }
-    }
-
-    private mutating func password() -> PasswordVerifier? {
-        switch draws.below(20) {
-        case 0..<9: nil
-        case 9: PasswordVerifier(algorithm: "", verifier: [1])
-        default: PasswordVerifier(algorithm: "argon2id", verifier: [UInt8(draws.below(256))])
-        }
-    }
-
-    private mutating func factor() -> SecondFactor? {
-        if draws.chance(20) { return nil }
-        let codes = (0..<draws.below(4)).flatMap { _ in
-            InitialClusterState.bytes(draws.below(3)).withBytes { bytes in
-                (0..<32).map { unsafe bytes.unsafeLoad(fromByteOffset: $0, as: UInt8.self) }
-            }
-        }
-        return SecondFactor(
-            secret: draws.chance(95) ? [1, 2] : [],
-            recoveryCodes: draws.chance(95) ? codes : codes + [1])
-    }
-
-    private mutating func display() -> String {
-        draws.chance(95) ? draws.pick(["Ann", "Béla", "日本"]) : draws.pick(["", "a\u{7}b"])
-    }
-
-    private mutating func email() -> String {
-        draws.chance(90) ? draws.pick(Self.emails) : draws.pick(Self.badEmails)
-    }
-
     // MARK: Groups and domains
 
     private mutating func groupCommand(_ model: Model) -> ControlCommandBody {
@@ -387,11 +293,11 @@ package struct Workload {
         }
     }
 
-    private mutating func name() -> String {
+    mutating func name() -> String {
         draws.chance(95) ? draws.pick(Self.names) : draws.pick(Self.badNames)
     }
 
-    private mutating func number(among given: [UInt64]) -> UInt64 {
+    mutating func number(among given: [UInt64]) -> UInt64 {
         !given.isEmpty && draws.chance(96) ? draws.pick(given) : (given.last ?? 0) + 7
     }
 

@@ -86,7 +86,7 @@ import Testing
     @Test func `the workload covers every command and nearly every error`() throws {
         let rare: Set<ControlErrorCode> = [
             .malformed, .noCluster, .forbidden, .lastCertificate, .nodeRemoved, .roleMissing,
-            .shardTooSmall, .tokenUsedUp, .tooManyNodes, .requestReused,
+            .shardTooSmall, .tokenUsedUp, .tooManyNodes, .requestReused, .readLimit,
         ]
         var done: Set<String> = []
         var errors: Set<ControlErrorCode> = []
@@ -107,7 +107,7 @@ import Testing
         let missed = Set(ControlErrorCode.allCases).subtracting(errors).subtracting(rare)
         #expect(missed == [], "\(missed)")
         // The count excludes the commands that create a cluster and that sweep.
-        #expect(done.count == 46, "\(done.sorted())")
+        #expect(done.count == 47, "\(done.sorted())")
     }
 
     /// Sweeps until nothing is due, as a leader does.

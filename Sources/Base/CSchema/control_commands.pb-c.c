@@ -31,6 +31,12 @@ void   cairn__restore_cluster__init
   static const Cairn__RestoreCluster init_value = CAIRN__RESTORE_CLUSTER__INIT;
   *message = init_value;
 }
+void   cairn__create_cluster_key__init
+                     (Cairn__CreateClusterKey         *message)
+{
+  static const Cairn__CreateClusterKey init_value = CAIRN__CREATE_CLUSTER_KEY__INIT;
+  *message = init_value;
+}
 void   cairn__raise_version__init
                      (Cairn__RaiseVersion         *message)
 {
@@ -343,7 +349,7 @@ void   cairn__control_error__init
   static const Cairn__ControlError init_value = CAIRN__CONTROL_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[52] =
+static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[54] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -969,20 +975,44 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    101,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__ControlCommand, has_is_self_service),
+    offsetof(Cairn__ControlCommand, is_self_service),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    102,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, create_cluster_key),
+    &cairn__create_cluster_key__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__control_command__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 60, 50 },
   { 100, 51 },
-  { 0, 52 }
+  { 0, 54 }
 };
 const ProtobufCMessageDescriptor cairn__control_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlCommand),
-  52,
+  54,
   cairn__control_command__field_descriptors,
   NULL, /* CODE_SIZE */
   3,  cairn__control_command__number_ranges,
@@ -1131,6 +1161,38 @@ const ProtobufCMessageDescriptor cairn__restore_cluster__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__restore_cluster__number_ranges,
   (ProtobufCMessageInit) cairn__restore_cluster__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__create_cluster_key__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CreateClusterKey, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__create_cluster_key__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__create_cluster_key__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__CreateClusterKey),
+  1,
+  cairn__create_cluster_key__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__create_cluster_key__number_ranges,
+  (ProtobufCMessageInit) cairn__create_cluster_key__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__raise_version__field_descriptors[1] =
@@ -3032,7 +3094,7 @@ const ProtobufCMessageDescriptor cairn__forget_account__descriptor =
   (ProtobufCMessageInit) cairn__forget_account__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__set_password__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__set_password__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3082,25 +3144,38 @@ static const ProtobufCFieldDescriptor cairn__set_password__field_descriptors[4] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    100,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__SetPassword, has_revokes_tokens),
+    offsetof(Cairn__SetPassword, revokes_tokens),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__set_password__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__set_password__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 100, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__set_password__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__SetPassword),
-  4,
+  5,
   cairn__set_password__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__set_password__number_ranges,
+  2,  cairn__set_password__number_ranges,
   (ProtobufCMessageInit) cairn__set_password__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__create_account_token__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__create_account_token__field_descriptors[8] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3174,21 +3249,46 @@ static const ProtobufCFieldDescriptor cairn__create_account_token__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    100,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CreateAccountToken, password),
+    &cairn__password_verifier__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    101,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__CreateAccountToken, has_session),
+    offsetof(Cairn__CreateAccountToken, session),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__create_account_token__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__create_account_token__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 100, 6 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor cairn__create_account_token__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CreateAccountToken),
-  6,
+  8,
   cairn__create_account_token__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__create_account_token__number_ranges,
+  2,  cairn__create_account_token__number_ranges,
   (ProtobufCMessageInit) cairn__create_account_token__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3304,7 +3404,7 @@ const ProtobufCMessageDescriptor cairn__set_second_factor__descriptor =
   (ProtobufCMessageInit) cairn__set_second_factor__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__use_second_factor__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__use_second_factor__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3330,25 +3430,38 @@ static const ProtobufCFieldDescriptor cairn__use_second_factor__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    100,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__UseSecondFactor, network),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__use_second_factor__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__use_second_factor__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 100, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__use_second_factor__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__UseSecondFactor),
-  2,
+  3,
   cairn__use_second_factor__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__use_second_factor__number_ranges,
+  2,  cairn__use_second_factor__number_ranges,
   (ProtobufCMessageInit) cairn__use_second_factor__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__use_recovery_code__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__use_recovery_code__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3374,21 +3487,34 @@ static const ProtobufCFieldDescriptor cairn__use_recovery_code__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    100,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__UseRecoveryCode, network),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__use_recovery_code__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__use_recovery_code__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 100, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__use_recovery_code__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__UseRecoveryCode),
-  2,
+  3,
   cairn__use_recovery_code__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__use_recovery_code__number_ranges,
+  2,  cairn__use_recovery_code__number_ranges,
   (ProtobufCMessageInit) cairn__use_recovery_code__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3424,7 +3550,7 @@ const ProtobufCMessageDescriptor cairn__revoke_sessions__descriptor =
   (ProtobufCMessageInit) cairn__revoke_sessions__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__record_login__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__record_login__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3450,21 +3576,46 @@ static const ProtobufCFieldDescriptor cairn__record_login__field_descriptors[2] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    100,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RecordLogin, network),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    101,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__RecordLogin, has_is_incomplete),
+    offsetof(Cairn__RecordLogin, is_incomplete),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__record_login__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__record_login__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 100, 2 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__record_login__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__RecordLogin),
-  2,
+  4,
   cairn__record_login__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__record_login__number_ranges,
+  2,  cairn__record_login__number_ranges,
   (ProtobufCMessageInit) cairn__record_login__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

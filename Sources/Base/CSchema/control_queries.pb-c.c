@@ -37,6 +37,18 @@ void   cairn__trial_query__init
   static const Cairn__TrialQuery init_value = CAIRN__TRIAL_QUERY__INIT;
   *message = init_value;
 }
+void   cairn__cluster_key_query__init
+                     (Cairn__ClusterKeyQuery         *message)
+{
+  static const Cairn__ClusterKeyQuery init_value = CAIRN__CLUSTER_KEY_QUERY__INIT;
+  *message = init_value;
+}
+void   cairn__cluster_key_answer__init
+                     (Cairn__ClusterKeyAnswer         *message)
+{
+  static const Cairn__ClusterKeyAnswer init_value = CAIRN__CLUSTER_KEY_ANSWER__INIT;
+  *message = init_value;
+}
 void   cairn__cluster_query__init
                      (Cairn__ClusterQuery         *message)
 {
@@ -331,7 +343,7 @@ void   cairn__control_due_answer__init
   static const Cairn__ControlDueAnswer init_value = CAIRN__CONTROL_DUE_ANSWER__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[23] =
+static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[24] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -609,26 +621,39 @@ static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[23
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    100,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQuery, question_case),
+    offsetof(Cairn__ControlQuery, cluster_key),
+    &cairn__cluster_key_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_query__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__control_query__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 30, 22 },
-  { 0, 23 }
+  { 100, 23 },
+  { 0, 24 }
 };
 const ProtobufCMessageDescriptor cairn__control_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQuery),
-  23,
+  24,
   cairn__control_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__control_query__number_ranges,
+  3,  cairn__control_query__number_ranges,
   (ProtobufCMessageInit) cairn__control_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[20] =
+static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[21] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -870,22 +895,35 @@ static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descrip
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    100,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQueryAnswer, answer_case),
+    offsetof(Cairn__ControlQueryAnswer, cluster_key),
+    &cairn__cluster_key_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_query_answer__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__control_query_answer__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 30, 19 },
-  { 0, 20 }
+  { 100, 20 },
+  { 0, 21 }
 };
 const ProtobufCMessageDescriptor cairn__control_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQueryAnswer),
-  20,
+  21,
   cairn__control_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__control_query_answer__number_ranges,
+  3,  cairn__control_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__control_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1007,6 +1045,53 @@ const ProtobufCMessageDescriptor cairn__trial_query__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__trial_query__number_ranges,
   (ProtobufCMessageInit) cairn__trial_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define cairn__cluster_key_query__field_descriptors NULL
+#define cairn__cluster_key_query__field_indices_by_name NULL
+#define cairn__cluster_key_query__number_ranges NULL
+const ProtobufCMessageDescriptor cairn__cluster_key_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ClusterKeyQuery),
+  0,
+  cairn__cluster_key_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  0,  cairn__cluster_key_query__number_ranges,
+  (ProtobufCMessageInit) cairn__cluster_key_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__cluster_key_answer__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ClusterKeyAnswer, row),
+    &cairn__cluster_key_row__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__cluster_key_answer__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__cluster_key_answer__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ClusterKeyAnswer),
+  1,
+  cairn__cluster_key_answer__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__cluster_key_answer__number_ranges,
+  (ProtobufCMessageInit) cairn__cluster_key_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 #define cairn__cluster_query__field_descriptors NULL
@@ -2287,7 +2372,7 @@ const ProtobufCMessageDescriptor cairn__account_query__descriptor =
   (ProtobufCMessageInit) cairn__account_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[9] =
+static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2397,21 +2482,34 @@ static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[9
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    100,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__AccountAnswer, has_are_links_forbidden),
+    offsetof(Cairn__AccountAnswer, are_links_forbidden),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__account_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__account_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 100, 9 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__account_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__AccountAnswer),
-  9,
+  10,
   cairn__account_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__account_answer__number_ranges,
+  2,  cairn__account_answer__number_ranges,
   (ProtobufCMessageInit) cairn__account_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -13,6 +13,12 @@ void   cairn__cluster_row__init
   static const Cairn__ClusterRow init_value = CAIRN__CLUSTER_ROW__INIT;
   *message = init_value;
 }
+void   cairn__cluster_key_row__init
+                     (Cairn__ClusterKeyRow         *message)
+{
+  static const Cairn__ClusterKeyRow init_value = CAIRN__CLUSTER_KEY_ROW__INIT;
+  *message = init_value;
+}
 void   cairn__control_request_row__init
                      (Cairn__ControlRequestRow         *message)
 {
@@ -151,6 +157,12 @@ void   cairn__login_row__init
   static const Cairn__LoginRow init_value = CAIRN__LOGIN_ROW__INIT;
   *message = init_value;
 }
+void   cairn__login_network__init
+                     (Cairn__LoginNetwork         *message)
+{
+  static const Cairn__LoginNetwork init_value = CAIRN__LOGIN_NETWORK__INIT;
+  *message = init_value;
+}
 void   cairn__account_group_row__init
                      (Cairn__AccountGroupRow         *message)
 {
@@ -181,7 +193,7 @@ void   cairn__audit_row__init
   static const Cairn__AuditRow init_value = CAIRN__AUDIT_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__cluster_row__field_descriptors[26] =
+static const ProtobufCFieldDescriptor cairn__cluster_row__field_descriptors[28] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -495,24 +507,81 @@ static const ProtobufCFieldDescriptor cairn__cluster_row__field_descriptors[26] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    100,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__ClusterRow, has_self_service_count),
+    offsetof(Cairn__ClusterRow, self_service_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    101,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__ClusterRow, has_change_gap_count),
+    offsetof(Cairn__ClusterRow, change_gap_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__cluster_row__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__cluster_row__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 30, 24 },
   { 35, 25 },
-  { 0, 26 }
+  { 100, 26 },
+  { 0, 28 }
 };
 const ProtobufCMessageDescriptor cairn__cluster_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClusterRow),
-  26,
+  28,
   cairn__cluster_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__cluster_row__number_ranges,
+  4,  cairn__cluster_row__number_ranges,
   (ProtobufCMessageInit) cairn__cluster_row__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__cluster_key_row__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ClusterKeyRow, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__cluster_key_row__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__cluster_key_row__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ClusterKeyRow),
+  1,
+  cairn__cluster_key_row__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__cluster_key_row__number_ranges,
+  (ProtobufCMessageInit) cairn__cluster_key_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__control_request_row__field_descriptors[3] =
@@ -1999,7 +2068,7 @@ const ProtobufCMessageDescriptor cairn__credentials_row__descriptor =
   (ProtobufCMessageInit) cairn__credentials_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__login_row__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__login_row__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2049,22 +2118,115 @@ static const ProtobufCFieldDescriptor cairn__login_row__field_descriptors[4] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    100,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__LoginRow, n_networks),
+    offsetof(Cairn__LoginRow, networks),
+    &cairn__login_network__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__login_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__login_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 100, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__login_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__LoginRow),
-  4,
+  5,
   cairn__login_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__login_row__number_ranges,
+  2,  cairn__login_row__number_ranges,
   (ProtobufCMessageInit) cairn__login_row__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__login_network__field_descriptors[5] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LoginNetwork, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LoginNetwork, is_known),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LoginNetwork, failure_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LoginNetwork, failed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__LoginNetwork, has_locked_until),
+    offsetof(Cairn__LoginNetwork, locked_until),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__login_network__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor cairn__login_network__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__LoginNetwork),
+  5,
+  cairn__login_network__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__login_network__number_ranges,
+  (ProtobufCMessageInit) cairn__login_network__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__account_group_row__field_descriptors[5] =

@@ -78,6 +78,7 @@ package struct Control: Sendable {
         guard case .initCluster(let initial) = command.body else {
             let transaction = try Transaction(
                 actor: command.actor, origin: command.origin, time: time, limits, on: state)
+            transaction.isSelfService = command.isSelfService == true
             try transaction.authorise(command.body)
             return transaction
         }
@@ -120,6 +121,7 @@ extension Transaction {
         switch body {
         case .initCluster(let command): try initCluster(command)
         case .restoreCluster(let command): try restoreCluster(command)
+        case .createClusterKey(let command): try createClusterKey(command)
         case .raiseVersion(let command): try raiseVersion(command)
         case .putSetting(let command): try putSetting(command)
         case .resetSetting(let command): try resetSetting(command)
@@ -184,6 +186,7 @@ extension Transaction {
     ) throws(Failure) -> ControlQueryAnswerAnswer {
         switch question {
         case .cluster: .cluster(clusterAnswer())
+        case .clusterKey: .clusterKey(ClusterKeyAnswer(row: try row(at: ControlKeys.clusterKey)))
         case .nodes(let query): .nodes(try nodes(query))
         case .node(let query): .nodes(try node(query))
         case .tokens(let query): .tokens(try tokens(query))

@@ -57,6 +57,11 @@ package struct ControlLimits: Sendable {
     /// Sessions and other tokens of an account. At the limit, a new session replaces the oldest
     /// one. Other tokens get `tooManyAccountTokens`.
     package var accountTokenCountMax = 500
+    /// The networks that an account remembers with a successful login, and again with failures only.
+    /// The least recently used one is forgotten.
+    package var loginNetworkCountMax = 16
+    /// All unknown networks together may fail this many times as often as one network.
+    package var sharedFailureFactor: UInt64 = 10
     /// Recovery codes of an account. `recoveryCodesMalformed`.
     package static let recoveryCodeCountMax = 20
     /// Groups of accounts. `tooManyGroups`.

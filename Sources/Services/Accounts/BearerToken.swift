@@ -9,8 +9,8 @@ package struct BearerToken: Sendable {
     package let text: String
     package let hash: FixedBytes<32>
 
-    package static func draw() throws -> BearerToken {
-        let secret = try Random.bytes(count: 32)
+    package static func draw(from random: RandomBytes) throws -> BearerToken {
+        let secret = try random(32)
         return BearerToken(text: prefix + Base64URL.encode(secret))
     }
 

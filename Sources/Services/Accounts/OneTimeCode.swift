@@ -10,7 +10,7 @@ package enum OneTimeCode {
     /// neighbours are accepted, since clocks differ.
     package static func step(of code: String, secret: [UInt8], at seconds: UInt64) -> UInt64? {
         let now = seconds / 30
-        return [now, now - 1, now + 1].first { self.code(at: $0, secret: secret) == code }
+        return [now, now &- 1, now + 1].first { self.code(at: $0, secret: secret) == code }
     }
 
     package static func code(at step: UInt64, secret: [UInt8]) -> String {

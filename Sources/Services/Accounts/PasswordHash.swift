@@ -1,18 +1,24 @@
 internal import CArgon2
-internal import Crypto
 package import Schema
 
 /// Hashes passwords with Argon2id, which makes guessing expensive.
 package enum PasswordHash {
     package static let algorithm = "argon2id"
-    /// The minimum cost that OWASP recommends: 19 MiB, two passes, one thread. A hash takes about
-    /// 20 ms.
-    private static let passCount: UInt32 = 2
-    private static let kibibyteCount: UInt32 = 19 << 10
     private static let saltByteCount = 16
     private static let hashByteCount = 32
     /// The alphabet of generated passwords, without characters that look alike.
     static let letters = Array("abcdefghijkmnpqrstuvwxyz23456789")
+
+    package struct Cost: Sendable {
+        fileprivate let passCount: UInt32
+        fileprivate let kibibyteCount: UInt32
+
+        /// The minimum that OWASP recommends: 19 MiB, two passes, one thread. A hash takes about
+        /// 20 ms.
+        package static let recommended = Cost(passCount: 2, kibibyteCount: 19 << 10)
+        /// For simulations, which check thousands of passwords.
+        package static let negligible = Cost(passCount: 1, kibibyteCount: 8)
+    }
 
     package struct HashingFailed: Error, CustomStringConvertible {
         package let description: String
@@ -20,9 +26,11 @@ package enum PasswordHash {
 
     /// Hashes a password. With `isTemporary`, the user has to change it at the first login.
     package static func make(
-        _ password: String, isTemporary: Bool = false
+        _ password: String, isTemporary: Bool = false, cost: Cost = .recommended,
+        saltFrom random: RandomBytes = Secrets.draw
     ) throws -> PasswordVerifier {
-        let salt = try Random.bytes(count: saltByteCount)
+        let salt = try random(saltByteCount)
+        let (passCount, kibibyteCount) = (cost.passCount, cost.kibibyteCount)
         let count = argon2_encodedlen(
             passCount, kibibyteCount, 1, UInt32(saltByteCount), UInt32(hashByteCount), Argon2_id)
         var encoded = [CChar](repeating: 0, count: count)
@@ -59,8 +67,8 @@ package enum PasswordHash {
 
     /// Generates a password that is easy to read out: groups of four characters, with 20 random
     /// bits each.
-    package static func draw(groupCount: Int) throws -> String {
-        let text = try Random.bytes(count: 4 * groupCount).map { letters[Int($0) % letters.count] }
+    package static func draw(groupCount: Int, from random: RandomBytes) throws -> String {
+        let text = try random(4 * groupCount).map { letters[Int($0) % letters.count] }
         return stride(from: 0, to: text.count, by: 4).map { String(text[$0..<($0 + 4)]) }
             .joined(separator: "-")
     }

@@ -1,6 +1,9 @@
 internal import Crypto
 package import Schema
 
+/// Returns the given number of random bytes. The simulator has its own.
+package typealias RandomBytes = (Int) throws -> [UInt8]
+
 /// Random secrets of the cluster, and the hashes that it stores.
 package enum Secrets {
     package static func draw(byteCount: Int) throws -> [UInt8] {

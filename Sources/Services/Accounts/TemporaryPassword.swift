@@ -8,10 +8,12 @@ package enum TemporaryPassword {
     private static let bitCount = 5
 
     /// Generates a password. `time` is the cluster time, in nanoseconds since 1970.
-    package static func draw(at time: UInt64) throws -> String {
+    package static func draw(at time: UInt64, from random: RandomBytes = Secrets.draw) throws
+        -> String
+    {
         let end = time / hour + 1 + hoursGood
         let digits = (0..<4).map { PasswordHash.letters[Int(end >> (bitCount * (3 - $0)) & 31)] }
-        return String(digits) + "-" + (try PasswordHash.draw(groupCount: 4))
+        return String(digits) + "-" + (try PasswordHash.draw(groupCount: 4, from: random))
     }
 
     /// Returns a temporary password's expiry in nanoseconds since 1970, or 0 for any other text.

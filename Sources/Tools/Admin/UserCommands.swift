@@ -270,7 +270,7 @@ struct UserCommands {
         let password = try TemporaryPassword.draw(at: try await admin.cluster.time())
         let set = SetPassword(
             account: found.account, revision: found.row.revision,
-            password: try PasswordHash.make(password, isTemporary: true))
+            password: try PasswordHash.make(password, isTemporary: true), revokesTokens: true)
         let step = "\(found.row.name) gets a new password, and all its sessions are revoked"
         guard try await admin.change(.setPassword(set), step) != nil else { return }
         say(password, of: found.account, at: page, "Reset the password of \(found.row.name).")

@@ -20,6 +20,7 @@ typedef struct Cairn__ControlCommand Cairn__ControlCommand;
 typedef struct Cairn__ControlRequest Cairn__ControlRequest;
 typedef struct Cairn__InitCluster Cairn__InitCluster;
 typedef struct Cairn__RestoreCluster Cairn__RestoreCluster;
+typedef struct Cairn__CreateClusterKey Cairn__CreateClusterKey;
 typedef struct Cairn__RaiseVersion Cairn__RaiseVersion;
 typedef struct Cairn__PutSetting Cairn__PutSetting;
 typedef struct Cairn__ResetSetting Cairn__ResetSetting;
@@ -219,7 +220,8 @@ typedef enum {
   CAIRN__CONTROL_COMMAND__BODY_PLACE_SHARD = 48,
   CAIRN__CONTROL_COMMAND__BODY_CREATE_ACCOUNT_TOKEN = 49,
   CAIRN__CONTROL_COMMAND__BODY_REVOKE_ACCOUNT_TOKEN = 50,
-  CAIRN__CONTROL_COMMAND__BODY_CHANGE_ACCOUNT = 60
+  CAIRN__CONTROL_COMMAND__BODY_CHANGE_ACCOUNT = 60,
+  CAIRN__CONTROL_COMMAND__BODY_CREATE_CLUSTER_KEY = 102
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CONTROL_COMMAND__BODY__CASE)
 } Cairn__ControlCommand__BodyCase;
 
@@ -239,6 +241,12 @@ struct  Cairn__ControlCommand
    */
   char *origin;
   Cairn__ControlRequest *request;
+  /*
+   * A user caused the command by logging in or by managing their own credentials. The records of
+   * such commands can't displace more than half of the audit trail.
+   */
+  protobuf_c_boolean has_is_self_service;
+  protobuf_c_boolean is_self_service;
   Cairn__ControlCommand__BodyCase body_case;
   union {
     Cairn__InitCluster *init_cluster;
@@ -290,11 +298,12 @@ struct  Cairn__ControlCommand
     Cairn__CreateAccountToken *create_account_token;
     Cairn__RevokeAccountToken *revoke_account_token;
     Cairn__ChangeAccount *change_account;
+    Cairn__CreateClusterKey *create_cluster_key;
   };
 };
 #define CAIRN__CONTROL_COMMAND__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__control_command__descriptor) \
-    , 0, NULL, NULL, CAIRN__CONTROL_COMMAND__BODY__NOT_SET, {0} }
+    , 0, NULL, NULL, 0, 0, CAIRN__CONTROL_COMMAND__BODY__NOT_SET, {0} }
 
 
 /*
@@ -357,6 +366,22 @@ struct  Cairn__RestoreCluster
 #define CAIRN__RESTORE_CLUSTER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__restore_cluster__descriptor) \
     , {0,NULL}, NULL }
+
+
+/*
+ * Stores the key with which gateways seal cursors. Has no effect if the cluster has a key.
+ */
+struct  Cairn__CreateClusterKey
+{
+  ProtobufCMessage base;
+  /*
+   * Exactly 32 bytes.
+   */
+  ProtobufCBinaryData key;
+};
+#define CAIRN__CREATE_CLUSTER_KEY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__create_cluster_key__descriptor) \
+    , {0,NULL} }
 
 
 struct  Cairn__RaiseVersion
@@ -968,10 +993,15 @@ struct  Cairn__SetPassword
    */
   protobuf_c_boolean has_session;
   uint64_t session;
+  /*
+   * Also revokes the account's API tokens. Administrator tokens have to be revoked individually.
+   */
+  protobuf_c_boolean has_revokes_tokens;
+  protobuf_c_boolean revokes_tokens;
 };
 #define CAIRN__SET_PASSWORD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__set_password__descriptor) \
-    , 0, 0, 0, NULL, 0, 0 }
+    , 0, 0, 0, NULL, 0, 0, 0, 0 }
 
 
 struct  Cairn__CreateAccountToken
@@ -993,10 +1023,19 @@ struct  Cairn__CreateAccountToken
   protobuf_c_boolean has_expires;
   uint64_t expires;
   protobuf_c_boolean is_read_only;
+  /*
+   * The password that the gateway has checked. Refused if the account has another one by now.
+   */
+  Cairn__PasswordVerifier *password;
+  /*
+   * The session that asks for the token. Refused if that session has ended.
+   */
+  protobuf_c_boolean has_session;
+  uint64_t session;
 };
 #define CAIRN__CREATE_ACCOUNT_TOKEN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__create_account_token__descriptor) \
-    , 0, CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_SESSION, {0,NULL}, NULL, 0, 0, 0 }
+    , 0, CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_SESSION, {0,NULL}, NULL, 0, 0, 0, NULL, 0, 0 }
 
 
 struct  Cairn__RevokeAccountToken
@@ -1042,10 +1081,14 @@ struct  Cairn__UseSecondFactor
    * The code's time step.
    */
   uint64_t step;
+  /*
+   * The network that the login comes from. At most 64 bytes.
+   */
+  char *network;
 };
 #define CAIRN__USE_SECOND_FACTOR__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__use_second_factor__descriptor) \
-    , 0, 0 }
+    , 0, 0, NULL }
 
 
 struct  Cairn__UseRecoveryCode
@@ -1056,10 +1099,14 @@ struct  Cairn__UseRecoveryCode
    * SHA-256. Exactly 32 bytes.
    */
   ProtobufCBinaryData code;
+  /*
+   * The network that the login comes from. At most 64 bytes.
+   */
+  char *network;
 };
 #define CAIRN__USE_RECOVERY_CODE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__use_recovery_code__descriptor) \
-    , 0, {0,NULL} }
+    , 0, {0,NULL}, NULL }
 
 
 /*
@@ -1083,10 +1130,20 @@ struct  Cairn__RecordLogin
   ProtobufCMessage base;
   uint64_t account;
   protobuf_c_boolean has_succeeded;
+  /*
+   * The network that the login comes from. If absent, failures lock the account for all networks
+   * that aren't known. At most 64 bytes.
+   */
+  char *network;
+  /*
+   * The password is right, but the login needs more. The command only checks the lock.
+   */
+  protobuf_c_boolean has_is_incomplete;
+  protobuf_c_boolean is_incomplete;
 };
 #define CAIRN__RECORD_LOGIN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__record_login__descriptor) \
-    , 0, 0 }
+    , 0, 0, NULL, 0, 0 }
 
 
 struct  Cairn__CreateGroup
@@ -1316,6 +1373,9 @@ void   cairn__init_cluster__init
 /* Cairn__RestoreCluster methods */
 void   cairn__restore_cluster__init
                      (Cairn__RestoreCluster         *message);
+/* Cairn__CreateClusterKey methods */
+void   cairn__create_cluster_key__init
+                     (Cairn__CreateClusterKey         *message);
 /* Cairn__RaiseVersion methods */
 void   cairn__raise_version__init
                      (Cairn__RaiseVersion         *message);
@@ -1486,6 +1546,9 @@ typedef void (*Cairn__InitCluster_Closure)
 typedef void (*Cairn__RestoreCluster_Closure)
                  (const Cairn__RestoreCluster *message,
                   void *closure_data);
+typedef void (*Cairn__CreateClusterKey_Closure)
+                 (const Cairn__CreateClusterKey *message,
+                  void *closure_data);
 typedef void (*Cairn__RaiseVersion_Closure)
                  (const Cairn__RaiseVersion *message,
                   void *closure_data);
@@ -1653,6 +1716,7 @@ extern const ProtobufCMessageDescriptor cairn__control_command__descriptor;
 extern const ProtobufCMessageDescriptor cairn__control_request__descriptor;
 extern const ProtobufCMessageDescriptor cairn__init_cluster__descriptor;
 extern const ProtobufCMessageDescriptor cairn__restore_cluster__descriptor;
+extern const ProtobufCMessageDescriptor cairn__create_cluster_key__descriptor;
 extern const ProtobufCMessageDescriptor cairn__raise_version__descriptor;
 extern const ProtobufCMessageDescriptor cairn__put_setting__descriptor;
 extern const ProtobufCMessageDescriptor cairn__reset_setting__descriptor;

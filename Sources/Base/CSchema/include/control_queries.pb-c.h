@@ -22,6 +22,8 @@ typedef struct Cairn__ControlQueryAnswer Cairn__ControlQueryAnswer;
 typedef struct Cairn__ControlRequestQuery Cairn__ControlRequestQuery;
 typedef struct Cairn__ControlRequestAnswer Cairn__ControlRequestAnswer;
 typedef struct Cairn__TrialQuery Cairn__TrialQuery;
+typedef struct Cairn__ClusterKeyQuery Cairn__ClusterKeyQuery;
+typedef struct Cairn__ClusterKeyAnswer Cairn__ClusterKeyAnswer;
 typedef struct Cairn__ClusterQuery Cairn__ClusterQuery;
 typedef struct Cairn__ClusterAnswer Cairn__ClusterAnswer;
 typedef struct Cairn__NodesQuery Cairn__NodesQuery;
@@ -101,7 +103,8 @@ typedef enum {
   CAIRN__CONTROL_QUERY__QUESTION_DUE = 20,
   CAIRN__CONTROL_QUERY__QUESTION_TRIAL = 21,
   CAIRN__CONTROL_QUERY__QUESTION_ACCOUNT_TOKENS = 22,
-  CAIRN__CONTROL_QUERY__QUESTION_REQUEST = 30
+  CAIRN__CONTROL_QUERY__QUESTION_REQUEST = 30,
+  CAIRN__CONTROL_QUERY__QUESTION_CLUSTER_KEY = 100
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CONTROL_QUERY__QUESTION__CASE)
 } Cairn__ControlQuery__QuestionCase;
 
@@ -140,6 +143,7 @@ struct  Cairn__ControlQuery
     Cairn__TrialQuery *trial;
     Cairn__AccountTokensQuery *account_tokens;
     Cairn__ControlRequestQuery *request;
+    Cairn__ClusterKeyQuery *cluster_key;
   };
 };
 #define CAIRN__CONTROL_QUERY__INIT \
@@ -168,7 +172,8 @@ typedef enum {
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_DUE = 17,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_TRIAL = 18,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_ACCOUNT_TOKENS = 19,
-  CAIRN__CONTROL_QUERY_ANSWER__ANSWER_REQUEST = 30
+  CAIRN__CONTROL_QUERY_ANSWER__ANSWER_REQUEST = 30,
+  CAIRN__CONTROL_QUERY_ANSWER__ANSWER_CLUSTER_KEY = 100
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CONTROL_QUERY_ANSWER__ANSWER__CASE)
 } Cairn__ControlQueryAnswer__AnswerCase;
 
@@ -197,6 +202,7 @@ struct  Cairn__ControlQueryAnswer
     Cairn__ControlAnswer *trial;
     Cairn__AccountTokensAnswer *account_tokens;
     Cairn__ControlRequestAnswer *request;
+    Cairn__ClusterKeyAnswer *cluster_key;
   };
 };
 #define CAIRN__CONTROL_QUERY_ANSWER__INIT \
@@ -244,6 +250,31 @@ struct  Cairn__TrialQuery
 #define CAIRN__TRIAL_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__trial_query__descriptor) \
     , NULL, 0 }
+
+
+/*
+ * Only the cluster itself may send this query.
+ */
+struct  Cairn__ClusterKeyQuery
+{
+  ProtobufCMessage base;
+};
+#define CAIRN__CLUSTER_KEY_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__cluster_key_query__descriptor) \
+     }
+
+
+struct  Cairn__ClusterKeyAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * Absent until a gateway has created the key.
+   */
+  Cairn__ClusterKeyRow *row;
+};
+#define CAIRN__CLUSTER_KEY_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__cluster_key_answer__descriptor) \
+    , NULL }
 
 
 struct  Cairn__ClusterQuery
@@ -689,10 +720,15 @@ struct  Cairn__AccountAnswer
    */
   protobuf_c_boolean has_needs_second_factor;
   protobuf_c_boolean needs_second_factor;
+  /*
+   * The cluster's settings forbid public links.
+   */
+  protobuf_c_boolean has_are_links_forbidden;
+  protobuf_c_boolean are_links_forbidden;
 };
 #define CAIRN__ACCOUNT_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__account_answer__descriptor) \
-    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, 0, 0 }
+    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0 }
 
 
 struct  Cairn__AccountTokensQuery
@@ -1008,6 +1044,12 @@ void   cairn__control_request_answer__init
 /* Cairn__TrialQuery methods */
 void   cairn__trial_query__init
                      (Cairn__TrialQuery         *message);
+/* Cairn__ClusterKeyQuery methods */
+void   cairn__cluster_key_query__init
+                     (Cairn__ClusterKeyQuery         *message);
+/* Cairn__ClusterKeyAnswer methods */
+void   cairn__cluster_key_answer__init
+                     (Cairn__ClusterKeyAnswer         *message);
 /* Cairn__ClusterQuery methods */
 void   cairn__cluster_query__init
                      (Cairn__ClusterQuery         *message);
@@ -1172,6 +1214,12 @@ typedef void (*Cairn__ControlRequestAnswer_Closure)
 typedef void (*Cairn__TrialQuery_Closure)
                  (const Cairn__TrialQuery *message,
                   void *closure_data);
+typedef void (*Cairn__ClusterKeyQuery_Closure)
+                 (const Cairn__ClusterKeyQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__ClusterKeyAnswer_Closure)
+                 (const Cairn__ClusterKeyAnswer *message,
+                  void *closure_data);
 typedef void (*Cairn__ClusterQuery_Closure)
                  (const Cairn__ClusterQuery *message,
                   void *closure_data);
@@ -1330,6 +1378,8 @@ extern const ProtobufCMessageDescriptor cairn__control_query_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__control_request_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__control_request_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__trial_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__cluster_key_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__cluster_key_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__cluster_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__cluster_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__nodes_query__descriptor;

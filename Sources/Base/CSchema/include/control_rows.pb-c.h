@@ -16,6 +16,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 
 typedef struct Cairn__ClusterRow Cairn__ClusterRow;
+typedef struct Cairn__ClusterKeyRow Cairn__ClusterKeyRow;
 typedef struct Cairn__ControlRequestRow Cairn__ControlRequestRow;
 typedef struct Cairn__NodeRoles Cairn__NodeRoles;
 typedef struct Cairn__NodeAddress Cairn__NodeAddress;
@@ -39,6 +40,7 @@ typedef struct Cairn__PasswordVerifier Cairn__PasswordVerifier;
 typedef struct Cairn__SecondFactor Cairn__SecondFactor;
 typedef struct Cairn__CredentialsRow Cairn__CredentialsRow;
 typedef struct Cairn__LoginRow Cairn__LoginRow;
+typedef struct Cairn__LoginNetwork Cairn__LoginNetwork;
 typedef struct Cairn__AccountGroupRow Cairn__AccountGroupRow;
 typedef struct Cairn__DomainRow Cairn__DomainRow;
 typedef struct Cairn__SettingValue Cairn__SettingValue;
@@ -269,10 +271,36 @@ struct  Cairn__ClusterRow
    */
   protobuf_c_boolean has_request_count;
   uint64_t request_count;
+  /*
+   * The number of audit rows that self-service commands have added.
+   */
+  protobuf_c_boolean has_self_service_count;
+  uint64_t self_service_count;
+  /*
+   * The number of sequences after `change_first` whose audit rows were removed early.
+   */
+  protobuf_c_boolean has_change_gap_count;
+  uint64_t change_gap_count;
 };
 #define CAIRN__CLUSTER_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__cluster_row__descriptor) \
-    , {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+    , {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+
+
+/*
+ * The secret key of the cluster's gateways.
+ */
+struct  Cairn__ClusterKeyRow
+{
+  ProtobufCMessage base;
+  /*
+   * Exactly 32 bytes.
+   */
+  ProtobufCBinaryData key;
+};
+#define CAIRN__CLUSTER_KEY_ROW__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__cluster_key_row__descriptor) \
+    , {0,NULL} }
 
 
 /*
@@ -756,12 +784,12 @@ struct  Cairn__LoginRow
 {
   ProtobufCMessage base;
   /*
-   * The number of recent failures since the last successful login.
+   * The number of recent failures from all unknown networks, and the time from which they age.
    */
   uint32_t failure_count;
   uint64_t failed;
   /*
-   * Logins are refused until this time.
+   * Logins from unknown networks are refused until this time.
    */
   protobuf_c_boolean has_locked_until;
   uint64_t locked_until;
@@ -770,10 +798,45 @@ struct  Cairn__LoginRow
    */
   protobuf_c_boolean has_second_factor_step;
   uint64_t second_factor_step;
+  /*
+   * The networks of recent logins, with the latest last. At most 32 items.
+   */
+  size_t n_networks;
+  Cairn__LoginNetwork **networks;
 };
 #define CAIRN__LOGIN_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__login_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0,NULL }
+
+
+/*
+ * The logins to one account from one IPv4 address or IPv6 /64.
+ */
+struct  Cairn__LoginNetwork
+{
+  ProtobufCMessage base;
+  /*
+   * At most 64 bytes.
+   */
+  char *name;
+  /*
+   * A login from this network has succeeded.
+   */
+  protobuf_c_boolean is_known;
+  /*
+   * The number of recent failures since the last success, and the time of the last one.
+   */
+  uint32_t failure_count;
+  uint64_t failed;
+  /*
+   * Logins from this network are refused until this time.
+   */
+  protobuf_c_boolean has_locked_until;
+  uint64_t locked_until;
+};
+#define CAIRN__LOGIN_NETWORK__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__login_network__descriptor) \
+    , NULL, 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__AccountGroupRow
@@ -885,6 +948,9 @@ struct  Cairn__AuditRow
 /* Cairn__ClusterRow methods */
 void   cairn__cluster_row__init
                      (Cairn__ClusterRow         *message);
+/* Cairn__ClusterKeyRow methods */
+void   cairn__cluster_key_row__init
+                     (Cairn__ClusterKeyRow         *message);
 /* Cairn__ControlRequestRow methods */
 void   cairn__control_request_row__init
                      (Cairn__ControlRequestRow         *message);
@@ -954,6 +1020,9 @@ void   cairn__credentials_row__init
 /* Cairn__LoginRow methods */
 void   cairn__login_row__init
                      (Cairn__LoginRow         *message);
+/* Cairn__LoginNetwork methods */
+void   cairn__login_network__init
+                     (Cairn__LoginNetwork         *message);
 /* Cairn__AccountGroupRow methods */
 void   cairn__account_group_row__init
                      (Cairn__AccountGroupRow         *message);
@@ -973,6 +1042,9 @@ void   cairn__audit_row__init
 
 typedef void (*Cairn__ClusterRow_Closure)
                  (const Cairn__ClusterRow *message,
+                  void *closure_data);
+typedef void (*Cairn__ClusterKeyRow_Closure)
+                 (const Cairn__ClusterKeyRow *message,
                   void *closure_data);
 typedef void (*Cairn__ControlRequestRow_Closure)
                  (const Cairn__ControlRequestRow *message,
@@ -1043,6 +1115,9 @@ typedef void (*Cairn__CredentialsRow_Closure)
 typedef void (*Cairn__LoginRow_Closure)
                  (const Cairn__LoginRow *message,
                   void *closure_data);
+typedef void (*Cairn__LoginNetwork_Closure)
+                 (const Cairn__LoginNetwork *message,
+                  void *closure_data);
 typedef void (*Cairn__AccountGroupRow_Closure)
                  (const Cairn__AccountGroupRow *message,
                   void *closure_data);
@@ -1072,6 +1147,7 @@ extern const ProtobufCEnumDescriptor    cairn__account_status__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__account_token_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__audit_kind__descriptor;
 extern const ProtobufCMessageDescriptor cairn__cluster_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__cluster_key_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__control_request_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_roles__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_address__descriptor;
@@ -1095,6 +1171,7 @@ extern const ProtobufCMessageDescriptor cairn__password_verifier__descriptor;
 extern const ProtobufCMessageDescriptor cairn__second_factor__descriptor;
 extern const ProtobufCMessageDescriptor cairn__credentials_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__login_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__login_network__descriptor;
 extern const ProtobufCMessageDescriptor cairn__account_group_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__domain_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__setting_value__descriptor;

@@ -143,6 +143,7 @@ package enum ControlCommandBody: Equatable, Sendable {
     case createAccountToken(CreateAccountToken)
     case revokeAccountToken(RevokeAccountToken)
     case changeAccount(ChangeAccount)
+    case createClusterKey(CreateClusterKey)
 }
 
 /// A log entry of the control group. A command that names a revision is refused if the row has
@@ -153,15 +154,19 @@ package struct ControlCommand: Message {
     /// The request's source address, for the audit trail. At most 64 bytes.
     package var origin: String?
     package var request: ControlRequest?
+    /// A user caused the command by logging in or by managing their own credentials. The records of
+    /// such commands can't displace more than half of the audit trail.
+    package var isSelfService: Bool?
     package var body: ControlCommandBody
 
     package init(
         actor: UInt64, origin: String? = nil, request: ControlRequest? = nil,
-        body: ControlCommandBody
+        isSelfService: Bool? = nil, body: ControlCommandBody
     ) {
         self.actor = actor
         self.origin = origin
         self.request = request
+        self.isSelfService = isSelfService
         self.body = body
     }
 
@@ -175,6 +180,8 @@ package struct ControlCommand: Message {
             ? readText(c.pointee.origin, max: 64, "ControlCommand.origin") : nil
         request =
             unsafe try c.pointee.request != nil ? ControlRequest(Native(c.pointee.request)) : nil
+        isSelfService =
+            unsafe c.pointee.has_is_self_service != 0 ? c.pointee.is_self_service != 0 : nil
         switch unsafe c.pointee.body_case.rawValue {
         case 3:
             body = unsafe try .initCluster(InitCluster(Native(c.pointee.init_cluster)))
@@ -279,6 +286,9 @@ package struct ControlCommand: Message {
                 RevokeAccountToken(Native(c.pointee.revoke_account_token)))
         case 60:
             body = unsafe try .changeAccount(ChangeAccount(Native(c.pointee.change_account)))
+        case 102:
+            body = unsafe try .createClusterKey(
+                CreateClusterKey(Native(c.pointee.create_cluster_key)))
         default: throw .missing(field: "ControlCommand.body")
         }
     }
@@ -291,6 +301,10 @@ package struct ControlCommand: Message {
         }
         if let request {
             unsafe c.pointee.request = try request.fill(arena).bound(to: Cairn__ControlRequest.self)
+        }
+        if let isSelfService {
+            unsafe c.pointee.has_is_self_service = 1
+            unsafe c.pointee.is_self_service = isSelfService ? 1 : 0
         }
         switch body {
         case .initCluster(let value):
@@ -465,6 +479,10 @@ package struct ControlCommand: Message {
             unsafe c.pointee.body_case = .init(rawValue: 60)
             unsafe c.pointee.change_account = try value.fill(arena).bound(
                 to: Cairn__ChangeAccount.self)
+        case .createClusterKey(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 102)
+            unsafe c.pointee.create_cluster_key = try value.fill(arena).bound(
+                to: Cairn__CreateClusterKey.self)
         }
         return unsafe Native(c)
     }
@@ -561,6 +579,29 @@ package struct RestoreCluster: Message {
         let c = unsafe try arena.make(cairn__restore_cluster__init, for: "RestoreCluster")
         unsafe c.pointee.cluster = try arena.bytes(cluster, "RestoreCluster.cluster")
         unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeIdentity.self)
+        return unsafe Native(c)
+    }
+}
+
+/// Stores the key with which gateways seal cursors. Has no effect if the cluster has a key.
+package struct CreateClusterKey: Message {
+    /// Exactly 32 bytes.
+    package var key: FixedBytes<32>
+
+    package init(key: FixedBytes<32>) {
+        self.key = key
+    }
+
+    package static let layout = unsafe Layout(cairn__create_cluster_key__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__CreateClusterKey.self)
+        key = unsafe try readFixedBytes(c.pointee.key, "CreateClusterKey.key")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__create_cluster_key__init, for: "CreateClusterKey")
+        unsafe c.pointee.key = try arena.bytes(key, "CreateClusterKey.key")
         return unsafe Native(c)
     }
 }
@@ -1802,15 +1843,18 @@ package struct SetPassword: Message {
     package var password: PasswordVerifier?
     /// The session to keep.
     package var session: UInt64?
+    /// Also revokes the account's API tokens. Administrator tokens have to be revoked individually.
+    package var revokesTokens: Bool?
 
     package init(
         account: UInt64, revision: UInt64? = nil, password: PasswordVerifier? = nil,
-        session: UInt64? = nil
+        session: UInt64? = nil, revokesTokens: Bool? = nil
     ) {
         self.account = account
         self.revision = revision
         self.password = password
         self.session = session
+        self.revokesTokens = revokesTokens
     }
 
     package static let layout = unsafe Layout(cairn__set_password__init)
@@ -1823,6 +1867,8 @@ package struct SetPassword: Message {
             unsafe try c.pointee.password != nil
             ? PasswordVerifier(Native(c.pointee.password)) : nil
         session = unsafe c.pointee.has_session != 0 ? c.pointee.session : nil
+        revokesTokens =
+            unsafe c.pointee.has_revokes_tokens != 0 ? c.pointee.revokes_tokens != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1840,6 +1886,10 @@ package struct SetPassword: Message {
             unsafe c.pointee.has_session = 1
             unsafe c.pointee.session = session
         }
+        if let revokesTokens {
+            unsafe c.pointee.has_revokes_tokens = 1
+            unsafe c.pointee.revokes_tokens = revokesTokens ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }
@@ -1854,10 +1904,15 @@ package struct CreateAccountToken: Message {
     /// If absent, a session expires according to the settings, and other tokens never expire.
     package var expires: UInt64?
     package var isReadOnly: Bool
+    /// The password that the gateway has checked. Refused if the account has another one by now.
+    package var password: PasswordVerifier?
+    /// The session that asks for the token. Refused if that session has ended.
+    package var session: UInt64?
 
     package init(
         account: UInt64, kind: AccountTokenKind, hash: FixedBytes<32>, name: String,
-        expires: UInt64? = nil, isReadOnly: Bool
+        expires: UInt64? = nil, isReadOnly: Bool, password: PasswordVerifier? = nil,
+        session: UInt64? = nil
     ) {
         self.account = account
         self.kind = kind
@@ -1865,6 +1920,8 @@ package struct CreateAccountToken: Message {
         self.name = name
         self.expires = expires
         self.isReadOnly = isReadOnly
+        self.password = password
+        self.session = session
     }
 
     package static let layout = unsafe Layout(cairn__create_account_token__init)
@@ -1877,6 +1934,10 @@ package struct CreateAccountToken: Message {
         name = unsafe try readText(c.pointee.name, max: 255, "CreateAccountToken.name")
         expires = unsafe c.pointee.has_expires != 0 ? c.pointee.expires : nil
         isReadOnly = unsafe c.pointee.is_read_only != 0
+        password =
+            unsafe try c.pointee.password != nil
+            ? PasswordVerifier(Native(c.pointee.password)) : nil
+        session = unsafe c.pointee.has_session != 0 ? c.pointee.session : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1890,6 +1951,14 @@ package struct CreateAccountToken: Message {
             unsafe c.pointee.expires = expires
         }
         unsafe c.pointee.is_read_only = isReadOnly ? 1 : 0
+        if let password {
+            unsafe c.pointee.password = try password.fill(arena).bound(
+                to: Cairn__PasswordVerifier.self)
+        }
+        if let session {
+            unsafe c.pointee.has_session = 1
+            unsafe c.pointee.session = session
+        }
         return unsafe Native(c)
     }
 }
@@ -1973,10 +2042,13 @@ package struct UseSecondFactor: Message {
     package var account: UInt64
     /// The code's time step.
     package var step: UInt64
+    /// The network that the login comes from. At most 64 bytes.
+    package var network: String?
 
-    package init(account: UInt64, step: UInt64) {
+    package init(account: UInt64, step: UInt64, network: String? = nil) {
         self.account = account
         self.step = step
+        self.network = network
     }
 
     package static let layout = unsafe Layout(cairn__use_second_factor__init)
@@ -1985,12 +2057,18 @@ package struct UseSecondFactor: Message {
         let c = unsafe native.bound(to: Cairn__UseSecondFactor.self)
         account = unsafe c.pointee.account
         step = unsafe c.pointee.step
+        network =
+            unsafe try c.pointee.network != nil
+            ? readText(c.pointee.network, max: 64, "UseSecondFactor.network") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__use_second_factor__init, for: "UseSecondFactor")
         unsafe c.pointee.account = account
         unsafe c.pointee.step = step
+        if let network {
+            unsafe c.pointee.network = try arena.text(network, max: 64, "UseSecondFactor.network")
+        }
         return unsafe Native(c)
     }
 }
@@ -1999,10 +2077,13 @@ package struct UseRecoveryCode: Message {
     package var account: UInt64
     /// SHA-256. Exactly 32 bytes.
     package var code: FixedBytes<32>
+    /// The network that the login comes from. At most 64 bytes.
+    package var network: String?
 
-    package init(account: UInt64, code: FixedBytes<32>) {
+    package init(account: UInt64, code: FixedBytes<32>, network: String? = nil) {
         self.account = account
         self.code = code
+        self.network = network
     }
 
     package static let layout = unsafe Layout(cairn__use_recovery_code__init)
@@ -2011,12 +2092,18 @@ package struct UseRecoveryCode: Message {
         let c = unsafe native.bound(to: Cairn__UseRecoveryCode.self)
         account = unsafe c.pointee.account
         code = unsafe try readFixedBytes(c.pointee.code, "UseRecoveryCode.code")
+        network =
+            unsafe try c.pointee.network != nil
+            ? readText(c.pointee.network, max: 64, "UseRecoveryCode.network") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__use_recovery_code__init, for: "UseRecoveryCode")
         unsafe c.pointee.account = account
         unsafe c.pointee.code = try arena.bytes(code, "UseRecoveryCode.code")
+        if let network {
+            unsafe c.pointee.network = try arena.text(network, max: 64, "UseRecoveryCode.network")
+        }
         return unsafe Native(c)
     }
 }
@@ -2047,10 +2134,19 @@ package struct RevokeSessions: Message {
 package struct RecordLogin: Message {
     package var account: UInt64
     package var hasSucceeded: Bool
+    /// The network that the login comes from. If absent, failures lock the account for all networks
+    /// that aren't known. At most 64 bytes.
+    package var network: String?
+    /// The password is right, but the login needs more. The command only checks the lock.
+    package var isIncomplete: Bool?
 
-    package init(account: UInt64, hasSucceeded: Bool) {
+    package init(
+        account: UInt64, hasSucceeded: Bool, network: String? = nil, isIncomplete: Bool? = nil
+    ) {
         self.account = account
         self.hasSucceeded = hasSucceeded
+        self.network = network
+        self.isIncomplete = isIncomplete
     }
 
     package static let layout = unsafe Layout(cairn__record_login__init)
@@ -2059,12 +2155,23 @@ package struct RecordLogin: Message {
         let c = unsafe native.bound(to: Cairn__RecordLogin.self)
         account = unsafe c.pointee.account
         hasSucceeded = unsafe c.pointee.has_succeeded != 0
+        network =
+            unsafe try c.pointee.network != nil
+            ? readText(c.pointee.network, max: 64, "RecordLogin.network") : nil
+        isIncomplete = unsafe c.pointee.has_is_incomplete != 0 ? c.pointee.is_incomplete != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__record_login__init, for: "RecordLogin")
         unsafe c.pointee.account = account
         unsafe c.pointee.has_succeeded = hasSucceeded ? 1 : 0
+        if let network {
+            unsafe c.pointee.network = try arena.text(network, max: 64, "RecordLogin.network")
+        }
+        if let isIncomplete {
+            unsafe c.pointee.has_is_incomplete = 1
+            unsafe c.pointee.is_incomplete = isIncomplete ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }

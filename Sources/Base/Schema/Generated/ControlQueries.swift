@@ -26,6 +26,7 @@ package enum ControlQueryQuestion: Equatable, Sendable {
     case trial(TrialQuery)
     case accountTokens(AccountTokensQuery)
     case request(ControlRequestQuery)
+    case clusterKey(ClusterKeyQuery)
 }
 
 /// A query to the control group. Lists are paginated: a query names the last entry that the caller
@@ -91,6 +92,8 @@ package struct ControlQuery: Message {
                 AccountTokensQuery(Native(c.pointee.account_tokens)))
         case 30:
             question = unsafe try .request(ControlRequestQuery(Native(c.pointee.request)))
+        case 100:
+            question = unsafe try .clusterKey(ClusterKeyQuery(Native(c.pointee.cluster_key)))
         default: throw .missing(field: "ControlQuery.question")
         }
     }
@@ -168,6 +171,10 @@ package struct ControlQuery: Message {
             unsafe c.pointee.question_case = .init(rawValue: 30)
             unsafe c.pointee.request = try value.fill(arena).bound(
                 to: Cairn__ControlRequestQuery.self)
+        case .clusterKey(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 100)
+            unsafe c.pointee.cluster_key = try value.fill(arena).bound(
+                to: Cairn__ClusterKeyQuery.self)
         }
         return unsafe Native(c)
     }
@@ -194,6 +201,7 @@ package enum ControlQueryAnswerAnswer: Equatable, Sendable {
     case trial(ControlAnswer)
     case accountTokens(AccountTokensAnswer)
     case request(ControlRequestAnswer)
+    case clusterKey(ClusterKeyAnswer)
 }
 
 package struct ControlQueryAnswer: Message {
@@ -249,6 +257,8 @@ package struct ControlQueryAnswer: Message {
                 AccountTokensAnswer(Native(c.pointee.account_tokens)))
         case 30:
             answer = unsafe try .request(ControlRequestAnswer(Native(c.pointee.request)))
+        case 100:
+            answer = unsafe try .clusterKey(ClusterKeyAnswer(Native(c.pointee.cluster_key)))
         default: throw .missing(field: "ControlQueryAnswer.answer")
         }
     }
@@ -320,6 +330,10 @@ package struct ControlQueryAnswer: Message {
             unsafe c.pointee.answer_case = .init(rawValue: 30)
             unsafe c.pointee.request = try value.fill(arena).bound(
                 to: Cairn__ControlRequestAnswer.self)
+        case .clusterKey(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 100)
+            unsafe c.pointee.cluster_key = try value.fill(arena).bound(
+                to: Cairn__ClusterKeyAnswer.self)
         }
         return unsafe Native(c)
     }
@@ -400,6 +414,47 @@ package struct TrialQuery: Message {
         let c = unsafe try arena.make(cairn__trial_query__init, for: "TrialQuery")
         unsafe c.pointee.command = try command.fill(arena).bound(to: Cairn__ControlCommand.self)
         unsafe c.pointee.time = time
+        return unsafe Native(c)
+    }
+}
+
+/// Only the cluster itself may send this query.
+package struct ClusterKeyQuery: Message {
+
+    package init() {
+    }
+
+    package static let layout = unsafe Layout(cairn__cluster_key_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__cluster_key_query__init, for: "ClusterKeyQuery")
+        return unsafe Native(c)
+    }
+}
+
+package struct ClusterKeyAnswer: Message {
+    /// Absent until a gateway has created the key.
+    package var row: ClusterKeyRow?
+
+    package init(row: ClusterKeyRow? = nil) {
+        self.row = row
+    }
+
+    package static let layout = unsafe Layout(cairn__cluster_key_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ClusterKeyAnswer.self)
+        row = unsafe try c.pointee.row != nil ? ClusterKeyRow(Native(c.pointee.row)) : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__cluster_key_answer__init, for: "ClusterKeyAnswer")
+        if let row {
+            unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__ClusterKeyRow.self)
+        }
         return unsafe Native(c)
     }
 }
@@ -1261,11 +1316,14 @@ package struct AccountAnswer: Message {
     package var token: AccountTokenInfo?
     /// The cluster requires two-factor authentication, and the account hasn't set it up.
     package var needsSecondFactor: Bool?
+    /// The cluster's settings forbid public links.
+    package var areLinksForbidden: Bool?
 
     package init(
         account: AccountInfo, groups: [GroupNumber] = [], domain: String? = nil,
         byteCountMax: UInt64, lockedUntil: UInt64? = nil, drive: UInt64, domainDrive: UInt64? = nil,
-        token: AccountTokenInfo? = nil, needsSecondFactor: Bool? = nil
+        token: AccountTokenInfo? = nil, needsSecondFactor: Bool? = nil,
+        areLinksForbidden: Bool? = nil
     ) {
         self.account = account
         self.groups = groups
@@ -1276,6 +1334,7 @@ package struct AccountAnswer: Message {
         self.domainDrive = domainDrive
         self.token = token
         self.needsSecondFactor = needsSecondFactor
+        self.areLinksForbidden = areLinksForbidden
     }
 
     package static let layout = unsafe Layout(cairn__account_answer__init)
@@ -1296,6 +1355,8 @@ package struct AccountAnswer: Message {
         token = unsafe try c.pointee.token != nil ? AccountTokenInfo(Native(c.pointee.token)) : nil
         needsSecondFactor =
             unsafe c.pointee.has_needs_second_factor != 0 ? c.pointee.needs_second_factor != 0 : nil
+        areLinksForbidden =
+            unsafe c.pointee.has_are_links_forbidden != 0 ? c.pointee.are_links_forbidden != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1325,6 +1386,10 @@ package struct AccountAnswer: Message {
         if let needsSecondFactor {
             unsafe c.pointee.has_needs_second_factor = 1
             unsafe c.pointee.needs_second_factor = needsSecondFactor ? 1 : 0
+        }
+        if let areLinksForbidden {
+            unsafe c.pointee.has_are_links_forbidden = 1
+            unsafe c.pointee.are_links_forbidden = areLinksForbidden ? 1 : 0
         }
         return unsafe Native(c)
     }

@@ -152,6 +152,10 @@ package struct ClusterRow: Message {
     package var accountTokenNext: UInt64?
     /// The number of answers that are kept for retries.
     package var requestCount: UInt64?
+    /// The number of audit rows that self-service commands have added.
+    package var selfServiceCount: UInt64?
+    /// The number of sequences after `change_first` whose audit rows were removed early.
+    package var changeGapCount: UInt64?
 
     package init(
         cluster: FixedBytes<16>, created: UInt64, formatVersion: UInt32, changeNext: UInt64,
@@ -160,7 +164,8 @@ package struct ClusterRow: Message {
         tokenCount: UInt32, zoneCount: UInt32, shardCount: UInt32, accountCount: UInt64,
         groupCount: UInt32, domainCount: UInt32, administratorCount: UInt32,
         moveActiveCount: UInt32, slotEpoch: UInt64, slotEpochFirst: UInt64, placementEpoch: UInt64,
-        placementNext: UInt64? = nil, accountTokenNext: UInt64? = nil, requestCount: UInt64? = nil
+        placementNext: UInt64? = nil, accountTokenNext: UInt64? = nil, requestCount: UInt64? = nil,
+        selfServiceCount: UInt64? = nil, changeGapCount: UInt64? = nil
     ) {
         self.cluster = cluster
         self.created = created
@@ -188,6 +193,8 @@ package struct ClusterRow: Message {
         self.placementNext = placementNext
         self.accountTokenNext = accountTokenNext
         self.requestCount = requestCount
+        self.selfServiceCount = selfServiceCount
+        self.changeGapCount = changeGapCount
     }
 
     package static let layout = unsafe Layout(cairn__cluster_row__init)
@@ -221,6 +228,10 @@ package struct ClusterRow: Message {
         accountTokenNext =
             unsafe c.pointee.has_account_token_next != 0 ? c.pointee.account_token_next : nil
         requestCount = unsafe c.pointee.has_request_count != 0 ? c.pointee.request_count : nil
+        selfServiceCount =
+            unsafe c.pointee.has_self_service_count != 0 ? c.pointee.self_service_count : nil
+        changeGapCount =
+            unsafe c.pointee.has_change_gap_count != 0 ? c.pointee.change_gap_count : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -260,6 +271,37 @@ package struct ClusterRow: Message {
             unsafe c.pointee.has_request_count = 1
             unsafe c.pointee.request_count = requestCount
         }
+        if let selfServiceCount {
+            unsafe c.pointee.has_self_service_count = 1
+            unsafe c.pointee.self_service_count = selfServiceCount
+        }
+        if let changeGapCount {
+            unsafe c.pointee.has_change_gap_count = 1
+            unsafe c.pointee.change_gap_count = changeGapCount
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The secret key of the cluster's gateways.
+package struct ClusterKeyRow: Message {
+    /// Exactly 32 bytes.
+    package var key: FixedBytes<32>
+
+    package init(key: FixedBytes<32>) {
+        self.key = key
+    }
+
+    package static let layout = unsafe Layout(cairn__cluster_key_row__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ClusterKeyRow.self)
+        key = unsafe try readFixedBytes(c.pointee.key, "ClusterKeyRow.key")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__cluster_key_row__init, for: "ClusterKeyRow")
+        unsafe c.pointee.key = try arena.bytes(key, "ClusterKeyRow.key")
         return unsafe Native(c)
     }
 }
@@ -1155,22 +1197,25 @@ package struct CredentialsRow: Message {
 
 /// An account's login state. The row exists only while there is something to record.
 package struct LoginRow: Message {
-    /// The number of recent failures since the last successful login.
+    /// The number of recent failures from all unknown networks, and the time from which they age.
     package var failureCount: UInt32
     package var failed: UInt64
-    /// Logins are refused until this time.
+    /// Logins from unknown networks are refused until this time.
     package var lockedUntil: UInt64?
     /// The time step of the last one-time code. Codes of this step and earlier steps are refused.
     package var secondFactorStep: UInt64?
+    /// The networks of recent logins, with the latest last. At most 32 items.
+    package var networks: [LoginNetwork]
 
     package init(
         failureCount: UInt32, failed: UInt64, lockedUntil: UInt64? = nil,
-        secondFactorStep: UInt64? = nil
+        secondFactorStep: UInt64? = nil, networks: [LoginNetwork] = []
     ) {
         self.failureCount = failureCount
         self.failed = failed
         self.lockedUntil = lockedUntil
         self.secondFactorStep = secondFactorStep
+        self.networks = networks
     }
 
     package static let layout = unsafe Layout(cairn__login_row__init)
@@ -1182,6 +1227,9 @@ package struct LoginRow: Message {
         lockedUntil = unsafe c.pointee.has_locked_until != 0 ? c.pointee.locked_until : nil
         secondFactorStep =
             unsafe c.pointee.has_second_factor_step != 0 ? c.pointee.second_factor_step : nil
+        networks = unsafe try readList(
+            c.pointee.networks, count: c.pointee.n_networks, max: 32, "LoginRow.networks"
+        ) { item throws(SchemaError) in unsafe try LoginNetwork(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1195,6 +1243,59 @@ package struct LoginRow: Message {
         if let secondFactorStep {
             unsafe c.pointee.has_second_factor_step = 1
             unsafe c.pointee.second_factor_step = secondFactorStep
+        }
+        unsafe (c.pointee.networks, c.pointee.n_networks) = try arena.list(
+            networks, max: 32, "LoginRow.networks"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__LoginNetwork.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The logins to one account from one IPv4 address or IPv6 /64.
+package struct LoginNetwork: Message {
+    /// At most 64 bytes.
+    package var name: String
+    /// A login from this network has succeeded.
+    package var isKnown: Bool
+    /// The number of recent failures since the last success, and the time of the last one.
+    package var failureCount: UInt32
+    package var failed: UInt64
+    /// Logins from this network are refused until this time.
+    package var lockedUntil: UInt64?
+
+    package init(
+        name: String, isKnown: Bool, failureCount: UInt32, failed: UInt64,
+        lockedUntil: UInt64? = nil
+    ) {
+        self.name = name
+        self.isKnown = isKnown
+        self.failureCount = failureCount
+        self.failed = failed
+        self.lockedUntil = lockedUntil
+    }
+
+    package static let layout = unsafe Layout(cairn__login_network__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__LoginNetwork.self)
+        name = unsafe try readText(c.pointee.name, max: 64, "LoginNetwork.name")
+        isKnown = unsafe c.pointee.is_known != 0
+        failureCount = unsafe c.pointee.failure_count
+        failed = unsafe c.pointee.failed
+        lockedUntil = unsafe c.pointee.has_locked_until != 0 ? c.pointee.locked_until : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__login_network__init, for: "LoginNetwork")
+        unsafe c.pointee.name = try arena.text(name, max: 64, "LoginNetwork.name")
+        unsafe c.pointee.is_known = isKnown ? 1 : 0
+        unsafe c.pointee.failure_count = failureCount
+        unsafe c.pointee.failed = failed
+        if let lockedUntil {
+            unsafe c.pointee.has_locked_until = 1
+            unsafe c.pointee.locked_until = lockedUntil
         }
         return unsafe Native(c)
     }

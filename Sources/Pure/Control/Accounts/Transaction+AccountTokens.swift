@@ -6,12 +6,22 @@ internal import Schema
 //
 // 1. Token numbers grow, and are never reused.
 // 2. An expired token matches no account, and a sweep removes it.
+// 3. A password or a session that has been revoked creates no token, even if the gateway checked it
+//    before the revocation.
 extension Transaction {
     func createAccountToken(_ create: CreateAccountToken) throws(Failure) -> ControlAnswer {
         let account = try account(create.account)
         guard account.status == .active else { throw refusal(.accountNotActive, create.account) }
         if create.kind == .administrator, !account.isAdministrator {
             throw refusal(.forbidden, create.account)
+        }
+        if let checked = create.password, try credentials(of: create.account).password != checked {
+            throw refusal(.changed, create.account)
+        }
+        if let session = create.session,
+            try bytes(at: ControlKeys.accountToken(session, of: create.account)) == nil
+        {
+            throw refusal(.noAccountToken, session)
         }
         _ = try Names.checked(display: create.name)
         if try bytes(at: ControlKeys.accountToken(withHash: create.hash)) != nil {

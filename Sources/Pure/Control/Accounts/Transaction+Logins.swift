@@ -1,12 +1,16 @@
 internal import KeyValue
-internal import Schema
+package import Schema
 
 // Credentials, and the records of logins.
 //
-// 1. Too many failures in a row lock an account for a time. During the lock no login succeeds, and
-//    failures don't count. Failures older than the length of a lock are forgotten.
-// 2. A one-time code or a recovery code can be used only once.
-// 3. A login doesn't change the account's revision.
+// 1. Too many failures in a row lock an account for their network, for a time. During the lock no
+//    login succeeds, and failures don't count. Failures older than the length of a lock are
+//    forgotten.
+// 2. The failures of all unknown networks also count together, against a higher limit. That bounds
+//    distributed guessing. Its lock spares the networks from which a login has succeeded, so
+//    strangers can't lock the owner out.
+// 3. A one-time code or a recovery code can be used only once.
+// 4. A login doesn't change the account's revision.
 extension Transaction {
     func setPassword(_ set: SetPassword) throws(Failure) -> ControlAnswer {
         let before = try account(set.account, at: set.revision)
@@ -17,8 +21,11 @@ extension Transaction {
         var login = try login(of: set.account)
         login.failureCount = 0
         login.lockedUntil = nil
+        login.networks = login.networks.filter(\.isKnown).map { .known($0.name) }
         try put(login, of: set.account)
-        try removeTokens(of: set.account, but: set.session) { $0.kind == .session }
+        try removeTokens(of: set.account, but: set.session) {
+            $0.kind == .session || $0.kind == .program && set.revokesTokens == true
+        }
         try replace(before, with: before, set.account)
         return try record(.passwordSet, set.account, name: before.name)
     }
@@ -45,30 +52,74 @@ extension Transaction {
     }
 
     func recordLogin(_ attempt: RecordLogin) throws(Failure) -> ControlAnswer {
-        let account = try usableAccount(attempt.account)
+        let account = try usableAccount(attempt.account, from: attempt.network)
+        if attempt.isIncomplete == true { return ControlAnswer(number: attempt.account) }
         var login = try login(of: attempt.account)
-        let lockTime = try number(of: .lockTime)
-        if attempt.hasSucceeded || login.failed + lockTime <= time { login.failureCount = 0 }
-        if !attempt.hasSucceeded {
-            login.failureCount += 1
-            login.failed = time
-        }
-        login.lockedUntil = nil
-        guard login.failureCount >= (try number(of: .loginFailureCount)) else {
-            try put(login, of: attempt.account)
-            return ControlAnswer(number: attempt.account)
-        }
-        let until = time + lockTime
-        login.failureCount = 0
-        login.lockedUntil = until
+        let until =
+            if let network = attempt.network {
+                try count(attempt.hasSucceeded, from: network, in: &login)
+            } else {
+                try count(attempt.hasSucceeded, in: &login)
+            }
         try put(login, of: attempt.account)
+        guard let until else { return ControlAnswer(number: attempt.account) }
         var answer = try record(.accountLocked, attempt.account, name: account.name, value: until)
         answer.lockedUntil = until
         return answer
     }
 
+    /// Counts a login from a network. Returns the end of the lock that it causes.
+    private func count(
+        _ hasSucceeded: Bool, from name: String, in login: inout LoginRow
+    ) throws(Failure) -> UInt64? {
+        let (lockTime, countMax) = (try number(of: .lockTime), try number(of: .loginFailureCount))
+        var network = LoginNetwork(name: name, isKnown: false, failureCount: 0, failed: 0)
+        if let index = login.networks.firstIndex(where: { $0.name == name }) {
+            network = login.networks.remove(at: index)
+        }
+        if hasSucceeded {
+            network = .known(name)
+        } else {
+            if network.failed + lockTime <= time { network.failureCount = 0 }
+            network.failureCount += 1
+            network.failed = time
+            network.lockedUntil = network.failureCount >= countMax ? time + lockTime : nil
+            if network.lockedUntil != nil { network.failureCount = 0 }
+        }
+        let peers = login.networks.indices.filter { login.networks[$0].isKnown == network.isKnown }
+        if peers.count >= limits.loginNetworkCountMax, let oldest = peers.first {
+            login.networks.remove(at: oldest)
+        }
+        login.networks.append(network)
+        guard !network.isKnown else { return network.lockedUntil }
+        // The shared count ages from its first failure, or two networks could keep it alive.
+        if login.failed + lockTime <= time { login.failureCount = 0 }
+        if login.failureCount == 0 { login.failed = time }
+        login.failureCount += 1
+        let sharedLock = lock(&login, at: countMax * limits.sharedFailureFactor, for: lockTime)
+        return sharedLock ?? network.lockedUntil
+    }
+
+    /// Counts a login whose network the command doesn't name.
+    private func count(_ hasSucceeded: Bool, in login: inout LoginRow) throws(Failure) -> UInt64? {
+        let lockTime = try number(of: .lockTime)
+        if hasSucceeded || login.failed + lockTime <= time { login.failureCount = 0 }
+        if !hasSucceeded {
+            login.failureCount += 1
+            login.failed = time
+        }
+        return lock(&login, at: try number(of: .loginFailureCount), for: lockTime)
+    }
+
+    private func lock(_ login: inout LoginRow, at countMax: UInt64, for lockTime: UInt64) -> UInt64?
+    {
+        login.lockedUntil = login.failureCount >= countMax ? time + lockTime : nil
+        if login.lockedUntil != nil { login.failureCount = 0 }
+        return login.lockedUntil
+    }
+
     func useSecondFactor(_ use: UseSecondFactor) throws(Failure) -> ControlAnswer {
-        let account = try usableAccount(use.account)
+        let account = try usableAccount(use.account, from: use.network)
         guard account.hasSecondFactor else { throw refusal(.noSecondFactor, use.account) }
         var login = try login(of: use.account)
         if let last = login.secondFactorStep, use.step <= last {
@@ -80,7 +131,7 @@ extension Transaction {
     }
 
     func useRecoveryCode(_ use: UseRecoveryCode) throws(Failure) -> ControlAnswer {
-        let account = try usableAccount(use.account)
+        let account = try usableAccount(use.account, from: use.network)
         var credentials = try credentials(of: use.account)
         guard var factor = credentials.secondFactor else {
             throw refusal(.noSecondFactor, use.account)
@@ -97,11 +148,13 @@ extension Transaction {
         return answer
     }
 
-    /// Loads an account that may log in now (invariant 1).
-    private func usableAccount(_ number: UInt64) throws(Failure) -> AccountRow {
+    /// Loads an account that may log in now (invariants 1 and 2).
+    private func usableAccount(_ number: UInt64, from network: String?) throws(Failure)
+        -> AccountRow
+    {
         let account = try account(number)
         guard account.status == .active else { throw refusal(.accountNotActive, number) }
-        if let until = try login(of: number).lockedUntil, until > time {
+        if let until = try login(of: number).lockEnd(for: network), until > time {
             throw refusal(.accountLocked, number, value: until)
         }
         return account
@@ -138,6 +191,21 @@ extension Transaction {
         } else {
             try put(login, at: key)
         }
+    }
+}
+
+extension LoginRow {
+    /// The time until which logins from the network are refused. It may have passed.
+    package func lockEnd(for name: String?) -> UInt64? {
+        let network = networks.first { $0.name == name }
+        return [network?.lockedUntil, network?.isKnown == true ? nil : lockedUntil]
+            .compactMap(\.self).max()
+    }
+}
+
+extension LoginNetwork {
+    fileprivate static func known(_ name: String) -> LoginNetwork {
+        LoginNetwork(name: name, isKnown: true, failureCount: 0, failed: 0)
     }
 }
 

@@ -10,7 +10,7 @@ package final class ControlConsistencyChecker {
     private static let indexes: [ControlKeys.Table] = [
         .nodeName, .nodeKey, .certificate, .tokenHash, .tokenExpiry, .moving, .accountName,
         .accountEmail, .accountDomain, .groupName, .membership, .accountTokenHash,
-        .accountTokenExpiry, .answered,
+        .accountTokenExpiry, .answered, .selfService,
     ]
 
     package private(set) var problems: [String] = []
@@ -95,16 +95,24 @@ package final class ControlConsistencyChecker {
     }
 
     private func auditTrail() throws(Failure) {
-        var next = rows.cluster.changeFirst
+        var first: UInt64?
+        var count = 0
         var last: UInt64 = 0
         try forEachNumbered(.audit, below: rows.cluster.changeNext) {
             (sequence, row: AuditRow) throws(Failure) in
-            expect(sequence == next, "the trail goes on with \(sequence), not with \(next)")
             expect(row.time >= last, "the trail goes back in time at \(sequence)")
-            next = sequence + 1
+            let mark = ControlKeys.selfService(sequence)
+            if try rows.bytes(at: mark) != nil { try expect([Pair(key: mark, value: [])]) }
+            first = first ?? sequence
+            count += 1
             last = row.time
         }
-        expect(next == rows.cluster.changeNext, "the trail ends before \(next)")
+        expect(
+            first ?? rows.cluster.changeNext == rows.cluster.changeFirst,
+            "the trail doesn't begin with \(rows.cluster.changeFirst)")
+        expect("audit rows", rows.auditRowCount, count)
+        expect(
+            "self-service rows", rows.cluster.selfServiceCount ?? 0, indexCounts[.selfService] ?? 0)
         try forEach(.setting) { (key, row: SettingRow) throws(Failure) in
             let setting = Setting.named(Transaction.text(key))
             expect(setting?.admits(row.value) ?? true, "a setting out of bounds: \(key)")

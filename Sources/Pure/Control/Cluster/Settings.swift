@@ -67,7 +67,7 @@ package struct Setting: Sendable {
         "How long an account stays locked after too many failed logins.")
     static let loginFailureCount = Setting(
         "account.login-failures", .count(1...1_000, default: 10),
-        "The number of consecutive failed logins that locks an account.")
+        "The number of failed logins in a row that locks an account for one address.")
     package static let passwordLength = Setting(
         "account.password-length", .count(8...128, default: 10),
         "The minimum length of a new password, in characters.")

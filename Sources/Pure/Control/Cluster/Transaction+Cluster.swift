@@ -1,10 +1,10 @@
 internal import KeyValue
 internal import Schema
 
-// The cluster as a whole: its creation, format version, settings and audit trail.
+// The cluster as a whole: its creation, key, format version and settings.
 //
 // 1. The version never decreases, and every node that was not removed supports it.
-// 2. The audit trail has a row for each sequence from `changeFirst` to before `changeNext`.
+// 2. The key never changes, not even in a restore, and no audit row mentions it.
 extension Transaction {
     /// Creates the cluster, which must not exist yet.
     func initCluster(_ initial: InitCluster) throws(Failure) -> ControlAnswer {
@@ -20,6 +20,14 @@ extension Transaction {
         }
         try put(SlotTable(allIn: 1))
         return try record(.clusterMade, node, name: identity.name)
+    }
+
+    /// The first key wins (invariant 2).
+    func createClusterKey(_ create: CreateClusterKey) throws(Failure) -> ControlAnswer {
+        if try bytes(at: ControlKeys.clusterKey) == nil {
+            try put(ClusterKeyRow(key: create.key), at: ControlKeys.clusterKey)
+        }
+        return ControlAnswer()
     }
 
     /// Raises the format version if all nodes support it (invariant 1).
@@ -111,28 +119,9 @@ extension Transaction {
         return ControlAnswer()
     }
 
-    /// Removes some of the oldest audit rows if they are too many or too old.
-    func trimTrail(countMax: UInt64) throws(Failure) {
-        let keptCount = try number(of: .auditCount)
-        let keptTime = try number(of: .auditTime)
-        for _ in 0..<countMax where cluster.changeFirst < cluster.changeNext {
-            let isTooMany = cluster.changeNext - cluster.changeFirst > keptCount
-            let end = try auditTime(cluster.changeFirst) + keptTime
-            guard isTooMany || end <= time else { return }
-            remove(ControlKeys.audit(cluster.changeFirst))
-            cluster.changeFirst += 1
-        }
-    }
-
-    private func auditTime(_ sequence: UInt64) throws(Failure) -> UInt64 {
-        let key = ControlKeys.audit(sequence)
-        guard let audit = try row(AuditRow.self, at: key) else { throw damaged("a record", key) }
-        return audit.time
-    }
-
     /// The time at which the next sweep has work to do.
     func due() throws(Failure) -> UInt64? {
-        if cluster.changeNext - cluster.changeFirst > (try number(of: .auditCount)) { return 0 }
+        if auditRowCount > (try number(of: .auditCount)) { return 0 }
         var due: UInt64?
         if cluster.changeFirst < cluster.changeNext {
             due = try auditTime(cluster.changeFirst) + number(of: .auditTime)

@@ -111,6 +111,8 @@ extension ControlError: CustomStringConvertible {
         case .noCluster: "there is no cluster here yet; create one with `cairn init`"
         case .clusterExists: "there is a cluster here already; join it with a token"
         case .forbidden: "\(account) may not do this; ask an administrator"
+        case .changed where self.value == nil:
+            "the password of \(account) has changed in the meantime; log in again"
         case .changed:
             "\(it) is at revision \(value), no longer at \(limit); read it again and retry"
         case .nameMalformed:

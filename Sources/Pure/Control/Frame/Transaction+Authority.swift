@@ -14,7 +14,7 @@ extension Transaction {
         let account = try actingAccount()
         switch command {
         case .initCluster, .restoreCluster, .sweep, .registerNode, .reportNode, .advanceMove,
-            .confirmPartitions,
+            .confirmPartitions, .createClusterKey,
             .finishPlacement, .useSecondFactor, .useRecoveryCode, .recordLogin:
             throw refusal(.forbidden, actor)
         case .changeAccount(let change): for part in change.parts { try authorise(part) }
@@ -42,7 +42,7 @@ extension Transaction {
         let account = try actingAccount()
         switch question {
         case .request: return
-        case .credentials: throw refusal(.forbidden, actor)
+        case .credentials, .clusterKey: throw refusal(.forbidden, actor)
         case .account(let query) where query.token != nil: throw refusal(.forbidden, actor)
         case .account(let query) where query == AccountQuery(account: actor): return
         case .accountTokens(let query) where query.account == actor: return

@@ -20,6 +20,7 @@ final class Transaction: TypedRows {
     let time: UInt64
     var cluster: ClusterRow
     let origin: String?
+    var isSelfService = false
     private var clusterBefore: ClusterRow?
     private var isRecorded = false
     private var revisionOfPart: UInt64?
@@ -96,6 +97,10 @@ final class Transaction: TypedRows {
                 kind: kind, time: time, actor: actor, origin: origin, subject: subject, name: name,
                 value: value),
             at: ControlKeys.audit(cluster.changeNext))
+        if isSelfService {
+            put(bytes: [], at: ControlKeys.selfService(cluster.changeNext))
+            cluster.selfServiceCount = (cluster.selfServiceCount ?? 0) + 1
+        }
         cluster.changeNext += 1
         // Remove more rows than are added, so that the trail shrinks after its limit was lowered.
         try trimTrail(countMax: 2)

@@ -38,6 +38,8 @@ internal import Schema
 ///    31  account token expiry | time | account | token → nothing
 ///    40  request          | actor | id (16)   → ControlRequestRow
 ///    41  answered         | time | actor | id (16) → nothing
+///    42  cluster key                          → ClusterKeyRow
+///    43  self-service     | audit sequence    → nothing
 enum ControlKeys {
     enum Table: UInt8, CaseIterable {
         case cluster = 0
@@ -74,9 +76,12 @@ enum ControlKeys {
         case accountTokenExpiry = 31
         case request = 40
         case answered = 41
+        case clusterKey = 42
+        case selfService = 43
     }
 
     static let cluster = table(.cluster)
+    static let clusterKey = table(.clusterKey)
     static let slots = table(.slots)
     static let placementChange = table(.placementChange)
 
@@ -145,6 +150,8 @@ enum ControlKeys {
     static func setting(_ name: String) -> [UInt8] { key(.setting, name) }
 
     static func audit(_ sequence: UInt64) -> [UInt8] { key(.audit, sequence) }
+
+    static func selfService(_ sequence: UInt64) -> [UInt8] { key(.selfService, sequence) }
 
     static func accountTokens(of account: UInt64) -> [UInt8] { key(.accountToken, account) }
 

@@ -48,7 +48,8 @@ extension Transaction {
             drive: SharedWithMeDrives.drive(ofAccount: item.account),
             domainDrive: knownDomain.map(SharedWithMeDrives.drive(ofDomain:)),
             token: try query.token.map { (hash) throws(Failure) in try accountToken(hash).item },
-            needsSecondFactor: isFactorWanted && !item.row.hasSecondFactor ? true : nil)
+            needsSecondFactor: isFactorWanted && !item.row.hasSecondFactor ? true : nil,
+            areLinksForbidden: try value(of: .linksAllowed).flag == false ? true : nil)
     }
 
     func accountTokens(_ query: AccountTokensQuery) throws(Failure) -> AccountTokensAnswer {
