@@ -35,6 +35,7 @@ final class ControlChecker: @unchecked Sendable {
         }
         model?.actor = command.actor
         model?.origin = command.origin
+        model?.isSelfService = command.isSelfService == true
         model?.request = command.request
         let expected = model?.apply(command.body, time: time)
         if expected != answer {

@@ -29,7 +29,7 @@ package final class HTTPService: Sendable {
         let history = ActivityHistory(clock: SystemClock.shared)
         let monitor = RequestMonitor(
             history, registry: registry, log: log, logsAccess: settings.logsAccess)
-        let api = try Self.api(of: node, folder, admission, history)
+        let api = try Self.api(of: node, folder, admission, history, log.logger(for: "login"))
         let page = WebPageSource(
             folder: settings.webFolder, on: try EventLoop(name: "page", mayBlock: true))
         var servers: [Server] = []
@@ -106,16 +106,25 @@ package final class HTTPService: Sendable {
 
     private static func api(
         of node: NodeServer, _ folder: DataFolder, _ admission: Admission,
-        _ history: ActivityHistory
+        _ history: ActivityHistory, _ logger: Logger
     ) throws -> RESTService {
         let clock = SystemClock.shared
         let (groups, storage) = (node.replicas.client, node.storage.client)
         let lanes = try (0..<EventLoop.coreCount).map {
             try EventLoop(name: "hashing-\($0)", mayBlock: true)
         }
+        var options = Authenticator.Options()
+        options.onFailedLogin = { login in
+            logger.warning(
+                "login failed",
+                [
+                    "user": .text(login.name ?? ""), "address": .text(login.address),
+                    "reason": .text(login.reason.rawValue),
+                ])
+        }
         let authenticator = Authenticator(
             groups, admission, clock: clock,
-            random: SystemRandom(), on: try EventLoop(name: "passwords", mayBlock: true))
+            random: SystemRandom(), on: try EventLoop(name: "passwords", mayBlock: true), options)
         let files = Files(
             groups, storage, ChunkHasher(on: lanes), authenticator, node.replicas.watch,
             clock: clock,

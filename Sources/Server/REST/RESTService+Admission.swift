@@ -22,7 +22,7 @@ extension RESTService {
         } catch {
             let error = HTTPError.translating(error)
             if let refusal = error as? HTTPError, Self.isRefusal(refusal, of: request, record) {
-                await gate.delayRefusal(to: record.client ?? .address(origin.address))
+                await gate.delayRefusal(to: record.client ?? .address(network(of: origin.address)))
             }
             throw error
         }
@@ -85,7 +85,9 @@ extension RESTService {
     private func authenticate(_ credentials: Credentials, needing requirement: Requirement?)
         async throws -> Caller
     {
-        guard let requirement else { return Caller(guestFrom: credentials.address) }
+        guard let requirement else {
+            return try await authenticator.admitGuest(from: credentials.address)
+        }
         do {
             let caller = try await authenticator.admit(credentials, needing: requirement)
             gate.remember(credentials, as: caller.client)

@@ -46,6 +46,8 @@ package struct ServiceError: Error, Equatable, Sendable, CustomStringConvertible
 
     package static let readOnly = ServiceError(
         .forbidden, "read_only_token", "this token is read-only; use another one to make changes")
+    static let sessionRequired = ServiceError(
+        .forbidden, "session_required", "an API token can't do that; log in instead")
 }
 
 /// An error of a lower layer. Use cases pass such errors on, and protocols see a `ServiceError`.
@@ -58,8 +60,21 @@ extension ServiceError: ServiceErrorConvertible {
 }
 
 extension ControlError: ServiceErrorConvertible {
-    package var serviceError: ServiceError {
-        ServiceError(code == .requestReused ? .keyReused : .invalid, code.name, description)
+    package var serviceError: ServiceError { ServiceError(kind, code.name, description) }
+
+    private var kind: ServiceError.Kind {
+        switch code {
+        case .noAccount, .accountDeleted, .noAccountToken, .noGroup, .noDomain: .notFound
+        case .nameTaken, .emailTaken, .changed, .lastAdministrator, .accountNotActive,
+            .noSecondFactor:
+            .conflict
+        case .forbidden, .accountLocked, .tooManyAccounts, .tooManyAccountTokens, .tooManyGroups,
+            .tooManyMemberships, .tooManyDomains, .groupFull:
+            .forbidden
+        case .requestReused: .keyReused
+        case .noCluster: .unavailable
+        default: .invalid
+        }
     }
 }
 

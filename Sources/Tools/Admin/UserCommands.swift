@@ -99,7 +99,7 @@ struct UserCommands {
                     "password",
                     summary: "Create a password reset link.",
                     discussion:
-                        "The account's current password and sessions are revoked immediately.",
+                        "The account's password, sessions and API tokens are revoked at once.",
                     arguments: [user],
                     sections: [
                         HelpSection("Options", [page, AdminCommands.dryRun]),
@@ -271,7 +271,7 @@ struct UserCommands {
         let set = SetPassword(
             account: found.account, revision: found.row.revision,
             password: try PasswordHash.make(password, isTemporary: true), revokesTokens: true)
-        let step = "\(found.row.name) gets a new password, and all its sessions are revoked"
+        let step = "\(found.row.name) gets a new password, and its sessions and API tokens are revoked"
         guard try await admin.change(.setPassword(set), step) != nil else { return }
         say(password, of: found.account, at: page, "Reset the password of \(found.row.name).")
     }

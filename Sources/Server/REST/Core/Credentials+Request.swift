@@ -14,6 +14,7 @@ extension Credentials {
             token = Self.token(in: header)
         } else {
             token = try SessionCookie.token(of: request)
+            isTokenImplicit = true
         }
     }
 

@@ -1,3 +1,168 @@
+internal import APIModel
+internal import Files
+internal import HTTP
+internal import Identity
+
+// Handlers for login, logout and the caller's account.
 extension RESTService {
-    static let accountRoutes: [Route] = []
+    static let accountRoutes = [
+        Route(logIn), Route(getLoginLink), Route(logOut), Route(getMe), Route(changePassword),
+        Route(createTwoFactorSecret), Route(enableTwoFactor), Route(disableTwoFactor),
+        Route(listTokens), Route(createToken), Route(revokeToken), Route(findRecipients),
+    ]
+
+    private func logIn(_ input: API.LogIn, _ call: Call) async throws -> API.Session {
+        if input.usesCookie { try SessionCookie.requireSameOrigin(call.request) }
+        var login = LoginRequest(name: input.name, password: input.password)
+        login.code = input.code
+        login.newPassword = input.newPassword
+        login.newDisplayName = input.displayName
+        if let name = input.clientName { login.clientName = name }
+        let session = try await authenticator.logIn(login, for: call.caller)
+        if input.usesCookie {
+            call.responseHeaders.append(SessionCookie.header(session.token, for: call.origin))
+        }
+        let gateways = await gatewayURLs(call)
+        return API.Session {
+            $0.token = input.usesCookie ? nil : session.token
+            $0.expires = session.expires
+            $0.user = API.User(session.account)
+            $0.gateways = gateways
+        }
+    }
+
+    private func getLoginLink(_ input: API.GetLoginLink, _ call: Call) async throws -> API.UserName
+    {
+        API.UserName(try await authenticator.user(ofLoginLink: input.code, for: call.caller))
+    }
+
+    private func logOut(_: API.LogOut, _ call: Call) async throws -> API.NoContent {
+        try await authenticator.logOut(for: call.caller)
+        call.responseHeaders.append(SessionCookie.header(nil, for: call.origin))
+        return API.NoContent()
+    }
+
+    private func getMe(_: API.GetMe, _ call: Call) async throws -> API.User {
+        var user = API.User(try await authenticator.account(for: call.caller))
+        user.clusterTitle = try await authenticator.clusterTitle()
+        let usage = try await files.usage(for: call.caller)
+        user.unreadCount = Int(clamping: usage.unreadNotificationCount)
+        user.itemCount = Int(clamping: usage.itemCount)
+        user.quota = API.Quota {
+            $0.total = Int(clamping: usage.quota)
+            $0.used = Int(clamping: usage.used)
+            $0.reserved = Int(clamping: usage.reserved)
+        }
+        return user
+    }
+
+    private func findRecipients(_ input: API.FindRecipients, _ call: Call) async throws
+        -> API.Recipients
+    {
+        let found = try await authenticator.findRecipients(
+            matching: input.text ?? "", for: call.caller)
+        return API.Recipients {
+            $0.users = found.users.map { API.UserName($0) }
+            $0.groups = found.groups
+        }
+    }
+
+    // MARK: Credentials
+
+    private func changePassword(_ input: API.ChangePassword, _ call: Call) async throws
+        -> API.NoContent
+    {
+        try await authenticator.changePassword(
+            input.password, to: input.newPassword, code: input.code,
+            revokingTokens: input.revokesTokens, for: call.caller)
+        return API.NoContent()
+    }
+
+    private func createTwoFactorSecret(_: API.CreateTwoFactorSecret, _ call: Call) async throws
+        -> API.TwoFactorSecret
+    {
+        API.TwoFactorSecret {
+            ($0.secret, $0.uri) = authenticator.generateTwoFactorSecret(for: call.caller)
+        }
+    }
+
+    private func enableTwoFactor(_ input: API.EnableTwoFactor, _ call: Call) async throws
+        -> API.RecoveryCodes
+    {
+        let codes = try await authenticator.enableTwoFactor(
+            secret: input.secret, code: input.code, password: input.password, for: call.caller)
+        return API.RecoveryCodes { $0.codes = codes }
+    }
+
+    private func disableTwoFactor(_ input: API.DisableTwoFactor, _ call: Call) async throws
+        -> API.NoContent
+    {
+        try await authenticator.disableTwoFactor(
+            password: input.password, code: input.code, for: call.caller)
+        return API.NoContent()
+    }
+
+    private func listTokens(_: API.ListTokens, _ call: Call) async throws -> API.Page<API.Token> {
+        let tokens = try await authenticator.listTokens(for: call.caller)
+        return API.Page(tokens.map { API.Token($0) }, total: tokens.count)
+    }
+
+    private func createToken(_ input: API.CreateToken, _ call: Call) async throws -> API.NewToken {
+        let (id, secret) = try await authenticator.createToken(
+            input.name, isReadOnly: input.isReadOnly,
+            confirmation: Confirmation(input.confirmation),
+            for: call.caller)
+        return API.NewToken { ($0.id, $0.token) = ("\(id)", secret) }
+    }
+
+    private func revokeToken(_ input: API.RevokeToken, _ call: Call) async throws -> API.NoContent {
+        // No token has the number 0.
+        try await authenticator.revokeToken(
+            UInt64(input.token) ?? 0, confirmation: Confirmation(input.confirmation),
+            for: call.caller)
+        return API.NoContent()
+    }
+}
+
+extension Confirmation {
+    init(_ fields: API.Confirmation) { self.init(password: fields.password, code: fields.code) }
+}
+
+extension API.User {
+    fileprivate init(_ account: Account) {
+        self.init()
+        id = "\(account.user.id)"
+        name = account.user.name
+        displayName = account.user.displayName
+        isAdministrator = account.isAdministrator
+        hasTwoFactor = account.hasTwoFactor
+    }
+}
+
+extension API.UserName {
+    fileprivate init(_ user: User) {
+        self.init()
+        id = "\(user.id)"
+        name = user.name
+        displayName = user.displayName
+    }
+}
+
+extension API.Token {
+    fileprivate init(_ token: TokenInfo) {
+        self.init()
+        id = "\(token.id)"
+        kind =
+            switch token.kind {
+            case .session: .session
+            case .apiToken: .program
+            case .administrator: .administrator
+            }
+        name = token.name
+        created = token.created
+        address = token.address
+        expires = token.expires
+        isReadOnly = token.isReadOnly
+        isCurrent = token.isCurrent
+    }
 }

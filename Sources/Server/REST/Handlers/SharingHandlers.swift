@@ -109,7 +109,7 @@ extension RESTService {
 
     private func openLink(_ input: API.OpenLink, _ call: Call) async throws -> API.LinkKey {
         let key = try await authenticator.openLink(
-            input.code, password: input.password, from: call.caller.address)
+            input.code, password: input.password, for: call.caller)
         return API.LinkKey { $0.key = key }
     }
 

@@ -50,7 +50,7 @@ extension Files {
     /// Returns nil for no password, or an empty one.
     func hash(ofLinkPassword password: String?, _ caller: Caller) async throws -> [UInt8]? {
         guard let password, !password.isEmpty else { return nil }
-        return try await authenticator.stored(linkPassword: password)
+        return try await authenticator.stored(linkPassword: password, for: caller)
     }
 
     /// `key` comes from `Authenticator.openLink`. The caller needs no account.

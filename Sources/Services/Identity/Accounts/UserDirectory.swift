@@ -76,9 +76,11 @@ package final class UserDirectory: ControlClient {
 
     // MARK: Finding
 
-    /// Accounts whose names contain the text. The cursor is the `after` of the next page, if there is one.
+    /// Accounts whose names contain the text, or whose email address is the text. The cursor is the
+    /// `after` of the next page, if there is one.
     package func accounts(
-        matching text: String = "", after: UInt64 = 0, countMax: Int, withDisabled: Bool = false
+        matching text: String = "", after: UInt64 = 0, countMax: Int, withDisabled: Bool = false,
+        matchesPartOfEmail: Bool = false
     ) async throws -> (accounts: [AccountInfo], cursor: UInt64?) {
         let text = text.lowercased()
         var found: [AccountInfo] = []
@@ -87,9 +89,11 @@ package final class UserDirectory: ControlClient {
             let query = AccountsQuery(after: last, countMax: 1_000)
             guard case .accounts(let page) = try await ask(.accounts(query)) else { break }
             found += page.accounts.filter { item in
-                (item.row.status == .active || withDisabled && item.row.status == .disabled)
-                    && [item.row.name, item.row.displayName, item.row.email ?? ""]
-                        .contains { text.isEmpty || $0.lowercased().contains(text) }
+                let email = item.row.email?.lowercased() ?? ""
+                let parts = [item.row.name, item.row.displayName, matchesPartOfEmail ? email : ""]
+                return (item.row.status == .active || withDisabled && item.row.status == .disabled)
+                    && (text.isEmpty || text == email
+                        || parts.contains { $0.lowercased().contains(text) })
             }
             if found.count > countMax {
                 return (Array(found[..<countMax]), found[countMax - 1].account)

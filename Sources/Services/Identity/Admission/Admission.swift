@@ -62,7 +62,7 @@ package struct Admission: Sendable {
         responses = share(
             "response buffers", total: 64 << 20, perClient: 8 << 20, waiting: 64, for: patience)
         passwordChecks = share(
-            "password checks", total: 1, perClient: 1, waiting: 8, for: .seconds(10))
+            "password checks", total: 1, perClient: 1, waiting: 16, for: .seconds(10))
         thumbnails = share("thumbnails", total: 4, perClient: 1, waiting: 64, for: patience)
         delayedRefusals = share(
             "delayed refusals", total: connections / 2, perClient: connections / 4)

@@ -6,6 +6,7 @@ package enum ClientID: Hashable, Sendable {
     case account(AccountID)
     /// The hash of the link's code, and the drive that the link leads into.
     case link([UInt8], drive: UInt64 = 0)
+    /// An address as `network(of:)` returns it.
     case address(String)
 }
 

@@ -47,7 +47,8 @@ package final class RequestGate: Sendable {
 
     /// The client that a request is charged to until it is authenticated (invariant 2).
     package func presumedClient(of credentials: Credentials) -> ClientID {
-        state.withLock { $0.owners[credentials.fingerprint] } ?? .address(credentials.address)
+        state.withLock { $0.owners[credentials.fingerprint] }
+            ?? .address(network(of: credentials.address))
     }
 
     /// Records whom the credentials belong to. Nil means that they are invalid.

@@ -1,9 +1,10 @@
+internal import Cluster
 internal import Control
 internal import Schema
 internal import Synchronization
 internal import World
 
-/// Limits the rate of requests to this gateway for each account, or for each address if there is no
+/// Limits the rate of requests to this gateway for each account, or for each network if there is no
 /// account.
 ///
 /// Each caller has a token bucket that holds the requests of one minute and refills evenly.
@@ -12,54 +13,56 @@ final class RequestRateLimiter: Sendable {
         /// The limits in requests per minute; 0 means unlimited.
         var limits: (account: UInt64, address: UInt64) = (0, 0)
         var readAt: Instant?
-        /// The time at which each bucket is full again.
-        var fullAt: [ClientID: Instant] = [:]
+        var accounts = TokenBuckets<AccountID>(countMax: 100_000)
+        var networks = TokenBuckets<String>(countMax: 100_000)
     }
 
-    private static let period = Duration.seconds(60)
     /// The time for which the settings are cached.
     private static let settingsTime = Duration.seconds(1)
-    /// With more callers, the buckets of addresses are dropped.
-    private static let callerCountMax = 100_000
 
-    private let logins: Authenticator
+    private let groups: LocalClient
+    private let clock: any Clock
     private let state = Mutex(State())
 
-    init(_ logins: Authenticator) { self.logins = logins }
+    init(_ groups: LocalClient, clock: any Clock) {
+        self.groups = groups
+        self.clock = clock
+    }
 
-    func admit(_ caller: ClientID) async throws {
-        try await readSettingsIfOld()
-        let now = logins.clock.now()
+    func admit(_ account: AccountID, from address: String) async throws {
+        await readSettingsIfOld()
+        let now = clock.now()
         try state.withLock { state in
-            let limit =
-                if case .account = caller { state.limits.account } else { state.limits.address }
-            guard limit > 0 else { return }
-            if state.fullAt.count >= Self.callerCountMax {
-                state.fullAt = state.fullAt.filter { caller, fullAt in
-                    if case .account = caller { fullAt > now } else { false }
-                }
-            }
-            let fullAt = max(state.fullAt[caller] ?? now, now) + Self.period / limit
-            guard fullAt - now <= Self.period else {
+            let size = Int(
+                clamping: account == .guest ? state.limits.address : state.limits.account)
+            guard size > 0 else { return }
+            let interval = Duration.nanoseconds(60_000_000_000 / size)
+            let isAdmitted =
+                account == .guest
+                ? state.networks.take(network(of: address), size: size, interval: interval, at: now)
+                : state.accounts.take(account, size: size, interval: interval, at: now)
+            guard isAdmitted else {
                 throw ServiceError(
                     .tooManyRequests, "too_many_requests",
-                    "the limit is \(limit) requests a minute; wait a moment, or ask an "
+                    "the limit is \(size) requests a minute; wait a moment, or ask an "
                         + "administrator to raise it")
             }
-            state.fullAt[caller] = fullAt
         }
     }
 
-    /// One request reloads the settings, while other requests continue with the cached values.
-    private func readSettingsIfOld() async throws {
-        let now = logins.clock.now()
+    /// One request reloads the settings, while other requests continue with the cached values. Those
+    /// also stay in force while the control group doesn't answer.
+    private func readSettingsIfOld() async {
+        let now = clock.now()
         let isOld = state.withLock { state in
             if let readAt = state.readAt, now - readAt < Self.settingsTime { return false }
             state.readAt = now
             return true
         }
         guard isOld else { return }
-        let settings = try await logins.settings()
+        let answer = try? await groups.query(
+            control: .settings(SettingsQuery()), by: 0, until: now + Self.settingsTime)
+        guard case .settings(let settings) = answer else { return }
         state.withLock { state in
             state.limits = (
                 settings[.requestsOfAccount].number ?? 0, settings[.requestsOfAddress].number ?? 0

@@ -8,6 +8,8 @@ package struct Caller: Sendable {
     package struct Token: Sendable {
         package let number: UInt64
         package let isSession: Bool
+        /// The control group's time at the token's creation.
+        let created: UInt64
     }
 
     /// The public link that the caller has presented.
@@ -63,6 +65,19 @@ package struct Caller: Sendable {
         actor.address = address
     }
 
+    package func requireAdministrator() throws {
+        guard isAdministrator else {
+            throw ServiceError(
+                .forbidden, "forbidden", "only administrators of the cluster may do that")
+        }
+    }
+
+    /// Refuses every other kind of credential.
+    func session() throws -> Token {
+        guard let token, token.isSession else { throw ServiceError.sessionRequired }
+        return token
+    }
+
     /// Where the request came from.
     package var address: String { actor.address ?? "" }
 
@@ -75,6 +90,7 @@ package struct Caller: Sendable {
     /// Whose share of the gateway's resources the request uses.
     package var client: ClientID {
         if account != .guest { return .account(account) }
-        return actor.link.map { .link([UInt8]($0.token), drive: linkDrive) } ?? .address(address)
+        return actor.link.map { .link([UInt8]($0.token), drive: linkDrive) }
+            ?? .address(network(of: address))
     }
 }

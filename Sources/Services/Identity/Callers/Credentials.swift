@@ -2,6 +2,9 @@
 package struct Credentials: Sendable {
     /// A session token or an API token.
     package var token: String?
+    /// Whether the client sends the token with every request, as a browser does with a cookie. Such a
+    /// token may be stale without the user knowing.
+    package var isTokenImplicit = false
     /// The code of a public link, and the key that its password has unlocked.
     package var link: (code: String, key: String?)?
     /// The client's IP address.

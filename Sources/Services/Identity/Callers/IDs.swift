@@ -11,6 +11,14 @@ package struct AccountID: RawRepresentable, Hashable, Sendable, CustomStringConv
     package var description: String { "\(rawValue)" }
 }
 
+package struct GroupID: RawRepresentable, Hashable, Sendable, CustomStringConvertible {
+    package let rawValue: UInt64
+
+    package init(rawValue: UInt64) { self.rawValue = rawValue }
+
+    package var description: String { "\(rawValue)" }
+}
+
 package struct DriveID: RawRepresentable, Hashable, Sendable, CustomStringConvertible {
     package let rawValue: UInt64
 

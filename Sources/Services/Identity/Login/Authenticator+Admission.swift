@@ -6,8 +6,42 @@ extension Authenticator {
     package func admit(_ credentials: Credentials, needing requirement: Requirement) async throws
         -> Caller
     {
-        let caller = try await authenticate(credentials, accepting: requirement.accepted)
+        let caller: Caller
+        do {
+            caller = try await authenticate(credentials, accepting: requirement.accepted)
+        } catch let error as ServiceError {
+            // Invalid tokens and links count against the rate limit of their address.
+            try await rateLimiter.admit(.guest, from: credentials.address)
+            throw error
+        }
+        try await rateLimiter.admit(caller.account, from: credentials.address)
         try Self.check(caller, requirement)
+        return caller
+    }
+
+    /// Admits a request for an operation that needs no credentials.
+    package func admitGuest(from address: String) async throws -> Caller {
+        try await rateLimiter.admit(.guest, from: address)
+        return Caller(guestFrom: address)
+    }
+
+    static let unauthorized = ServiceError(
+        .unauthenticated, "unauthorized",
+        "log in, or send a valid token as `Authorization: Bearer TOKEN`")
+
+    /// Returns nil if the credentials have no valid token (invariant 1).
+    private func user(with credentials: Credentials) async throws -> Caller? {
+        guard let text = credentials.token,
+            let found = try await account(AccountQuery(token: BearerToken(text: text).hash)),
+            let info = found.token, found.account.row.status == .active,
+            info.row.expires.map({ $0 > now }) ?? true
+        else { return nil }
+        let isSession = info.row.kind == .session
+        var caller = Caller(found, isReadOnly: info.row.isReadOnly, address: credentials.address)
+        caller.token = Caller.Token(
+            number: info.token, isSession: isSession, created: info.row.created)
+        caller.credential = text
+        caller.needsTwoFactorSetup = found.needsSecondFactor == true && isSession
         return caller
     }
 
@@ -16,20 +50,22 @@ extension Authenticator {
     ) async throws -> Caller {
         var caller = Caller(guestFrom: credentials.address)
         guard let (text, key) = credentials.link else {
-            guard let token = credentials.token else { throw Self.unauthorized }
-            return try await self.caller(of: BearerToken(text: token), from: credentials.address)
+            guard let user = try await user(with: credentials) else { throw Self.unauthorized }
+            return user
         }
         guard accepted.contains(.link) else {
             throw ServiceError(.forbidden, "forbidden", "a link gives access to its files only")
         }
-        let (code, row) = try await link(text, from: credentials.address)
+        let (code, row) = try await link(text)
         guard let link = try await link(code, row, key: key) else {
             throw ServiceError(.unauthenticated, "link_password", "this link asks for a password")
         }
-        // An account may have more rights than the link gives.
-        if let token = credentials.token,
-            let user = try? await self.caller(of: BearerToken(text: token), from: caller.address)
-        {
+        // An account may have more rights than the link gives. A stale cookie doesn't hide the link.
+        let user = try await user(with: credentials)
+        if user == nil, credentials.token != nil, !credentials.isTokenImplicit {
+            throw Self.unauthorized
+        }
+        if let user, !user.needsTwoFactorSetup {
             caller = user
         } else {
             caller.credential = code.text
@@ -55,13 +91,9 @@ extension Authenticator {
         } else if let token = caller.token,
             !requirement.accepted.contains(token.isSession ? .session : .apiToken)
         {
-            throw ServiceError(
-                .forbidden, "session_required", "an API token can't do that; log in instead")
+            throw ServiceError.sessionRequired
         }
         if caller.isReadOnly, requirement.writes { throw ServiceError.readOnly }
-        if requirement.needsAdministrator, !caller.isAdministrator {
-            throw ServiceError(
-                .forbidden, "forbidden", "only administrators of the cluster may do that")
-        }
+        if requirement.needsAdministrator { try caller.requireAdministrator() }
     }
 }

@@ -1,3 +1,4 @@
+internal import KeyValue
 internal import Accounts
 internal import Cluster
 internal import Control
@@ -9,7 +10,7 @@ internal import World
 // 1. A link is looked up for each request, so revoking it takes effect at once.
 // 2. A link that an editor created is valid as long as the editor could still create it. The drive
 //    decides that, and needs to know the editor's groups.
-// 3. Unknown links and wrong passwords count as failed logins, which slows down guessing.
+// 3. A link has 128 random bits, so only guesses at its password are throttled.
 // 4. A link that is disabled, expired or used up admits no request, whatever the operation.
 extension Authenticator {
     struct Link {
@@ -27,9 +28,8 @@ extension Authenticator {
             guard key == code.key(forPassword: password) else { return nil }
             link.password = password
         }
-        guard try await allowsLinks,
-            let maker = try await account(AccountQuery(account: row.grantedBy)),
-            maker.account.row.status == .active
+        guard let maker = try await account(AccountQuery(account: row.grantedBy)),
+            maker.account.row.status == .active, maker.areLinksForbidden != true
         else { throw Self.noLink }
         link.groups = maker.groups.map { ActorGroup(group: $0.group) }
         link.domain = maker.domain
@@ -37,16 +37,12 @@ extension Authenticator {
     }
 
     /// Invariant 1: the link is looked up for each request.
-    func link(_ text: String, from address: String) async throws -> (PublicLinkSecret, LinkRow) {
-        try checkThrottle(of: address)
+    func link(_ text: String) async throws -> (PublicLinkSecret, LinkRow) {
         guard let code = PublicLinkSecret(text) else { throw Self.noLink }
         let query = DriveQueryQuestion.link(LinkQuery(token: code.token))
         let answer = try await groups.query(
             drive: code.drive, by: Schema.Actor(user: 0), query, until: deadline)
-        guard case .link(let found) = answer else {
-            _ = failed(from: address)
-            throw Self.noLink
-        }
+        guard case .link(let found) = answer else { throw Self.noLink }
         // Invariant 4. The drive has refused a disabled or expired link already.
         if let limit = found.link.downloadCountMax, found.link.downloadCount >= limit,
             found.link.isUploadOnly != true
@@ -62,7 +58,7 @@ extension Authenticator {
     package func inspectLink(_ text: String, key: String?, from address: String) async throws -> (
         drive: DriveID, row: LinkRow, guest: Caller?
     ) {
-        let (code, row) = try await link(text, from: address)
+        let (code, row) = try await link(text)
         let guest = try await link(code, row, key: key).map { link in
             var guest = Caller(guestFrom: address)
             guest.actor.link = link.actor
@@ -77,21 +73,30 @@ extension Authenticator {
     }
 
     /// Checks a link's password, and returns the key that the guest presents from then on.
-    package func openLink(_ text: String, password: String, from address: String) async throws
+    package func openLink(_ text: String, password: String, for guest: Caller) async throws
         -> String
     {
-        let (code, row) = try await link(text, from: address)
+        let (code, row) = try await link(text)
         guard let stored = row.password else { return "" }
+        let keys: [GuessThrottle.Key] = [
+            .links(network: network(of: guest.address)), .link([UInt8](code.token)),
+        ]
+        try throttle.admit(keys)
+        var isWrong = false
+        defer { if !isWrong { throttle.giveBack(keys) } }
         let verifier = PasswordVerifier(algorithm: PasswordHash.algorithm, verifier: stored)
-        guard try await checker.matches(password, verifier) else {
-            _ = failed(from: address)
+        guard try await checker.matches(password, verifier, for: guest.client) else {
+            isWrong = true
+            options.onFailedLogin(
+                FailedLogin(reason: .wrongLinkPassword, name: nil, address: guest.address))
             throw ServiceError(.forbidden, "wrong_password", "this isn't the link's password")
         }
         return code.key(forPassword: stored)
     }
 
-    package func stored(linkPassword password: String) async throws -> [UInt8] {
-        try await checker.make(password).verifier
+    /// Hashes a link's password for its drive to store.
+    package func stored(linkPassword password: String, for caller: Caller) async throws -> [UInt8] {
+        try await checker.hash(password, for: caller.client).verifier
     }
 
     package static let noLink = ServiceError(

@@ -1,0 +1,154 @@
+package import World
+
+extension API {
+    /// The caller's own account. The response to a login leaves out the optional fields.
+    package struct User: APIObject {
+        package var id = ""
+        package var name = ""
+        package var isAdministrator = false
+        package var displayName = ""
+        package var hasTwoFactor = false
+        package var clusterTitle: String?
+        package var unreadCount: Int?
+        package var quota: Quota?
+        package var itemCount: Int?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("user_id", \.id),
+            .required("name", \.name),
+            .required("is_administrator", \.isAdministrator),
+            .required("display_name", \.displayName, "The name that other users see."),
+            .required("has_two_factor", \.hasTwoFactor),
+            .optional("cluster_title", \.clusterTitle),
+            .optional("unread_count", \.unreadCount, "The number of unread notifications."),
+            .optional("quota", \.quota),
+            .optional("file_count", \.itemCount),
+        ]
+    }
+
+    package struct Quota: APIObject {
+        package var total = 0
+        package var used = 0
+        package var reserved = 0
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("total", \.total),
+            .required("used", \.used),
+            .required("reserved", \.reserved, "Bytes reserved by uploads."),
+        ]
+    }
+
+    package struct Session: APIObject {
+        package var token: String?
+        package var expires: WallTime?
+        package var user = User()
+        package var gateways: [String] = []
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .nullable("token", \.token, "Null if the token is in a cookie."),
+            .nullable("expires_at", \.expires),
+            .required("user", \.user),
+            .required("gateways", \.gateways),
+        ]
+    }
+
+    /// What any user may know about another.
+    package struct UserName: APIObject {
+        package var id = ""
+        package var name = ""
+        package var displayName = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("user_id", \.id),
+            .required("name", \.name),
+            .required("display_name", \.displayName),
+        ]
+    }
+
+    package struct Recipients: APIObject {
+        package var users: [UserName] = []
+        package var groups: [String] = []
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("items", \.users),
+            .required("groups", \.groups, "Names such as `group:staff` and `domain:example.org`."),
+        ]
+    }
+
+    package struct TwoFactorSecret: APIObject {
+        package var secret = ""
+        package var uri = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("secret", \.secret),
+            .required("uri", \.uri, "The `otpauth:` URI, for a QR code."),
+        ]
+    }
+
+    package struct RecoveryCodes: APIObject {
+        package var codes: [String] = []
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("recovery_codes", \.codes, "Each code works once.")
+        ]
+    }
+
+    /// A session or a token, without its secret.
+    package struct Token: APIObject {
+        package enum Kind: String, APIEnumeration { case session, program, administrator }
+
+        package var id = ""
+        package var kind = Kind.session
+        package var name = ""
+        package var created = WallTime.zero
+        package var address: String?
+        package var expires: WallTime?
+        package var isReadOnly = false
+        package var isCurrent = false
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("token_id", \.id),
+            .required("kind", \.kind),
+            .required("name", \.name),
+            .required("created_at", \.created),
+            .nullable("address", \.address, "The address from which it was created."),
+            .nullable("expires_at", \.expires),
+            .required("is_read_only", \.isReadOnly),
+            .required("is_current", \.isCurrent),
+        ]
+    }
+
+    package struct NewToken: APIObject {
+        package var id = ""
+        package var token = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("token_id", \.id),
+            .required("token", \.token),
+        ]
+    }
+
+    /// The fields with which an older session may create or remove credentials.
+    package struct Confirmation: FieldTable {
+        package var password: String?
+        package var code: String?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .optional(
+                "current_password", \.password,
+                "Your own password. Needed if your login is more than ten minutes old."),
+            .optional(
+                "code", \.code, "Your two-factor code or a recovery code, with `current_password`."),
+        ]
+    }
+}

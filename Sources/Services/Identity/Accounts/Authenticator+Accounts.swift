@@ -1,0 +1,36 @@
+internal import Cluster
+internal import Control
+internal import Schema
+
+// What users can look up about themselves and each other.
+extension Authenticator {
+    private static let recipientCountMax = 20
+
+    package func account(for caller: Caller) async throws -> Account {
+        guard let found = try await account(AccountQuery(account: caller.account.rawValue)) else {
+            throw Self.unauthorized
+        }
+        return Account(found)
+    }
+
+    /// The name of the cluster on the web page.
+    package func clusterTitle() async throws -> String {
+        try await settings()[.clusterTitle].text ?? ""
+    }
+
+    /// Finds recipients by a part of their name. An email address must be complete, since the result
+    /// would otherwise reveal it letter by letter.
+    package func findRecipients(matching text: String, for caller: Caller) async throws
+        -> Recipients
+    {
+        guard caller.account != .guest else { throw Self.unauthorized }
+        let text = text.lowercased()
+        let users = try await directory.accounts(matching: text, countMax: Self.recipientCountMax)
+        let groups = try await directory.allGroups().map { "group:\($0.row.name)" }
+        let domains = try await directory.allDomains().map { "domain:\($0.name)" }
+        let others = (groups + domains).filter { text.isEmpty || $0.contains(text) }
+        return Recipients(
+            users: users.accounts.map { User($0) },
+            groups: Array(others.prefix(Self.recipientCountMax)))
+    }
+}

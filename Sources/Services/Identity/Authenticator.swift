@@ -1,0 +1,180 @@
+package import Accounts
+package import Cluster
+internal import Control
+internal import Crypto
+internal import KeyValue
+package import Schema
+internal import Synchronization
+package import World
+
+/// Every use case of accounts and credentials, once. It has an extension for each role: admitting
+/// requests, logging in, managing one's own credentials, and administration.
+///
+/// 1. A token is looked up for each request. So revoking a token, disabling an account and changing
+///    a group take effect at once, on every gateway.
+/// 2. A wrong password and an unknown name get the same response, after the same time.
+/// 3. Guessing is limited twice. Each gateway throttles networks and links (`GuessThrottle`), and
+///    the control group locks accounts.
+/// 4. Only a session manages credentials, and only if its login is recent or it repeats all factors.
+///    So a stolen token can't be turned into lasting access.
+package final class Authenticator: Sendable {
+    package struct Options: Sendable {
+        package var hashCost = PasswordHash.Cost.recommended
+        /// How long after its login a session may manage credentials without the password.
+        package var recentLoginTime = Duration.seconds(600)
+        /// Called for each wrong password or code, for the log.
+        package var onFailedLogin: @Sendable (FailedLogin) -> Void = { _ in }
+
+        package init() {}
+    }
+
+    package let directory: UserDirectory
+    package let admission: Admission
+    package let random: any RandomSource
+    let groups: LocalClient
+    let clock: any Clock
+    let options: Options
+    let checker: PasswordChecker
+    let throttle: GuessThrottle
+    let rateLimiter: RequestRateLimiter
+    private let cachedSealer = Mutex<Sealer?>(nil)
+
+    /// `lane` must allow blocking, because checking a password takes about 20 ms.
+    package init(
+        _ groups: LocalClient, _ admission: Admission, clock: any Clock, random: any RandomSource,
+        on lane: any Lane, _ options: Options = Options()
+    ) {
+        self.admission = admission
+        self.random = random
+        self.groups = groups
+        self.clock = clock
+        self.options = options
+        directory = UserDirectory(groups, clock: clock)
+        checker = PasswordChecker(admission.passwordChecks, options.hashCost, random, on: lane)
+        throttle = GuessThrottle(clock: clock)
+        rateLimiter = RequestRateLimiter(groups, clock: clock)
+    }
+
+    var deadline: Instant { clock.now() + .seconds(10) }
+    var now: UInt64 { clock.wallTime().stored }
+
+    /// Seals with a key that all gateways of the cluster share. The first gateway that needs the key
+    /// creates it.
+    package func sealer() async throws -> Sealer {
+        if let sealer = cachedSealer.withLock({ $0 }) { return sealer }
+        var row = try await clusterKey()
+        if row == nil {
+            let create = CreateClusterKey(key: FixedBytes(array: random.bytes(count: 32)))
+            _ = try await command(.createClusterKey(create), from: .cluster)
+            row = try await clusterKey()
+        }
+        guard let row else { throw ControlError(code: .malformed) }
+        let sealer = Sealer(key: row.key.withBytes { SecretBytes(copying: $0) }, random: random)
+        cachedSealer.withLock { $0 = sealer }
+        return sealer
+    }
+
+    // MARK: Queries
+
+    private func clusterKey() async throws -> ClusterKeyRow? {
+        guard case .clusterKey(let found) = try await query(.clusterKey(ClusterKeyQuery())) else {
+            throw ControlError(code: .malformed)
+        }
+        return found.row
+    }
+
+    package func settings() async throws -> SettingsAnswer {
+        guard case .settings(let found) = try await query(.settings(SettingsQuery())) else {
+            throw ControlError(code: .malformed)
+        }
+        return found
+    }
+
+    func account(_ question: AccountQuery) async throws -> AccountAnswer? {
+        switch try await directory.ask(.account(question)) {
+        case .account(let found): return found
+        case .refused(let refused)
+        where refused.code == .noAccount || refused.code == .noAccountToken:
+            return nil
+        case .refused(let refused): throw refused
+        default: throw ControlError(code: .malformed)
+        }
+    }
+
+    func query(_ question: ControlQueryQuestion, by actor: AccountID = .guest) async throws
+        -> ControlQueryAnswerAnswer
+    {
+        let answer = try await groups.query(control: question, by: actor.rawValue, until: deadline)
+        if case .refused(let refused) = answer { throw refused }
+        return answer
+    }
+
+    // MARK: Commands
+
+    /// Who sends a command. The control group checks the actor's rights, and records the act.
+    struct Sender {
+        /// `.guest` stands for the cluster itself.
+        var actor = AccountID.guest
+        var address: String?
+        var isSelfService = false
+
+        static let cluster = Sender()
+
+        static func login(from address: String) -> Sender {
+            Sender(address: address, isSelfService: true)
+        }
+
+        static func user(_ caller: Caller) -> Sender {
+            Sender(actor: caller.account, address: caller.address, isSelfService: true)
+        }
+
+        static func administrator(_ caller: Caller) -> Sender {
+            Sender(actor: caller.account, address: caller.address)
+        }
+    }
+
+    func command(_ body: ControlCommandBody, from sender: Sender, request: IdempotencyKey? = nil)
+        async throws -> ControlAnswer
+    {
+        let answer = try await groups.command(
+            control: body, by: sender.actor.rawValue,
+            from: sender.address.map { String($0.prefix(64)) },
+            request: request.map { ControlRequest($0) }, isSelfService: sender.isSelfService,
+            until: deadline)
+        if let refused = answer.refused { throw refused }
+        return answer
+    }
+
+    /// Runs a command that has to check something first. A retry gets the first answer without
+    /// these checks, so a password that the first attempt replaced doesn't count as a failed login.
+    func command(
+        from sender: Sender, request: IdempotencyKey?,
+        preparing prepare: () async throws -> ControlCommandBody
+    ) async throws -> ControlAnswer {
+        if let first = try await firstAnswer(to: request, from: sender) { return first }
+        let body: ControlCommandBody
+        do { body = try await prepare() } catch {
+            // The first attempt may have been applied in the meantime.
+            guard let first = try await firstAnswer(to: request, from: sender) else { throw error }
+            return first
+        }
+        return try await command(body, from: sender, request: request)
+    }
+
+    private func firstAnswer(to request: IdempotencyKey?, from sender: Sender) async throws
+        -> ControlAnswer?
+    {
+        guard let request else { return nil }
+        let question = ControlRequestQuery(
+            request: ControlRequest(request), time: await groups.timeAgreed())
+        guard case .request(let found) = try await query(.request(question), by: sender.actor)
+        else { throw ControlError(code: .malformed) }
+        return found.answer
+    }
+}
+
+extension ControlRequest {
+    fileprivate init(_ key: IdempotencyKey) {
+        self.init(id: key.id, digest: key.digest, memo: key.memo)
+    }
+}
