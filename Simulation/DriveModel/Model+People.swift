@@ -59,6 +59,14 @@ extension Model {
         return DriveResult()
     }
 
+    mutating func record(_ sync: RecordSync) throws(Refusal) -> DriveResult {
+        if actor.user != owner { throw Refusal(code: .noDrive) }
+        if devices[sync.device] == nil { throw Refusal(code: .noDevice) }
+        devices[sync.device]?.seen = time
+        devices[sync.device]?.synced = sync.position
+        return DriveResult()
+    }
+
     mutating func remove(_ remove: RemoveDevice) throws(Refusal) -> DriveResult {
         if actor.user != owner { throw Refusal(code: .noDrive) }
         if devices.removeValue(forKey: remove.device) == nil { throw Refusal(code: .noDevice) }
@@ -79,6 +87,7 @@ extension Model {
             return number > 2 && way(up: number).contains(1) && role(at: number) != nil
                 && words(text ?? "").allSatisfy { word in own.contains { $0.hasPrefix(word) } }
                 && (tag.map { tags.contains($0.lowercased()) } ?? true)
+                && (query.nameExtension.map { item.name.lowercased().hasSuffix("." + $0) } ?? true)
                 && (item.type ?? "").hasPrefix(query.type ?? "")
                 && (query.kind ?? item.kind) == item.kind && (query.user ?? item.user) == item.user
                 && item.byteCount >= query.byteCountMin ?? 0
@@ -135,14 +144,16 @@ extension Model {
     /// Whether the item has a grant or denial of its own that applies to the actor.
     private func hasAnything(for number: UInt64) -> Bool {
         let grants = items[number]?.grants ?? deleted[number]?.grants ?? []
-        return grants.contains { grant in
-            guard grant.expires ?? .max > time else { return false }
-            switch grant.principal.kind {
-            case .user: return grant.principal.number == actor.user
-            case .group: return actor.groups.contains { $0.group == grant.principal.number }
-            case .domain: return grant.principal.domain?.lowercased() == actor.domain?.lowercased()
-            case .link: return false
-            }
+        return grants.contains(where: appliesToActor)
+    }
+
+    func appliesToActor(_ grant: GrantRow) -> Bool {
+        guard grant.expires ?? .max > time else { return false }
+        switch grant.principal.kind {
+        case .user: return grant.principal.number == actor.user
+        case .group: return actor.groups.contains { $0.group == grant.principal.number }
+        case .domain: return grant.principal.domain?.lowercased() == actor.domain?.lowercased()
+        case .link: return false
         }
     }
 }

@@ -296,9 +296,9 @@ extension Model {
     }
 
     private func requireFeed() throws(Refusal) {
-        let isShared =
-            (items.values.map { $0 } + deleted.values).contains { !$0.grants.isEmpty }
-            || leftGrants.values.contains { !$0.isEmpty }
+        let isShared = items.values.contains { item in
+            item.grants.contains { $0.role != .denied && appliesToActor($0) }
+        }
         let isLinked = actor.link.map { usableLink($0.token) != nil } ?? false
         if actor.user != owner, !isShared, !isLinked { throw Refusal(code: .noDrive) }
     }
@@ -343,6 +343,7 @@ extension Model {
             .uploads(UploadsQuery(countMax: 1_000)),
             .search(SearchQuery(kind: .folder, countMax: 1_000)),
             .search(SearchQuery(type: "image", countMax: 1_000)),
+            .search(SearchQuery(countMax: 1_000, nameExtension: "txt")),
             .search(SearchQuery(user: 20, byteCountMin: 100, countMax: 1_000)),
             .search(SearchQuery(text: "a", modifiedMax: 9, countMax: 1_000)),
             .search(SearchQuery(countMax: 1_000, folder: items.keys.max(), order: .size)),

@@ -262,6 +262,7 @@ package struct Model {
         case .putComment(let put): return try self.put(put)
         case .removeComment(let remove): return try self.remove(remove)
         case .putDevice(let put): return try self.put(put)
+        case .recordSync(let sync): return try record(sync)
         case .removeDevice(let remove): return try self.remove(remove)
         case .requestAccess: return DriveResult()
         case .seeNotices:

@@ -257,7 +257,10 @@ package struct Workload {
                 PutComment(item: .item(item), comment: comment, text: "t\(draws.below(9))"))
         case 14..<17:
             return .removeComment(RemoveComment(item: .item(item), comment: comment))
-        case 17..<23:
+        case 17..<19:
+            let position = FeedPosition(sequence: UInt64(draws.below(9)))
+            return .recordSync(RecordSync(device: UInt64(draws.below(3)), position: position))
+        case 19..<23:
             return .putDevice(
                 PutDevice(
                     device: UInt64(draws.below(3)),

@@ -319,6 +319,12 @@ void   cairn__put_device__init
   static const Cairn__PutDevice init_value = CAIRN__PUT_DEVICE__INIT;
   *message = init_value;
 }
+void   cairn__record_sync__init
+                     (Cairn__RecordSync         *message)
+{
+  static const Cairn__RecordSync init_value = CAIRN__RECORD_SYNC__INIT;
+  *message = init_value;
+}
 void   cairn__remove_device__init
                      (Cairn__RemoveDevice         *message)
 {
@@ -1367,7 +1373,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[34] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[35] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1777,25 +1783,38 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    160,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, record_sync),
+    &cairn__record_sync__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[5 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[6 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
   { 40, 30 },
   { 60, 31 },
   { 150, 32 },
-  { 0, 34 }
+  { 160, 34 },
+  { 0, 35 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  34,
+  35,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  5,  cairn__drive_operation__number_ranges,
+  6,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3975,6 +3994,50 @@ const ProtobufCMessageDescriptor cairn__put_device__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__put_device__number_ranges,
   (ProtobufCMessageInit) cairn__put_device__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__record_sync__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RecordSync, device),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RecordSync, position),
+    &cairn__feed_position__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__record_sync__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__record_sync__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__RecordSync),
+  2,
+  cairn__record_sync__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__record_sync__number_ranges,
+  (ProtobufCMessageInit) cairn__record_sync__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__remove_device__field_descriptors[1] =

@@ -2417,7 +2417,7 @@ const ProtobufCMessageDescriptor cairn__trashed_query__descriptor =
   (ProtobufCMessageInit) cairn__trashed_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__changes_query__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__changes_query__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2455,21 +2455,58 @@ static const ProtobufCFieldDescriptor cairn__changes_query__field_descriptors[3]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    160,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__ChangesQuery, has_shared_item),
+    offsetof(Cairn__ChangesQuery, shared_item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    161,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__ChangesQuery, has_since),
+    offsetof(Cairn__ChangesQuery, since),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    162,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__ChangesQuery, has_wants_paths),
+    offsetof(Cairn__ChangesQuery, wants_paths),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__changes_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__changes_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 160, 3 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__changes_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ChangesQuery),
-  3,
+  6,
   cairn__changes_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__changes_query__number_ranges,
+  2,  cairn__changes_query__number_ranges,
   (ProtobufCMessageInit) cairn__changes_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2541,7 +2578,7 @@ const ProtobufCMessageDescriptor cairn__changes_answer__descriptor =
   (ProtobufCMessageInit) cairn__changes_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__change__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__change__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2567,21 +2604,46 @@ static const ProtobufCFieldDescriptor cairn__change__field_descriptors[2] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    160,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__Change, path),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    161,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__Change, info),
+    &cairn__item_info__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__change__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__change__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 160, 2 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__change__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__Change),
-  2,
+  4,
   cairn__change__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__change__number_ranges,
+  2,  cairn__change__number_ranges,
   (ProtobufCMessageInit) cairn__change__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3712,18 +3774,35 @@ const ProtobufCMessageDescriptor cairn__comment__descriptor =
   (ProtobufCMessageInit) cairn__comment__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-#define cairn__devices_query__field_descriptors NULL
-#define cairn__devices_query__field_indices_by_name NULL
-#define cairn__devices_query__number_ranges NULL
+static const ProtobufCFieldDescriptor cairn__devices_query__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    160,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DevicesQuery, has_device),
+    offsetof(Cairn__DevicesQuery, device),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__devices_query__number_ranges[1 + 1] =
+{
+  { 160, 0 },
+  { 0, 1 }
+};
 const ProtobufCMessageDescriptor cairn__devices_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DevicesQuery),
-  0,
+  1,
   cairn__devices_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  0,  cairn__devices_query__number_ranges,
+  1,  cairn__devices_query__number_ranges,
   (ProtobufCMessageInit) cairn__devices_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3803,7 +3882,7 @@ const ProtobufCMessageDescriptor cairn__device__descriptor =
   (ProtobufCMessageInit) cairn__device__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__search_query__field_descriptors[14] =
+static const ProtobufCFieldDescriptor cairn__search_query__field_descriptors[15] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3973,21 +4052,34 @@ static const ProtobufCFieldDescriptor cairn__search_query__field_descriptors[14]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    160,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SearchQuery, name_extension),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__search_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__search_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 14 }
+  { 160, 14 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor cairn__search_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__SearchQuery),
-  14,
+  15,
   cairn__search_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__search_query__number_ranges,
+  2,  cairn__search_query__number_ranges,
   (ProtobufCMessageInit) cairn__search_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4379,7 +4471,7 @@ const ProtobufCMessageDescriptor cairn__item_shares__descriptor =
   (ProtobufCMessageInit) cairn__item_shares__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__activity_query__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__activity_query__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4429,21 +4521,46 @@ static const ProtobufCFieldDescriptor cairn__activity_query__field_descriptors[4
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    160,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__ActivityQuery, has_shared_item),
+    offsetof(Cairn__ActivityQuery, shared_item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    161,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__ActivityQuery, has_wants_saved_files),
+    offsetof(Cairn__ActivityQuery, wants_saved_files),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__activity_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__activity_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 160, 4 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__activity_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ActivityQuery),
-  4,
+  6,
   cairn__activity_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__activity_query__number_ranges,
+  2,  cairn__activity_query__number_ranges,
   (ProtobufCMessageInit) cairn__activity_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

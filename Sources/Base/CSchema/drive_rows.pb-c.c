@@ -145,6 +145,12 @@ void   cairn__device_row__init
   static const Cairn__DeviceRow init_value = CAIRN__DEVICE_ROW__INIT;
   *message = init_value;
 }
+void   cairn__feed_position__init
+                     (Cairn__FeedPosition         *message)
+{
+  static const Cairn__FeedPosition init_value = CAIRN__FEED_POSITION__INIT;
+  *message = init_value;
+}
 void   cairn__slot_row__init
                      (Cairn__SlotRow         *message)
 {
@@ -2458,7 +2464,7 @@ const ProtobufCMessageDescriptor cairn__comment_row__descriptor =
   (ProtobufCMessageInit) cairn__comment_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__device_row__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__device_row__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2520,22 +2526,79 @@ static const ProtobufCFieldDescriptor cairn__device_row__field_descriptors[5] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    160,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DeviceRow, synced),
+    &cairn__feed_position__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__device_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__device_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 160, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__device_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DeviceRow),
-  5,
+  6,
   cairn__device_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__device_row__number_ranges,
+  2,  cairn__device_row__number_ranges,
   (ProtobufCMessageInit) cairn__device_row__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__feed_position__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FeedPosition, sequence),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__FeedPosition, has_time),
+    offsetof(Cairn__FeedPosition, time),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__feed_position__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__feed_position__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FeedPosition),
+  2,
+  cairn__feed_position__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__feed_position__number_ranges,
+  (ProtobufCMessageInit) cairn__feed_position__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__slot_row__field_descriptors[6] =

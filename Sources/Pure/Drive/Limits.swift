@@ -77,6 +77,8 @@ package struct Limits: Sendable {
     package static let wordByteCountMax = 48
     /// Rows that are examined for one page of results, even if few of them match.
     package var searchedRowCountMax = 5_000
+    /// The grants that are read to decide whether an account may read the feed.
+    package var searchedGrantCountMax = 2_000
     /// Rows that are counted for each word, to find the rarest.
     package var countedRowCountMax = 1_000
     /// Pages of results that a sorted search collects. Further results are left out.

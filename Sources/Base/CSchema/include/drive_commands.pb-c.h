@@ -68,6 +68,7 @@ typedef struct Cairn__CountDownload Cairn__CountDownload;
 typedef struct Cairn__PutComment Cairn__PutComment;
 typedef struct Cairn__RemoveComment Cairn__RemoveComment;
 typedef struct Cairn__PutDevice Cairn__PutDevice;
+typedef struct Cairn__RecordSync Cairn__RecordSync;
 typedef struct Cairn__RemoveDevice Cairn__RemoveDevice;
 typedef struct Cairn__RequestAccess Cairn__RequestAccess;
 typedef struct Cairn__SeeNotices Cairn__SeeNotices;
@@ -563,6 +564,7 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_REMOVE_COMMENT = 24,
   CAIRN__DRIVE_OPERATION__ACTION_PUT_DEVICE = 25,
   CAIRN__DRIVE_OPERATION__ACTION_REMOVE_DEVICE = 26,
+  CAIRN__DRIVE_OPERATION__ACTION_RECORD_SYNC = 160,
   CAIRN__DRIVE_OPERATION__ACTION_SEE_NOTICES = 30,
   CAIRN__DRIVE_OPERATION__ACTION_RECEIVE_CHUNK = 31,
   CAIRN__DRIVE_OPERATION__ACTION_SET_BLUR_HASH = 32,
@@ -613,6 +615,7 @@ struct  Cairn__DriveOperation
     Cairn__RemoveComment *remove_comment;
     Cairn__PutDevice *put_device;
     Cairn__RemoveDevice *remove_device;
+    Cairn__RecordSync *record_sync;
     Cairn__SeeNotices *see_notices;
     Cairn__ReceiveChunk *receive_chunk;
     Cairn__SetBlurHash *set_blur_hash;
@@ -1384,6 +1387,20 @@ struct  Cairn__PutDevice
     , 0, NULL, NULL, NULL }
 
 
+/*
+ * Records how far a device has read the drive's feed.
+ */
+struct  Cairn__RecordSync
+{
+  ProtobufCMessage base;
+  uint64_t device;
+  Cairn__FeedPosition *position;
+};
+#define CAIRN__RECORD_SYNC__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__record_sync__descriptor) \
+    , 0, NULL }
+
+
 struct  Cairn__RemoveDevice
 {
   ProtobufCMessage base;
@@ -1726,6 +1743,9 @@ void   cairn__remove_comment__init
 /* Cairn__PutDevice methods */
 void   cairn__put_device__init
                      (Cairn__PutDevice         *message);
+/* Cairn__RecordSync methods */
+void   cairn__record_sync__init
+                     (Cairn__RecordSync         *message);
 /* Cairn__RemoveDevice methods */
 void   cairn__remove_device__init
                      (Cairn__RemoveDevice         *message);
@@ -1905,6 +1925,9 @@ typedef void (*Cairn__RemoveComment_Closure)
 typedef void (*Cairn__PutDevice_Closure)
                  (const Cairn__PutDevice *message,
                   void *closure_data);
+typedef void (*Cairn__RecordSync_Closure)
+                 (const Cairn__RecordSync *message,
+                  void *closure_data);
 typedef void (*Cairn__RemoveDevice_Closure)
                  (const Cairn__RemoveDevice *message,
                   void *closure_data);
@@ -1987,6 +2010,7 @@ extern const ProtobufCMessageDescriptor cairn__count_download__descriptor;
 extern const ProtobufCMessageDescriptor cairn__put_comment__descriptor;
 extern const ProtobufCMessageDescriptor cairn__remove_comment__descriptor;
 extern const ProtobufCMessageDescriptor cairn__put_device__descriptor;
+extern const ProtobufCMessageDescriptor cairn__record_sync__descriptor;
 extern const ProtobufCMessageDescriptor cairn__remove_device__descriptor;
 extern const ProtobufCMessageDescriptor cairn__request_access__descriptor;
 extern const ProtobufCMessageDescriptor cairn__see_notices__descriptor;

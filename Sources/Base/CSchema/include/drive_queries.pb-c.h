@@ -750,10 +750,22 @@ struct  Cairn__ChangesQuery
    */
   protobuf_c_boolean has_time_seen;
   uint64_t time_seen;
+  /*
+   * An item that is shared with the actor. It spares the search for one of the actor's grants.
+   */
+  protobuf_c_boolean has_shared_item;
+  uint64_t shared_item;
+  /*
+   * Asks for no changes, but for the position before the first change at or after this time.
+   */
+  protobuf_c_boolean has_since;
+  uint64_t since;
+  protobuf_c_boolean has_wants_paths;
+  protobuf_c_boolean wants_paths;
 };
 #define CAIRN__CHANGES_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__changes_query__descriptor) \
-    , 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__ChangesAnswer
@@ -793,10 +805,19 @@ struct  Cairn__Change
   ProtobufCMessage base;
   uint64_t sequence;
   Cairn__ChangeRow *change;
+  /*
+   * The item's slash-separated path, as far as the actor may see it; for a trashed item, its former
+   * path. Absent if the folder is no longer in the tree. At most 32 KiB.
+   */
+  char *path;
+  /*
+   * The file as it is now, in the answer to `ActivityQuery.wants_saved_files`.
+   */
+  Cairn__ItemInfo *info;
 };
 #define CAIRN__CHANGE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__change__descriptor) \
-    , 0, NULL }
+    , 0, NULL, NULL, NULL }
 
 
 struct  Cairn__DriveStatQuery
@@ -1202,10 +1223,15 @@ struct  Cairn__Comment
 struct  Cairn__DevicesQuery
 {
   ProtobufCMessage base;
+  /*
+   * Lists only this device.
+   */
+  protobuf_c_boolean has_device;
+  uint64_t device;
 };
 #define CAIRN__DEVICES_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__devices_query__descriptor) \
-     }
+    , 0, 0 }
 
 
 struct  Cairn__DevicesAnswer
@@ -1288,10 +1314,14 @@ struct  Cairn__SearchQuery
    */
   protobuf_c_boolean has_is_descending;
   protobuf_c_boolean is_descending;
+  /*
+   * The end of the name, after a dot. Case is ignored. At most 127 bytes.
+   */
+  char *name_extension;
 };
 #define CAIRN__SEARCH_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__search_query__descriptor) \
-    , NULL, NULL, 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, 0, CAIRN__LIST_ORDER__LIST_ORDER_NAME, 0, 0 }
+    , NULL, NULL, 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, 0, CAIRN__LIST_ORDER__LIST_ORDER_NAME, 0, 0, NULL }
 
 
 /*
@@ -1475,10 +1505,20 @@ struct  Cairn__ActivityQuery
   protobuf_c_boolean has_before;
   uint64_t before;
   uint32_t count_max;
+  /*
+   * An item that is shared with the actor, as in `ChangesQuery`.
+   */
+  protobuf_c_boolean has_shared_item;
+  uint64_t shared_item;
+  /*
+   * Lists only the latest save of each file in the page, and only files in the tree.
+   */
+  protobuf_c_boolean has_wants_saved_files;
+  protobuf_c_boolean wants_saved_files;
 };
 #define CAIRN__ACTIVITY_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__activity_query__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 /*

@@ -38,6 +38,7 @@ typedef struct Cairn__DeliveryRow Cairn__DeliveryRow;
 typedef struct Cairn__LinkRow Cairn__LinkRow;
 typedef struct Cairn__CommentRow Cairn__CommentRow;
 typedef struct Cairn__DeviceRow Cairn__DeviceRow;
+typedef struct Cairn__FeedPosition Cairn__FeedPosition;
 typedef struct Cairn__SlotRow Cairn__SlotRow;
 typedef struct Cairn__SlotPosition Cairn__SlotPosition;
 typedef struct Cairn__SlotPair Cairn__SlotPair;
@@ -949,10 +950,35 @@ struct  Cairn__DeviceRow
    */
   char *system;
   uint64_t seen;
+  /*
+   * Absent if the device has never read the feed. The device last did so at `seen`.
+   */
+  Cairn__FeedPosition *synced;
 };
 #define CAIRN__DEVICE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__device_row__descriptor) \
-    , 0, NULL, NULL, NULL, 0 }
+    , 0, NULL, NULL, NULL, 0, NULL }
+
+
+/*
+ * A place in a drive's change feed.
+ */
+struct  Cairn__FeedPosition
+{
+  ProtobufCMessage base;
+  /*
+   * The last change before the place.
+   */
+  uint64_t sequence;
+  /*
+   * The time of that change. It is absent at the start of the feed, which all histories share.
+   */
+  protobuf_c_boolean has_time;
+  uint64_t time;
+};
+#define CAIRN__FEED_POSITION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__feed_position__descriptor) \
+    , 0, 0, 0 }
 
 
 /*
@@ -1171,6 +1197,9 @@ void   cairn__comment_row__init
 /* Cairn__DeviceRow methods */
 void   cairn__device_row__init
                      (Cairn__DeviceRow         *message);
+/* Cairn__FeedPosition methods */
+void   cairn__feed_position__init
+                     (Cairn__FeedPosition         *message);
 /* Cairn__SlotRow methods */
 void   cairn__slot_row__init
                      (Cairn__SlotRow         *message);
@@ -1257,6 +1286,9 @@ typedef void (*Cairn__CommentRow_Closure)
 typedef void (*Cairn__DeviceRow_Closure)
                  (const Cairn__DeviceRow *message,
                   void *closure_data);
+typedef void (*Cairn__FeedPosition_Closure)
+                 (const Cairn__FeedPosition *message,
+                  void *closure_data);
 typedef void (*Cairn__SlotRow_Closure)
                  (const Cairn__SlotRow *message,
                   void *closure_data);
@@ -1308,6 +1340,7 @@ extern const ProtobufCMessageDescriptor cairn__delivery_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__link_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__comment_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__device_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__feed_position__descriptor;
 extern const ProtobufCMessageDescriptor cairn__slot_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__slot_position__descriptor;
 extern const ProtobufCMessageDescriptor cairn__slot_pair__descriptor;

@@ -783,6 +783,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case removeComment(RemoveComment)
     case putDevice(PutDevice)
     case removeDevice(RemoveDevice)
+    case recordSync(RecordSync)
     case seeNotices(SeeNotices)
     case receiveChunk(ReceiveChunk)
     case setBlurHash(SetBlurHash)
@@ -869,6 +870,8 @@ package struct DriveOperation: Message {
             action = unsafe try .putDevice(PutDevice(Native(c.pointee.put_device)))
         case 26:
             action = unsafe try .removeDevice(RemoveDevice(Native(c.pointee.remove_device)))
+        case 160:
+            action = unsafe try .recordSync(RecordSync(Native(c.pointee.record_sync)))
         case 30:
             action = unsafe try .seeNotices(SeeNotices(Native(c.pointee.see_notices)))
         case 31:
@@ -983,6 +986,9 @@ package struct DriveOperation: Message {
             unsafe c.pointee.action_case = .init(rawValue: 26)
             unsafe c.pointee.remove_device = try value.fill(arena).bound(
                 to: Cairn__RemoveDevice.self)
+        case .recordSync(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 160)
+            unsafe c.pointee.record_sync = try value.fill(arena).bound(to: Cairn__RecordSync.self)
         case .seeNotices(let value):
             unsafe c.pointee.action_case = .init(rawValue: 30)
             unsafe c.pointee.see_notices = try value.fill(arena).bound(to: Cairn__SeeNotices.self)
@@ -2465,6 +2471,32 @@ package struct PutDevice: Message {
         if let system {
             unsafe c.pointee.system = try arena.text(system, max: 64, "PutDevice.system")
         }
+        return unsafe Native(c)
+    }
+}
+
+/// Records how far a device has read the drive's feed.
+package struct RecordSync: Message {
+    package var device: UInt64
+    package var position: FeedPosition
+
+    package init(device: UInt64, position: FeedPosition) {
+        self.device = device
+        self.position = position
+    }
+
+    package static let layout = unsafe Layout(cairn__record_sync__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__RecordSync.self)
+        device = unsafe c.pointee.device
+        position = unsafe try FeedPosition(Native(c.pointee.position))
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__record_sync__init, for: "RecordSync")
+        unsafe c.pointee.device = device
+        unsafe c.pointee.position = try position.fill(arena).bound(to: Cairn__FeedPosition.self)
         return unsafe Native(c)
     }
 }

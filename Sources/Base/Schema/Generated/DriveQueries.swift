@@ -1302,11 +1302,22 @@ package struct ChangesQuery: Message {
     /// The `time_seen` that came with that sequence. If the stored time differs, the error is
     /// `rewound`.
     package var timeSeen: UInt64?
+    /// An item that is shared with the actor. It spares the search for one of the actor's grants.
+    package var sharedItem: UInt64?
+    /// Asks for no changes, but for the position before the first change at or after this time.
+    package var since: UInt64?
+    package var wantsPaths: Bool?
 
-    package init(after: UInt64, countMax: UInt32, timeSeen: UInt64? = nil) {
+    package init(
+        after: UInt64, countMax: UInt32, timeSeen: UInt64? = nil, sharedItem: UInt64? = nil,
+        since: UInt64? = nil, wantsPaths: Bool? = nil
+    ) {
         self.after = after
         self.countMax = countMax
         self.timeSeen = timeSeen
+        self.sharedItem = sharedItem
+        self.since = since
+        self.wantsPaths = wantsPaths
     }
 
     package static let layout = unsafe Layout(cairn__changes_query__init)
@@ -1316,6 +1327,9 @@ package struct ChangesQuery: Message {
         after = unsafe c.pointee.after
         countMax = unsafe c.pointee.count_max
         timeSeen = unsafe c.pointee.has_time_seen != 0 ? c.pointee.time_seen : nil
+        sharedItem = unsafe c.pointee.has_shared_item != 0 ? c.pointee.shared_item : nil
+        since = unsafe c.pointee.has_since != 0 ? c.pointee.since : nil
+        wantsPaths = unsafe c.pointee.has_wants_paths != 0 ? c.pointee.wants_paths != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1325,6 +1339,18 @@ package struct ChangesQuery: Message {
         if let timeSeen {
             unsafe c.pointee.has_time_seen = 1
             unsafe c.pointee.time_seen = timeSeen
+        }
+        if let sharedItem {
+            unsafe c.pointee.has_shared_item = 1
+            unsafe c.pointee.shared_item = sharedItem
+        }
+        if let since {
+            unsafe c.pointee.has_since = 1
+            unsafe c.pointee.since = since
+        }
+        if let wantsPaths {
+            unsafe c.pointee.has_wants_paths = 1
+            unsafe c.pointee.wants_paths = wantsPaths ? 1 : 0
         }
         return unsafe Native(c)
     }
@@ -1382,10 +1408,17 @@ package struct ChangesAnswer: Message {
 package struct Change: Message {
     package var sequence: UInt64
     package var change: ChangeRow
+    /// The item's slash-separated path, as far as the actor may see it; for a trashed item, its former
+    /// path. Absent if the folder is no longer in the tree. At most 32 KiB.
+    package var path: String?
+    /// The file as it is now, in the answer to `ActivityQuery.wants_saved_files`.
+    package var info: ItemInfo?
 
-    package init(sequence: UInt64, change: ChangeRow) {
+    package init(sequence: UInt64, change: ChangeRow, path: String? = nil, info: ItemInfo? = nil) {
         self.sequence = sequence
         self.change = change
+        self.path = path
+        self.info = info
     }
 
     package static let layout = unsafe Layout(cairn__change__init)
@@ -1394,12 +1427,22 @@ package struct Change: Message {
         let c = unsafe native.bound(to: Cairn__Change.self)
         sequence = unsafe c.pointee.sequence
         change = unsafe try ChangeRow(Native(c.pointee.change))
+        path =
+            unsafe try c.pointee.path != nil
+            ? readText(c.pointee.path, max: 32768, "Change.path") : nil
+        info = unsafe try c.pointee.info != nil ? ItemInfo(Native(c.pointee.info)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__change__init, for: "Change")
         unsafe c.pointee.sequence = sequence
         unsafe c.pointee.change = try change.fill(arena).bound(to: Cairn__ChangeRow.self)
+        if let path {
+            unsafe c.pointee.path = try arena.text(path, max: 32768, "Change.path")
+        }
+        if let info {
+            unsafe c.pointee.info = try info.fill(arena).bound(to: Cairn__ItemInfo.self)
+        }
         return unsafe Native(c)
     }
 }
@@ -2153,17 +2196,26 @@ package struct Comment: Message {
 }
 
 package struct DevicesQuery: Message {
+    /// Lists only this device.
+    package var device: UInt64?
 
-    package init() {
+    package init(device: UInt64? = nil) {
+        self.device = device
     }
 
     package static let layout = unsafe Layout(cairn__devices_query__init)
 
     package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__DevicesQuery.self)
+        device = unsafe c.pointee.has_device != 0 ? c.pointee.device : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__devices_query__init, for: "DevicesQuery")
+        if let device {
+            unsafe c.pointee.has_device = 1
+            unsafe c.pointee.device = device
+        }
         return unsafe Native(c)
     }
 }
@@ -2244,13 +2296,15 @@ package struct SearchQuery: Message {
     package var order: ListOrder?
     /// Reverses `order`.
     package var isDescending: Bool?
+    /// The end of the name, after a dot. Case is ignored. At most 127 bytes.
+    package var nameExtension: String?
 
     package init(
         text: String? = nil, tag: String? = nil, kind: ItemKind? = nil, type: String? = nil,
         user: UInt64? = nil, modifiedMin: UInt64? = nil, modifiedMax: UInt64? = nil,
         byteCountMin: UInt64? = nil, byteCountMax: UInt64? = nil, countMax: UInt32,
         cursor: [UInt8]? = nil, folder: UInt64? = nil, order: ListOrder? = nil,
-        isDescending: Bool? = nil
+        isDescending: Bool? = nil, nameExtension: String? = nil
     ) {
         self.text = text
         self.tag = tag
@@ -2266,6 +2320,7 @@ package struct SearchQuery: Message {
         self.folder = folder
         self.order = order
         self.isDescending = isDescending
+        self.nameExtension = nameExtension
     }
 
     package static let layout = unsafe Layout(cairn__search_query__init)
@@ -2298,6 +2353,9 @@ package struct SearchQuery: Message {
             unsafe try c.pointee.has_order != 0
             ? readValue(c.pointee.order.rawValue, "SearchQuery.order") : nil
         isDescending = unsafe c.pointee.has_is_descending != 0 ? c.pointee.is_descending != 0 : nil
+        nameExtension =
+            unsafe try c.pointee.name_extension != nil
+            ? readText(c.pointee.name_extension, max: 127, "SearchQuery.name_extension") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2351,6 +2409,10 @@ package struct SearchQuery: Message {
         if let isDescending {
             unsafe c.pointee.has_is_descending = 1
             unsafe c.pointee.is_descending = isDescending ? 1 : 0
+        }
+        if let nameExtension {
+            unsafe c.pointee.name_extension = try arena.text(
+                nameExtension, max: 127, "SearchQuery.name_extension")
         }
         return unsafe Native(c)
     }
@@ -2654,13 +2716,21 @@ package struct ActivityQuery: Message {
     /// The cursor from the previous page. Only earlier changes are listed.
     package var before: UInt64?
     package var countMax: UInt32
+    /// An item that is shared with the actor, as in `ChangesQuery`.
+    package var sharedItem: UInt64?
+    /// Lists only the latest save of each file in the page, and only files in the tree.
+    package var wantsSavedFiles: Bool?
 
-    package init(item: UInt64? = nil, user: UInt64? = nil, before: UInt64? = nil, countMax: UInt32)
-    {
+    package init(
+        item: UInt64? = nil, user: UInt64? = nil, before: UInt64? = nil, countMax: UInt32,
+        sharedItem: UInt64? = nil, wantsSavedFiles: Bool? = nil
+    ) {
         self.item = item
         self.user = user
         self.before = before
         self.countMax = countMax
+        self.sharedItem = sharedItem
+        self.wantsSavedFiles = wantsSavedFiles
     }
 
     package static let layout = unsafe Layout(cairn__activity_query__init)
@@ -2671,6 +2741,9 @@ package struct ActivityQuery: Message {
         user = unsafe c.pointee.has_user != 0 ? c.pointee.user : nil
         before = unsafe c.pointee.has_before != 0 ? c.pointee.before : nil
         countMax = unsafe c.pointee.count_max
+        sharedItem = unsafe c.pointee.has_shared_item != 0 ? c.pointee.shared_item : nil
+        wantsSavedFiles =
+            unsafe c.pointee.has_wants_saved_files != 0 ? c.pointee.wants_saved_files != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2688,6 +2761,14 @@ package struct ActivityQuery: Message {
             unsafe c.pointee.before = before
         }
         unsafe c.pointee.count_max = countMax
+        if let sharedItem {
+            unsafe c.pointee.has_shared_item = 1
+            unsafe c.pointee.shared_item = sharedItem
+        }
+        if let wantsSavedFiles {
+            unsafe c.pointee.has_wants_saved_files = 1
+            unsafe c.pointee.wants_saved_files = wantsSavedFiles ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }

@@ -1526,13 +1526,19 @@ package struct DeviceRow: Message {
     /// The operating system. At most 64 bytes.
     package var system: String?
     package var seen: UInt64
+    /// Absent if the device has never read the feed. The device last did so at `seen`.
+    package var synced: FeedPosition?
 
-    package init(user: UInt64, name: String, kind: String, system: String? = nil, seen: UInt64) {
+    package init(
+        user: UInt64, name: String, kind: String, system: String? = nil, seen: UInt64,
+        synced: FeedPosition? = nil
+    ) {
         self.user = user
         self.name = name
         self.kind = kind
         self.system = system
         self.seen = seen
+        self.synced = synced
     }
 
     package static let layout = unsafe Layout(cairn__device_row__init)
@@ -1546,6 +1552,7 @@ package struct DeviceRow: Message {
             unsafe try c.pointee.system != nil
             ? readText(c.pointee.system, max: 64, "DeviceRow.system") : nil
         seen = unsafe c.pointee.seen
+        synced = unsafe try c.pointee.synced != nil ? FeedPosition(Native(c.pointee.synced)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1557,6 +1564,40 @@ package struct DeviceRow: Message {
             unsafe c.pointee.system = try arena.text(system, max: 64, "DeviceRow.system")
         }
         unsafe c.pointee.seen = seen
+        if let synced {
+            unsafe c.pointee.synced = try synced.fill(arena).bound(to: Cairn__FeedPosition.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// A place in a drive's change feed.
+package struct FeedPosition: Message {
+    /// The last change before the place.
+    package var sequence: UInt64
+    /// The time of that change. It is absent at the start of the feed, which all histories share.
+    package var time: UInt64?
+
+    package init(sequence: UInt64, time: UInt64? = nil) {
+        self.sequence = sequence
+        self.time = time
+    }
+
+    package static let layout = unsafe Layout(cairn__feed_position__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FeedPosition.self)
+        sequence = unsafe c.pointee.sequence
+        time = unsafe c.pointee.has_time != 0 ? c.pointee.time : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__feed_position__init, for: "FeedPosition")
+        unsafe c.pointee.sequence = sequence
+        if let time {
+            unsafe c.pointee.has_time = 1
+            unsafe c.pointee.time = time
+        }
         return unsafe Native(c)
     }
 }

@@ -5,12 +5,13 @@ internal import Schema
 // so it adds no cost to changes. Each page examines a bounded part of the feed.
 extension Transaction {
     func activity(_ query: ActivityQuery) throws(Failure) -> ActivityAnswer {
-        try requireFeed()
+        try requireFeed(sharedItem: query.item ?? query.sharedItem)
         if let item = query.item { _ = try visible(item) }
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
         var answer = ActivityAnswer()
         var next = min(query.before ?? .max, drive.changeNext)
         var seenCount = 0
+        var (savedFiles, paths) = ([] as Set<UInt64>, [:] as [UInt64: String])
         while next > drive.changeFirst {
             guard answer.changes.count < countMax, seenCount < limits.searchedRowCountMax else {
                 answer.before = next
@@ -26,9 +27,28 @@ extension Transaction {
             if let user = query.user, change.user != user { continue }
             // Only the owner sees changes of deleted or inaccessible items.
             guard try isShown(change.item) else { continue }
-            answer.changes.append(Change(sequence: next, change: try shown(change)))
+            var found = Change(sequence: next, change: try shown(change))
+            if query.wantsSavedFiles == true {
+                guard change.kind == .created || change.kind == .content,
+                    savedFiles.insert(change.item).inserted,
+                    let file = try fileInTree(change.item, &paths)
+                else { continue }
+                found.info = file
+            }
+            answer.changes.append(found)
         }
         return answer
+    }
+
+    private func fileInTree(_ number: UInt64, _ paths: inout [UInt64: String]) throws(Failure)
+        -> ItemInfo?
+    {
+        guard try item(number) != nil, case let walk = try walk(from: number), walk.isInTree,
+            case let entry = try entry(of: walk), entry.kind == .file
+        else { return nil }
+        var file = info(walk.item.parent, walk.item.name, entry)
+        file.path = try path(of: walk.item.parent, &paths)
+        return file
     }
 
     private func isShown(_ number: UInt64) throws(Failure) -> Bool {

@@ -83,11 +83,12 @@ extension Transaction {
     }
 
     func changes(_ query: ChangesQuery) throws(Failure) -> ChangesAnswer {
-        try requireFeed()
+        try requireFeed(sharedItem: query.sharedItem)
         let last = drive.changeNext - 1
-        if query == .end {
+        if query.after == ChangesQuery.end.after, query.countMax == 0 {
+            let sequence = try query.since.map(lastChange(before:)) ?? last
             return ChangesAnswer(
-                sequenceSeen: last, sequenceLast: last, timeSeen: try timeOfChange(last))
+                sequenceSeen: sequence, sequenceLast: last, timeSeen: try timeOfChange(sequence))
         }
         if let seen = query.timeSeen { try requireChange(query.after, at: seen) }
         guard query.after < drive.changeNext, query.after + 1 >= drive.changeFirst else {
@@ -96,21 +97,52 @@ extension Transaction {
         let countMax = min(Int(query.countMax), limits.pageCountMax)
         var changes: [Change] = []
         var sequence = query.after + 1
+        var (paths, pathByteCount) = ([:] as [UInt64: String], 0)
         while changes.count < countMax, sequence < drive.changeNext,
-            sequence - query.after <= limits.pageCountMax
+            sequence - query.after <= limits.pageCountMax, pathByteCount < Self.pathsByteCountMax
         {
             let key = keys.change(sequence)
             guard let change = try row(ChangeRow.self, at: key) else {
                 throw damaged("a change", key)
             }
             if let visible = try visibleChange(change) {
-                changes.append(Change(sequence: sequence, change: visible))
+                let path = query.wantsPaths == true ? try path(of: visible, &paths) : nil
+                pathByteCount += path?.utf8.count ?? 0
+                changes.append(Change(sequence: sequence, change: visible, path: path))
             }
             sequence += 1
         }
         return ChangesAnswer(
             changes: changes, sequenceSeen: sequence - 1, sequenceLast: last,
             timeSeen: try timeOfChange(sequence - 1))
+    }
+
+    /// A page ends early once its paths have this size.
+    private static let pathsByteCountMax = 512 << 10
+
+    private func path(of change: ChangeRow, _ known: inout [UInt64: String]) throws(Failure)
+        -> String?
+    {
+        let folder = change.kind == .trashed ? change.parentBefore : change.parent
+        guard let folder, try item(folder) != nil, try walk(from: folder).isInTree else {
+            return nil
+        }
+        let above = try path(of: folder, &known)
+        return above.isEmpty ? change.name : above + "/" + change.name
+    }
+
+    /// Finds the last change before a time, by bisection. Times never decrease along the feed.
+    private func lastChange(before time: UInt64) throws(Failure) -> UInt64 {
+        var (low, high) = (drive.changeFirst, drive.changeNext)
+        while low < high {
+            let middle = low + (high - low) / 2
+            if try timeOfChange(middle) ?? 0 < time { low = middle + 1 } else { high = middle }
+        }
+        // The changes that have left the feed may be late enough too.
+        guard low > drive.changeFirst || drive.changeFirst <= 1 else {
+            throw refusal(.resync, value: low - 1, limit: drive.changeFirst)
+        }
+        return max(low, 1) - 1
     }
 
     /// Nil if the change hasn't happened, or has left the feed. Sequence 0 is the drive's creation.
@@ -132,13 +164,32 @@ extension Transaction {
         throw refusal(.resync, value: sequence, limit: drive.changeFirst)
     }
 
-    /// Refuses the feed unless the actor is the owner, the drive has grants, or the actor has a
-    /// usable link.
-    func requireFeed() throws(Failure) {
-        if isOwner || drive.grantCount ?? 0 > 0 { return }
-        guard let token = actor.link?.token, try usableLink(token) != nil else {
-            throw refusal(.noDrive)
+    /// Refuses the feed unless the actor is the owner, or has a grant or a usable link.
+    func requireFeed(sharedItem: UInt64?) throws(Failure) {
+        if isOwner { return }
+        if let token = actor.link?.token, try usableLink(token) != nil { return }
+        if let sharedItem, try isSeen(sharedItem) { return }
+        guard try hasGrant() else { throw refusal(.noDrive) }
+    }
+
+    /// Whether a grant gives the actor access to an item that isn't deleted. Grants have no index by
+    /// principal, so the search is bounded. A drive with more grants needs a `sharedItem`.
+    private func hasGrant() throws(Failure) -> Bool {
+        let prefix = keys.table(.grant)
+        var (isFound, seenCount) = (false, 0)
+        try scan(prefix) { (rest, value) throws(Failure) in
+            var reader = KeyReader(rest)
+            guard let number = reader.ordered() else { throw damaged("a grant", prefix + rest) }
+            let grant = try decode(GrantRow.self, value, at: prefix + rest)
+            if isActor(grant.principal), grant.role != .denied, !isOver(grant.expires),
+                try item(number) != nil
+            {
+                isFound = try !walk(from: number).isDoomed
+            }
+            seenCount += 1
+            return !isFound && seenCount < limits.searchedGrantCountMax
         }
+        return isFound
     }
 
     /// The change as it is shown to an actor who may see the item (invariant 4).

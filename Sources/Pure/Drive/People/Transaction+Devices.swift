@@ -7,7 +7,7 @@ extension Transaction {
         guard isOwner else { throw refusal(.noDrive) }
         let key = keys.device(put.device)
         let isNew = try bytes(at: key) == nil
-        if isNew, try devices().devices.count >= limits.deviceCountMax {
+        if isNew, try devices(DevicesQuery()).devices.count >= limits.deviceCountMax {
             throw refusal(.tooManyDevices, limit: UInt64(limits.deviceCountMax))
         }
         // The device name becomes part of file names.
@@ -17,6 +17,17 @@ extension Transaction {
                 user: actor.user, name: name, kind: put.kind, system: put.system, seen: time),
             at: key)
         if isNew { try putAudit(.devicePut, put.device) }
+        return DriveResult()
+    }
+
+    func recordSync(_ sync: RecordSync) throws(Failure) -> DriveResult {
+        guard isOwner else { throw refusal(.noDrive) }
+        let key = keys.device(sync.device)
+        guard var device = try row(DeviceRow.self, at: key) else {
+            throw refusal(.noDevice, value: sync.device)
+        }
+        (device.seen, device.synced) = (time, sync.position)
+        try put(device, at: key)
         return DriveResult()
     }
 
@@ -37,8 +48,12 @@ extension Transaction {
         return DriveResult()
     }
 
-    func devices() throws(Failure) -> DevicesAnswer {
+    func devices(_ query: DevicesQuery) throws(Failure) -> DevicesAnswer {
         guard isOwner else { throw refusal(.noDrive) }
+        if let device = query.device {
+            let found = try row(DeviceRow.self, at: keys.device(device))
+            return DevicesAnswer(devices: found.map { [Device(device: device, row: $0)] } ?? [])
+        }
         let prefix = keys.table(.device)
         var answer = DevicesAnswer()
         try scan(prefix) { (rest, value) throws(Failure) in

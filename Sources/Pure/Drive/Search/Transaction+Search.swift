@@ -55,7 +55,8 @@ extension Transaction {
         return answer
     }
 
-    private func path(
+    /// The path of a folder in the tree, from the topmost folder that the actor may see.
+    func path(
         of folder: UInt64, _ known: inout [UInt64: String]
     ) throws(Failure) -> String {
         if let path = known[folder] { return path }
@@ -90,16 +91,13 @@ extension Transaction {
                 ? right.lexicographicallyPrecedes(left) : left.lexicographicallyPrecedes(right)
         }
         if let cursor = query.cursor {
-            guard case .shown(let key) = try PageCursor(cursor) else {
-                throw refusal(.cursorInvalid)
-            }
-            sorted.removeAll { !isBefore(Array(key), $0.key) }
+            sorted.removeAll { !isBefore(cursor, $0.key) }
         }
         sorted.sort { isBefore($0.key, $1.key) }
         let page = sorted.prefix(min(max(1, Int(query.countMax)), limits.pageCountMax))
         var answer = SearchAnswer(items: page.map(\.info), isCut: all.cursor == nil ? nil : true)
         if page.count < sorted.count, let last = page.last {
-            answer.cursor = PageCursor.shown(last.key[...]).bytes
+            answer.cursor = last.key
         }
         return answer
     }
@@ -113,7 +111,6 @@ extension Transaction {
         if let tag = query.tag, !tag.isEmpty {
             return try page(
                 keys.table(.tagged) + UnicodeFolding.folded(tag).utf8 + [0], query,
-                at: { (number, _) in [Self.ordered(number)] },
                 info: { (_, number, item) throws(Failure) in try found(number, item, query) })
         }
         guard query.hasFilter else { throw refusal(.searchEmpty) }
@@ -121,12 +118,10 @@ extension Transaction {
         if let start = query.type.flatMap(Self.indexedStart) {
             return try page(
                 keys.typed(start), query, descending: true,
-                at: { (number, _) in [Self.ordered(number)] },
                 info: { (_, number, item) throws(Failure) in try found(number, item, query) })
         }
         return try page(
             keys.table(.item), query, descending: true,
-            at: { (number, _) in [Self.ordered(number)] },
             info: { (_, number, item) throws(Failure) in
                 item.parent == 0 ? nil : try found(number, item, query)
             })
@@ -146,17 +141,15 @@ extension Transaction {
             place = try rarest(of: words)
         }
         let start = words[place]
-        func places(_ number: UInt64, _ item: ItemRow) -> [[UInt8]] {
-            SearchTokenizer.words(of: item.name).filter { begins($0, with: start) }
-                .map { Self.indexed($0.utf8.dropFirst(start.utf8.count), number) }
-        }
         var answer = try page(
-            keys.table(.word) + start.utf8, query, at: places,
+            keys.table(.word) + start.utf8, query,
             info: { (rest, number, item) throws(Failure) in
                 let own = SearchTokenizer.words(of: item.name)
                 // To avoid duplicate results, an item counts only under its first word that has
                 // this prefix.
-                guard places(number, item).first.map({ rest.elementsEqual($0) }) == true,
+                guard let first = own.first(where: { begins($0, with: start) }),
+                    rest.elementsEqual(
+                        Self.indexed(first.utf8.dropFirst(start.utf8.count), number)),
                     words.allSatisfy({ word in own.contains { begins($0, with: word) } })
                 else { return nil }
                 return try found(number, item, query)
@@ -186,7 +179,7 @@ extension Transaction {
         let all = SearchQuery(countMax: query.countMax, cursor: query.cursor)
         return try withPaths(
             page(
-                keys.stars(of: actor.user), all, at: { (number, _) in [Self.ordered(number)] },
+                keys.stars(of: actor.user), all,
                 info: { (_, number, item) throws(Failure) in try found(number, item, all) }))
     }
 
@@ -202,60 +195,32 @@ extension Transaction {
         Array(text) + [0] + ordered(number)
     }
 
-    /// Reads a page from rows whose keys end with an item's number. `places` returns the keys of an
-    /// item's rows, without the prefix.
+    /// Reads a page from rows whose keys end with an item's number. The cursor is the last key that
+    /// was read. It may name an item that the actor can't see, so gateways encrypt it.
     private func page(
         _ prefix: [UInt8], _ query: SearchQuery, descending: Bool = false,
-        at places: (_ number: UInt64, _ item: ItemRow) -> [[UInt8]],
         info: (_ rest: ArraySlice<UInt8>, _ number: UInt64, _ item: ItemRow) throws(Failure)
             -> ItemInfo?
     ) throws(Failure) -> SearchAnswer {
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
-        var start: ArraySlice<UInt8>?
-        if let cursor = query.cursor {
-            switch try PageCursor(cursor) {
-            case .shown(let rest): start = rest
-            case .hidden(let number, let revision, let place):
-                guard let item = try row(ItemRow.self, at: keys.item(number)),
-                    case let places = places(number, item), place < places.count,
-                    try self.revision(of: number, item, at: places) == revision
-                else { throw refusal(.cursorInvalid) }
-                start = places[Int(place)][...]
-            }
-        }
         var answer = SearchAnswer()
         var seenCount = 0
-        var last: PageCursor?
-        try scan(prefix, after: start, descending: descending) { (rest, _) throws(Failure) in
+        var last: [UInt8]?
+        try scan(prefix, after: query.cursor?[...], descending: descending) {
+            (rest, _) throws(Failure) in
             guard answer.items.count < countMax, seenCount < limits.searchedRowCountMax else {
-                answer.cursor = last?.bytes
+                answer.cursor = last
                 return false
             }
             seenCount += 1
             guard let number = Self.lastNumber(rest),
                 let item = try row(ItemRow.self, at: keys.item(number))
             else { throw damaged("an index row", prefix + rest) }
-            if let info = try info(rest, number, item) {
-                answer.items.append(info)
-                last = .shown(rest)
-            } else {
-                let places = places(number, item)
-                last = .hidden(
-                    number, revision: try revision(of: number, item, at: places),
-                    place: UInt8(places.firstIndex { $0.elementsEqual(rest) } ?? 0))
-            }
+            if let info = try info(rest, number, item) { answer.items.append(info) }
+            last = Array(rest)
             return true
         }
         return answer
-    }
-
-    /// The item's revision for a cursor. Zero if its position can't change: the key is only the
-    /// number, or the item is well-known.
-    private func revision(
-        of number: UInt64, _ item: ItemRow, at places: [[UInt8]]
-    ) throws(Failure) -> UInt64 {
-        item.parent == 0 || places == [Self.ordered(number)]
-            ? 0 : try entry(of: number, item).revision
     }
 
     /// The item number in a key. It stands alone, or follows a text and its terminating zero.
@@ -278,6 +243,11 @@ extension Transaction {
         }
         if let kind = query.kind, entry.kind != kind { return nil }
         if let type = query.type, !begins(entry.type ?? "", with: type) { return nil }
+        if let ending = query.nameExtension.map({ UnicodeFolding.folded("." + $0) }),
+            !UnicodeFolding.folded(item.name).utf8.reversed().starts(with: ending.utf8.reversed())
+        {
+            return nil
+        }
         if let user = query.user, entry.user != user { return nil }
         if isOutside(entry.modified, query.modifiedMin, query.modifiedMax) { return nil }
         if isOutside(entry.byteCount ?? 0, query.byteCountMin, query.byteCountMax) { return nil }
@@ -300,6 +270,6 @@ extension Transaction {
 extension SearchQuery {
     fileprivate var hasFilter: Bool {
         kind != nil || type != nil || user != nil || modifiedMin != nil || modifiedMax != nil
-            || byteCountMin != nil || byteCountMax != nil || folder != nil
+            || byteCountMin != nil || byteCountMax != nil || folder != nil || nameExtension != nil
     }
 }

@@ -1,3 +1,218 @@
+internal import APIModel
+internal import Files
+internal import HTTP
+internal import Identity
+internal import JSON
+internal import World
+
+// Handlers for the change feed, activity, devices and notifications.
 extension RESTService {
-    static let feedRoutes: [Route] = []
+    static let feedRoutes = [
+        Route(listChanges), Route(waitForChanges), Route(responding: openEvents),
+        Route(listActivity), Route(listItemActivity), Route(registerDevice), Route(listDevices),
+        Route(removeDevice), Route(listNotifications), Route(markNotificationsRead),
+        Route(requestAccess),
+    ]
+
+    private func listChanges(_ input: API.ListChanges, _ call: Call) async throws -> API.Changes {
+        API.Changes(try await files.changes(ChangesRequest(input.selection), for: call.caller))
+    }
+
+    private func waitForChanges(_ input: API.WaitForChanges, _ call: Call) async throws
+        -> API.Changes
+    {
+        call.releaseRequestSlot()
+        return API.Changes(
+            try await files.waitForChanges(
+                ChangesRequest(input.selection), timeout: .seconds(input.timeout), for: call.caller,
+                renewal: renewal(of: call)))
+    }
+
+    private func openEvents(_ input: API.OpenEvents, _ call: Call) async throws -> Response {
+        let drive = try hexadecimal(input.drive, "drive").map { DriveID(rawValue: $0) }
+        let watcher = try await files.watchChanges(
+            in: drive, for: call.caller, renewal: renewal(of: call))
+        let host = call.request.header("Host") ?? ""
+        return try .webSocket(
+            for: call.request, origin: { $0.hasSuffix("://" + host) }, handler: EventSocket(watcher)
+        )
+    }
+
+    private func renewal(of call: Call) throws -> CallerRenewal {
+        let credentials = try Credentials(of: call.request, from: call.origin)
+        return { [self] in
+            try requireService()
+            return try await authenticator.admit(
+                credentials, needing: Requirement([.session, .apiToken], writes: false))
+        }
+    }
+
+    // MARK: Activity
+
+    private func listActivity(_ input: API.ListActivity, _ call: Call) async throws
+        -> API.Page<API.Change>
+    {
+        try await activity(of: nil, input.paging, call)
+    }
+
+    private func listItemActivity(_ input: API.ListItemActivity, _ call: Call) async throws
+        -> API.Page<API.Change>
+    {
+        try await activity(of: call.item(input.item), input.paging, call)
+    }
+
+    private func activity(of item: ItemID?, _ paging: API.Paging, _ call: Call) async throws
+        -> API.Page<API.Change>
+    {
+        let page = try await files.activity(of: item, PageRequest(paging), for: call.caller)
+        return await API.Page(page) { change in
+            var described = API.Change(change)
+            described.userName = await directory.name(of: change.user)
+            return described
+        }
+    }
+
+    // MARK: Devices
+
+    private func registerDevice(_ input: API.RegisterDevice, _ call: Call) async throws
+        -> API.NewDevice
+    {
+        let device = try await files.registerDevice(
+            input.name, kind: input.type, system: input.system, for: call.caller)
+        return API.NewDevice { $0.id = String(device, radix: 16) }
+    }
+
+    private func listDevices(_: API.ListDevices, _ call: Call) async throws -> API.Page<API.Device>
+    {
+        let devices = try await files.devices(for: call.caller).map { device in
+            API.Device {
+                $0.id = String(device.id, radix: 16)
+                $0.name = device.name
+                $0.type = device.kind
+                $0.system = device.system
+                $0.lastSeen = device.lastSeen
+                $0.lastSync = device.lastSync?.time
+                $0.cursor = device.lastSync?.cursor
+            }
+        }
+        return API.Page(devices, total: devices.count)
+    }
+
+    private func removeDevice(_ input: API.RemoveDevice, _ call: Call) async throws -> API.NoContent
+    {
+        guard let device = UInt64(input.device, radix: 16) else {
+            throw HTTPError(
+                status: 404, code: "no_device", message: "\(input.device) is not a device id")
+        }
+        try await files.removeDevice(device, for: call.caller)
+        return API.NoContent()
+    }
+
+    // MARK: Notifications
+
+    private func listNotifications(_ input: API.ListNotifications, _ call: Call) async throws
+        -> API.Page<API.Notification>
+    {
+        let page = try await files.notifications(PageRequest(input.paging), for: call.caller)
+        return await API.Page(page) { notification in
+            var described = API.Notification(notification)
+            if let user = notification.user { described.userName = await directory.name(of: user) }
+            return described
+        }
+    }
+
+    private func markNotificationsRead(_ input: API.MarkNotificationsRead, _ call: Call)
+        async throws -> API.NoContent
+    {
+        try await files.markNotificationsRead(upTo: input.notification, for: call.caller)
+        return API.NoContent()
+    }
+
+    private func requestAccess(_ input: API.RequestAccess, _ call: Call) async throws
+        -> API.NoContent
+    {
+        try await files.requestAccess(to: call.item(input.item), for: call.caller)
+        return API.NoContent()
+    }
+}
+
+private func hexadecimal(_ text: String?, _ name: String) throws -> UInt64? {
+    guard let text = text?.nonEmpty else { return nil }
+    guard let number = UInt64(text, radix: 16) else {
+        throw HTTPError(
+            status: 400, code: "bad_query", message: "`\(name)` must have 1 to 16 hex digits",
+            details: ["field": name])
+    }
+    return number
+}
+
+extension ChangesRequest {
+    fileprivate init(_ selection: API.FeedSelection) throws {
+        var start = Start.now
+        if let text = selection.cursor?.nonEmpty ?? selection.since?.nonEmpty {
+            let time = try? WallTime(json: text.json, .reject)
+            start = text == "0" ? .beginning : time.map(Start.time) ?? .cursor(text)
+        }
+        self.init(
+            from: start,
+            drive: try hexadecimal(selection.drive, "drive").map { DriveID(rawValue: $0) },
+            device: try hexadecimal(selection.device, "device_id"), limit: selection.limit)
+    }
+}
+
+extension API.Changes {
+    fileprivate init(_ page: ChangePage) {
+        self.init()
+        changes = page.changes.map { API.Change($0) }
+        cursor = page.cursor
+        hasMore = page.hasMore
+        isPartial = page.isPartial
+        backoff = page.backoff
+    }
+}
+
+extension API.Change {
+    fileprivate init(_ change: ItemChange) {
+        self.init()
+        type =
+            switch change.kind {
+            case .created: .create
+            case .updated: .update
+            case .moved: .move
+            case .metadataChanged: .metadata
+            case .trashed, .deleted: .delete
+            case .restored: .restore
+            case .shared: .share
+            case .commented: .comment
+            case .rescan: .rescan
+            }
+        item = "\(change.item)"
+        parent = change.parent?.description
+        name = change.name
+        path = change.path
+        version = change.version.map { Int(clamping: $0) }
+        isTrashed = type == .delete ? change.kind == .trashed : nil
+        time = change.time
+        user = "\(change.user)"
+    }
+}
+
+extension API.Notification {
+    fileprivate init(_ notification: UserNotification) {
+        self.init()
+        id = notification.id
+        kind =
+            switch notification.kind {
+            case .shared: .shared
+            case .commented: .commented
+            case .conflict: .conflict
+            case .quota: .quota
+            case .accessRequested: .accessRequested
+            }
+        time = notification.time
+        isRead = notification.isRead
+        shareWith = notification.requester
+        item = notification.item?.id.description
+        name = notification.item?.name
+    }
 }

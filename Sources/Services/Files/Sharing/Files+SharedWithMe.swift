@@ -46,21 +46,27 @@ extension Files {
         return Page(elements: found.shares, cursor: try await cursor(at: found.next, in: scope))
     }
 
-    /// One page of `sharedWithMe`, ordered by drive. `next` is nil on the last page.
-    func incomingShares(
-        after position: [UInt8]? = nil, countMax: Int = 1_000, for caller: Caller
-    ) async throws -> (shares: [IncomingShare], next: [UInt8]?) {
-        guard caller.account != .guest else { return ([], nil) }
+    /// The drives that hold the caller's lists. The first is the caller's own.
+    static func shareLists(of caller: Caller) -> [DriveID] {
         var lists = [caller.drive.rawValue]
         lists += caller.actor.groups.map { SharedWithMeDrives.drive(ofGroup: $0.group) }
         if let domain = caller.actor.domain {
             lists.append(SharedWithMeDrives.drive(ofDomain: domain))
         }
+        return lists.map { DriveID(rawValue: $0) }
+    }
+
+    /// One page of `sharedWithMe`, ordered by drive. `next` is nil on the last page.
+    func incomingShares(
+        after position: [UInt8]? = nil, countMax: Int = 1_000, for caller: Caller
+    ) async throws -> (shares: [IncomingShare], next: [UInt8]?) {
+        guard caller.account != .guest else { return ([], nil) }
+        let lists = Self.shareLists(of: caller)
         // A member of many groups reads less of each list, which bounds the memory of a page.
         let count = max(1, min(countMax, 8_000 / lists.count))
         let question = SharedQuery(countMax: UInt32(count), cursor: position)
         let pages = try await concurrently(lists) { list in
-            let answer = try await query(.shared(question), in: DriveID(rawValue: list), caller)
+            let answer = try await query(.shared(question), in: list, caller)
             guard case .shared(let page) = answer else { throw ServiceError.unexpectedAnswer }
             return page
         }

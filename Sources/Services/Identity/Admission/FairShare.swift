@@ -66,7 +66,8 @@ package final class FairShare: Sendable {
     /// The resource in the plural, for errors and metrics, such as "password checks".
     package let name: String
     package let limits: Limits
-    private let lane: any Lane
+    /// The lane on which timeouts fire.
+    package let lane: any Lane
     private let state: Mutex<FairQueue<CheckedContinuation<FairQueueOutcome, Never>>>
     private let isTicking = Atomic(false)
 

@@ -1,0 +1,98 @@
+package import World
+
+// Operations that find items in the caller's drive and in all that is shared with the caller.
+extension API {
+    package struct Search: APIOperation {
+        package typealias Output = SearchResults
+        package static let definition = OperationDefinition(
+            .get, "search", "Find files by names, tags and more, including those shared with you.",
+            access: .read)
+
+        package var text: String?
+        package var type: String?
+        package var mediaType: String?
+        package var owner: String?
+        package var modifiedBy: String?
+        package var tag: String?
+        package var modifiedAfter: WallTime?
+        package var modifiedBefore: WallTime?
+        package var sizeMin: Int?
+        package var sizeMax: Int?
+        package var folder: String?
+        package var limit = 50
+        package var cursor: String?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .optional("q", \.text, in: .query, "Words or word prefixes."),
+            .optional(
+                "type", \.type, in: .query,
+                "`file`, `folder`, a media type such as `image` or `image/png`, or an extension "
+                    + "such as `pdf`."),
+            .optional("mime", \.mediaType, in: .query, "The start of a media type."),
+            .optional("owner", \.owner, in: .query, "`me`, or a user's name, email address or id."),
+            .optional(
+                "modified_by", \.modifiedBy, in: .query, "The user who last modified the item."),
+            .optional("tag", \.tag, in: .query),
+            .optional("modified_after", \.modifiedAfter, in: .query),
+            .optional("modified_before", \.modifiedBefore, in: .query),
+            .optional("min_size", \.sizeMin, in: .query),
+            .optional("max_size", \.sizeMax, in: .query),
+            .optional("folder_id", \.folder, in: .query, "Searches only below this folder."),
+            .defaulted("limit", \.limit, in: .query, "Defaults to 50.").limited(to: 1...1_000),
+            .optional("cursor", \.cursor, in: .query, "The cursor from the previous page."),
+        ]
+    }
+
+    package struct SearchResults: APIObject {
+        package var results: [Item] = []
+        package var total = 0
+        package var isTotalExact = true
+        package var hasMore = false
+        package var cursor: String?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("results", \.results),
+            .required("total", \.total, "The number of results so far, over all pages."),
+            .required("total_is_exact", \.isTotalExact, "If false, `total` is a lower bound."),
+            .required("has_more", \.hasMore, "A page can be short, or empty, and not the last."),
+            .nullable("cursor", \.cursor, "Requests the next page. Null on the last page."),
+        ]
+    }
+
+    package struct ListStarred: PagedOperation {
+        package typealias Output = Page<Item>
+        package static let definition = OperationDefinition(
+            .get, "starred", "List your starred items.", access: .read)
+
+        package var paging = Paging()
+
+        package init() {}
+        package static let fields: [Field<Self>] = Field.embedding(\.paging, Paging.fields)
+    }
+
+    package struct ListRecent: APIOperation {
+        package typealias Output = Page<RecentFile>
+        package static let definition = OperationDefinition(
+            .get, "recent", "List the files that you saved recently.", access: .read)
+
+        package var limit = 20
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .defaulted("limit", \.limit, in: .query, "Defaults to 20.").limited(to: 1...1_000)
+        ]
+    }
+
+    package struct RecentFile: APIObject {
+        package var file = Item()
+        package var saved = WallTime.zero
+
+        package init() {}
+        package static let fields: [Field<Self>] =
+            Field.embedding(\.file, Item.fields) + [
+                .required("saved_at", \.saved, "When you saved the file.")
+            ]
+    }
+}

@@ -1,0 +1,98 @@
+internal import Cluster
+internal import Identity
+internal import Synchronization
+internal import World
+
+/// Lets one task sleep until a drive changes. It holds one of the caller's `Admission.watchers`.
+final class DriveListener: Sendable {
+    private struct State {
+        var subscriptions: [DriveID: DriveChangeNotifier.Subscription] = [:]
+        var changed: Set<DriveID> = []
+        /// The drives that have applied a command since `takeNotification`.
+        var notified: Set<DriveID> = []
+        var isDue = false
+        var isCancelled = false
+        var sleeper: CheckedContinuation<Void, Never>?
+        /// Only jobs of `lane` use the timer.
+        var timer: (any LaneTimer)?
+    }
+
+    private let notifier: DriveChangeNotifier
+    private let lane: any Lane
+    private let lease: FairShare.Lease
+    private let state = Mutex(State())
+
+    init(_ files: Files, for caller: Caller) async throws {
+        notifier = files.notifier
+        lane = files.admission.watchers.lane
+        lease = try await files.admission.watchers.acquire(for: caller.client)
+    }
+
+    deinit {
+        lease.release()
+        // A timer must be released on its lane.
+        let timer = Mutex(state.withLock { $0.timer.take() })
+        lane.run { timer.withLock { $0 = nil } }
+    }
+
+    /// Replaces the drives. A new drive may have changed just before, so `next` returns it at once.
+    /// With `isBehind`, it returns all drives at once.
+    func listen(to drives: [DriveID], isBehind: Bool = false) {
+        let old = state.withLock { $0.subscriptions }
+        var new: [DriveID: DriveChangeNotifier.Subscription] = [:]
+        for drive in drives {
+            new[drive] =
+                old[drive]
+                ?? notifier.listen(to: drive.rawValue) { [weak self] in
+                    self?.wake {
+                        $0.changed.insert(drive)
+                        $0.notified.insert(drive)
+                    }
+                }
+        }
+        state.withLock {
+            $0.subscriptions = new
+            $0.changed.formUnion(drives.filter { isBehind || old[$0] == nil })
+        }
+    }
+
+    /// Makes `next` return nil once, after `delay`.
+    func setTimeout(_ delay: Duration) {
+        lane.run { [self] in
+            let timer = lane.makeTimer { [weak self] in self?.wake { $0.isDue = true } }
+            timer.arm(after: delay)
+            state.withLock { $0.timer = timer }
+        }
+    }
+
+    /// Returns the drives that have changed since the last call, or nil after the timeout.
+    func next() async throws -> Set<DriveID>? {
+        await withTaskCancellationHandler {
+            await withCheckedContinuation { continuation in wake { $0.sleeper = continuation } }
+        } onCancel: {
+            wake { $0.isCancelled = true }
+        }
+        try Task.checkCancellation()
+        return state.withLock { state in
+            defer { (state.changed, state.isDue) = ([], false) }
+            return state.isDue ? nil : state.changed
+        }
+    }
+
+    /// Whether the drive has applied a command since the last call.
+    func takeNotification(of drive: DriveID) -> Bool {
+        state.withLock { state in
+            defer { state.notified = [] }
+            return state.notified.contains(drive)
+        }
+    }
+
+    private func wake(after change: (inout State) -> Void) {
+        let sleeper = state.withLock { state in
+            change(&state)
+            let isOver = state.isDue || state.isCancelled || !state.changed.isEmpty
+            return isOver ? state.sleeper.take() : nil
+        }
+        sleeper?.resume()
+    }
+}

@@ -1,0 +1,86 @@
+internal import Cluster
+package import Identity
+internal import Schema
+package import World
+
+/// A computer or phone that syncs the caller's drive.
+package struct SyncDevice: Sendable {
+    package let id: UInt64
+    package let name: String
+    package let kind: String
+    package let system: String?
+    package let lastSeen: WallTime
+    /// When the device last read the feed, and a cursor for the changes that it didn't have then.
+    package let lastSync: (time: WallTime, cursor: String)?
+}
+
+extension Files {
+    /// An idle device's sync is recorded at most this often, in nanoseconds.
+    private static let syncRecordInterval: UInt64 = 60_000_000_000
+
+    /// Returns the new device's id.
+    package func registerDevice(
+        _ name: String, kind: String, system: String?, for caller: Caller
+    ) async throws -> UInt64 {
+        try Self.require(name, "the device's name", byteCountMax: 64)
+        try Self.require(kind, "the device's type", byteCountMax: 32)
+        try Self.require(system, "the name of the operating system", byteCountMax: 64)
+        let device = authenticator.random.next()
+        let put = PutDevice(device: device, name: name, kind: kind, system: system)
+        let request = try caller.request?.keeping("\(device)")
+        let answer = try await change(
+            [DriveOperation(action: .putDevice(put))], in: caller.drive, caller, request: request)
+        return try request.flatMap { UInt64(try $0.secret(in: answer.memo)) } ?? device
+    }
+
+    package func devices(for caller: Caller) async throws -> [SyncDevice] {
+        var devices: [SyncDevice] = []
+        for found in try await deviceRows(DevicesQuery(), caller) {
+            let (row, seen) = (found.row, WallTime(stored: found.row.seen))
+            var lastSync: (WallTime, String)?
+            if let position = row.synced {
+                let cursor = FeedCursor(entries: [
+                    FeedCursor.Entry(drive: caller.drive, position: position)
+                ])
+                lastSync = (seen, try await text(of: cursor, drive: nil, for: caller))
+            }
+            devices.append(
+                SyncDevice(
+                    id: found.device, name: row.name, kind: row.kind, system: row.system,
+                    lastSeen: seen, lastSync: lastSync))
+        }
+        return devices
+    }
+
+    package func removeDevice(_ device: UInt64, for caller: Caller) async throws {
+        _ = try await change(
+            .removeDevice(RemoveDevice(device: device)), in: caller.drive, caller,
+            request: caller.request)
+    }
+
+    /// Does nothing for a device that isn't registered. It also works for read-only tokens.
+    func recordSync(of device: UInt64, at position: FeedPosition, for caller: Caller) async throws {
+        guard let row = try await deviceRows(DevicesQuery(device: device), caller).first?.row,
+            row.synced != position || row.seen + Self.syncRecordInterval < clock.wallTime().stored
+        else { return }
+        let record = DriveOperation(
+            action: .recordSync(RecordSync(device: device, position: position)))
+        let drive = caller.drive.rawValue
+        let transaction = DriveTransaction(drive: drive, actor: caller.actor, operations: [record])
+        _ = try await groups.command(drive: drive, .transaction(transaction), until: deadline)
+    }
+
+    private func deviceRows(_ question: DevicesQuery, _ caller: Caller) async throws -> [Device] {
+        guard
+            case .devices(let found) = try await query(.devices(question), in: caller.drive, caller)
+        else { throw ServiceError.unexpectedAnswer }
+        return found.devices
+    }
+
+    /// Refuses a text that is too long for its place in a query or command.
+    static func require(_ text: String?, _ subject: String, byteCountMax: Int) throws {
+        guard let text, text.utf8.count > byteCountMax else { return }
+        throw ServiceError(
+            .invalid, "too_long", "\(subject) is too long; use at most \(byteCountMax) bytes")
+    }
+}

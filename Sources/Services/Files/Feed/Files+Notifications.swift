@@ -1,0 +1,103 @@
+package import Identity
+internal import Schema
+package import World
+
+package struct UserNotification: Sendable {
+    package enum Kind: Sendable { case shared, commented, conflict, quota, accessRequested }
+
+    package let id: String
+    package let kind: Kind
+    package let time: WallTime
+    package let isRead: Bool
+    package let user: AccountID?
+    package let item: (id: ItemID, name: String)?
+    /// For an access request by an active account: the name to share with.
+    package let requester: String?
+}
+
+// A user's notifications: shares, comments, conflicts, quota warnings and access requests.
+extension Files {
+    /// Lists the newest first.
+    package func notifications(_ page: PageRequest, for caller: Caller) async throws -> Page<
+        UserNotification
+    > {
+        let scope = CursorScope("notifications", [], for: caller)
+        var last = try await notices(NoticesQuery(after: .max, countMax: 1), caller).last
+        if let start = try await number(of: page.cursor, in: scope) { last = min(last, start) }
+        let after = last - min(last, UInt64(page.limit))
+        let found = try await notices(
+            NoticesQuery(after: after, countMax: UInt32(clamping: page.limit)), caller)
+        var elements: [UserNotification] = []
+        var requesters: [UInt64: String?] = [:]
+        for notice in found.notices.reversed() where notice.sequence <= last {
+            let row = notice.row
+            let requester = row.kind == .accessRequested ? row.user : nil
+            if let requester, requesters[requester] == nil {
+                requesters[requester] = .some(await activeUserName(of: requester))
+            }
+            let drive = row.drive.map { DriveID(rawValue: $0) } ?? caller.drive
+            elements.append(
+                UserNotification(
+                    // The id tells histories apart as a feed's cursor does.
+                    id: withEpoch("\(notice.sequence)-\(row.time)"),
+                    kind: UserNotification.Kind(row.kind),
+                    time: WallTime(stored: row.time), isRead: notice.sequence <= found.seen,
+                    user: row.user.map { AccountID(rawValue: $0) },
+                    item: row.item.map { (ItemID(drive: drive, number: $0), row.name ?? "") },
+                    requester: requester.flatMap { requesters[$0] ?? nil }))
+        }
+        let hasMore = after > 0 && found.notices.first?.sequence == after + 1
+        return Page(
+            elements: elements, cursor: try await cursor(atNumber: hasMore ? after : nil, in: scope)
+        )
+    }
+
+    /// Marks the notification and all earlier ones.
+    package func markNotificationsRead(upTo id: String, for caller: Caller) async throws {
+        let numbers = try withoutEpoch(id).split(separator: "-").map { UInt64($0) }
+        guard numbers.count == 2, let last = numbers[0], let time = numbers[1] else {
+            throw DriveError(code: .cursorInvalid)
+        }
+        _ = try await change(
+            .seeNotices(SeeNotices(last: last, time: time)), in: caller.drive, caller,
+            request: caller.request)
+    }
+
+    /// Asks the item's owner for access. It succeeds whether or not the item exists.
+    package func requestAccess(to item: ItemID, for caller: Caller) async throws {
+        do {
+            _ = try await change(
+                .requestAccess(RequestAccess(item: item.number)), in: item.drive, caller,
+                request: caller.request)
+        } catch let error as DriveError where error.code == .noDrive {}
+    }
+
+    private func notices(_ question: NoticesQuery, _ caller: Caller) async throws -> NoticesAnswer {
+        guard
+            case .notices(let page) = try await query(.notices(question), in: caller.drive, caller)
+        else { throw ServiceError.unexpectedAnswer }
+        return page
+    }
+
+    private func activeUserName(of account: UInt64) async -> String? {
+        guard
+            case .account(let found)? = try? await directory.ask(
+                .account(AccountQuery(account: account))),
+            found.account.row.status == .active
+        else { return nil }
+        return found.account.row.name
+    }
+}
+
+extension UserNotification.Kind {
+    fileprivate init(_ stored: NoticeKind) {
+        self =
+            switch stored {
+            case .shared: .shared
+            case .commented: .commented
+            case .conflict: .conflict
+            case .quota: .quota
+            case .accessRequested: .accessRequested
+            }
+    }
+}

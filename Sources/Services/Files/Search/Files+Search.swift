@@ -1,0 +1,208 @@
+package import Identity
+internal import KeyValue
+internal import Schema
+package import World
+
+// Search, starred items and recent files. They cover the caller's own drive and the drives that
+// share items with the caller. Each drive checks access as it answers, so a revocation hides its
+// items at once.
+extension Files {
+    /// One request makes at most this many queries for items.
+    private static let searchQueryCountMax = 24
+
+    package func search(_ filter: SearchFilter, _ page: PageRequest, for caller: Caller)
+        async throws
+        -> SearchResults
+    {
+        var anywhere = filter
+        anywhere.folder = nil
+        guard anywhere != SearchFilter() else {
+            throw ServiceError(.invalid, "search_empty", "give a search term, such as `?q=NAME`")
+        }
+        var question = try Self.question(for: filter)
+        question.user = try await account(filter.modifiedBy, caller)?.rawValue
+        let owner = try await account(filter.owner, caller)
+        // A shard refuses a search without any condition.
+        if owner != nil { question.modifiedMin = question.modifiedMin ?? 0 }
+        let scope = CursorScope("search", filter.parameters, for: caller)
+        return try await collect(
+            page, in: scope, only: filter.folder?.drive, ownedBy: owner, caller
+        ) {
+            (question.countMax, question.cursor) = ($0, $1)
+            return .search(question)
+        }
+    }
+
+    package func starred(_ page: PageRequest, for caller: Caller) async throws -> Page<Item> {
+        let found = try await collect(page, in: CursorScope("starred", [], for: caller), caller) {
+            .stars(StarsQuery(countMax: $0, cursor: $1))
+        }
+        var items = found.items
+        for place in items.indices { items[place].isStarred = true }
+        return Page(
+            elements: items, cursor: found.cursor,
+            total: found.cursor == nil ? found.countSoFar : nil)
+    }
+
+    private static func question(for filter: SearchFilter) throws -> SearchQuery {
+        try require(filter.text, "the search text", byteCountMax: 1_024)
+        try require(filter.tag, "the tag", byteCountMax: 64)
+        try require(filter.type, "the type", byteCountMax: 126)
+        try require(filter.mediaType, "the media type", byteCountMax: 127)
+        var question = SearchQuery(
+            text: filter.text, tag: filter.tag, modifiedMin: filter.modifiedAfter?.stored,
+            modifiedMax: filter.modifiedBefore?.stored, byteCountMin: filter.byteCountMin,
+            byteCountMax: filter.byteCountMax, countMax: 0, folder: filter.folder?.number)
+        if let type = filter.type {
+            question.kind = type == "folder" ? .folder : .file
+            switch type {
+            case "file", "folder": break
+            case "application", "audio", "font", "image", "text", "video":
+                question.type = type + "/"
+            case _ where type.contains("/"):
+                question.type = type.hasSuffix("*") ? String(type.dropLast()) : type
+            default: question.nameExtension = type.hasPrefix(".") ? String(type.dropFirst()) : type
+            }
+        }
+        question.type = filter.mediaType ?? question.type
+        return question
+    }
+
+    private func account(_ user: String?, _ caller: Caller) async throws -> AccountID? {
+        guard let user else { return nil }
+        if user == "me" { return caller.account }
+        if let number = UInt64(user) { return AccountID(rawValue: number) }
+        let (principal, _) = try await directory.principal(user)
+        guard principal.kind == .user, let number = principal.number else {
+            throw ServiceError(.invalid, "bad_query", "\(user) is not a user; give a user's name")
+        }
+        return AccountID(rawValue: number)
+    }
+
+    // MARK: Lists that span drives
+
+    /// Fills a page from one drive after another: first the caller's own, then the others in
+    /// ascending order. `question` takes the number of items and the position in the drive.
+    private func collect(
+        _ page: PageRequest, in scope: CursorScope, only: DriveID? = nil,
+        ownedBy owner: AccountID? = nil, _ caller: Caller,
+        question: (UInt32, [UInt8]?) -> DriveQueryQuestion
+    ) async throws -> SearchResults {
+        var place = SearchPosition(drive: only ?? caller.drive)
+        if let bytes = try await position(of: page.cursor, in: scope) {
+            place = try SearchPosition(bytes)
+        }
+        var items: [Item] = []
+        var following: (drives: ArraySlice<DriveID>, isComplete: Bool) = ([], only != nil)
+        for _ in 0..<Self.searchQueryCountMax where items.count < page.limit {
+            if owner == nil || owner == place.drive.owner {
+                let asked = question(UInt32(clamping: page.limit - items.count), place.inDrive)
+                let found = try await found(asked, in: place.drive, mayBeGone: only == nil, caller)
+                items += found.items.map { Item(found: $0, in: place.drive) }
+                place.count += found.items.count
+                place.inDrive = found.cursor
+                if found.cursor != nil { continue }
+            }
+            if following.drives.isEmpty, !following.isComplete {
+                let start = place.drive == caller.drive ? nil : place.drive
+                let shared = try await sharedDrives(after: start, for: caller)
+                let wanted = shared.drives.filter {
+                    // The last drive is where the next part of the list begins.
+                    owner == nil || owner == $0.owner
+                        || !shared.isComplete && $0 == shared.drives.last
+                }
+                following = (wanted[...], shared.isComplete)
+            }
+            guard let next = following.drives.popFirst() else {
+                return SearchResults(items: items, cursor: nil, countSoFar: place.count)
+            }
+            place.drive = next
+        }
+        return SearchResults(
+            items: items, cursor: try await cursor(at: place.bytes, in: scope),
+            countSoFar: place.count)
+    }
+
+    private func found(
+        _ question: DriveQueryQuestion, in drive: DriveID, mayBeGone: Bool, _ caller: Caller
+    ) async throws -> SearchAnswer {
+        do {
+            guard case .found(let found) = try await query(question, in: drive, caller) else {
+                throw ServiceError.unexpectedAnswer
+            }
+            return found
+        } catch let error as DriveError where error.code == .noDrive && mayBeGone {
+            return SearchAnswer()
+        }
+    }
+
+    // MARK: Recent files
+
+    /// Lists the files that the caller has saved most recently, newest first. It looks at the latest
+    /// part of each drive's feed.
+    package func recentFiles(limit: Int, for caller: Caller) async throws -> [(
+        file: Item, saved: WallTime
+    )] {
+        let shared = try await sharedDrives(for: caller)
+        let drives = [caller.drive] + shared.drives.prefix(FeedCursor.sharedDriveCountMax)
+        var recent: [(file: Item, saved: WallTime)] = []
+        for drive in drives {
+            var question = ActivityQuery(
+                user: caller.account.rawValue, countMax: UInt32(clamping: limit),
+                sharedItem: shared[drive].last?.item.number, wantsSavedFiles: true)
+            var seen: Set<UInt64> = []
+            for _ in 0..<(drive == caller.drive ? 10 : 2) where seen.count < limit {
+                let answer: DriveQueryAnswerAnswer
+                do { answer = try await query(.activity(question), in: drive, caller) } catch let
+                    error
+                    as DriveError where error.code == .noDrive
+                { break }
+                guard case .activity(let page) = answer else { throw ServiceError.unexpectedAnswer }
+                for change in page.changes where seen.insert(change.change.item).inserted {
+                    guard let info = change.info else { continue }
+                    recent.append(
+                        (Item(found: info, in: drive), WallTime(stored: change.change.time)))
+                }
+                guard let before = page.before else { break }
+                question.before = before
+            }
+            recent = Array(recent.sorted { $0.saved > $1.saved }.prefix(limit))
+        }
+        return recent
+    }
+}
+
+/// Where a list that spans drives continues.
+private struct SearchPosition {
+    var drive: DriveID
+    /// Nil at the drive's beginning.
+    var inDrive: [UInt8]?
+    /// The number of items before the position.
+    var count = 0
+
+    var bytes: [UInt8] {
+        [UInt8](fixed: drive.rawValue) + [UInt8](fixed: UInt64(count)) + (inDrive ?? [])
+    }
+}
+
+extension SearchPosition {
+    init(_ bytes: [UInt8]) throws {
+        var reader = KeyReader(bytes[...])
+        guard let drive = reader.fixed(), let count = reader.fixed() else {
+            throw DriveError(code: .cursorInvalid)
+        }
+        self.init(
+            drive: DriveID(rawValue: drive),
+            inDrive: reader.isAtEnd ? nil : Array(bytes.dropFirst(16)),
+            count: Int(clamping: count))
+    }
+}
+
+extension Item {
+    /// The shard gives the path of the item's folder, and a result has the item's own.
+    fileprivate init(found info: ItemInfo, in drive: DriveID) {
+        self.init(info, in: drive)
+        let folder = info.path ?? ""
+        path = (folder.isEmpty ? "/" : "/\(folder)/") + info.name
+    }
+}

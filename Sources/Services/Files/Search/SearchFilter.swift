@@ -1,0 +1,39 @@
+internal import Identity
+package import World
+
+/// The conditions of a search. An item must meet all of them.
+package struct SearchFilter: Sendable, Equatable {
+    /// Words of the name, or their beginnings.
+    package var text: String?
+    package var tag: String?
+    /// `file`, `folder`, a media type or its beginning, or an extension such as `pdf`.
+    package var type: String?
+    /// The beginning of a media type.
+    package var mediaType: String?
+    /// Users are given as `me`, or by name, email address or id.
+    package var owner: String?
+    package var modifiedBy: String?
+    package var modifiedAfter: WallTime?
+    package var modifiedBefore: WallTime?
+    package var byteCountMin: UInt64?
+    package var byteCountMax: UInt64?
+    /// Without a folder, the search covers the caller's drive and all that is shared with the caller.
+    package var folder: ItemID?
+
+    package init() {}
+
+    /// The values that a cursor is bound to.
+    var parameters: [String] {
+        let numbers = [modifiedAfter?.stored, modifiedBefore?.stored, byteCountMin, byteCountMax]
+        return [text, tag, type, mediaType, owner, modifiedBy, folder?.description].map { $0 ?? "" }
+            + numbers.map { $0?.description ?? "" }
+    }
+}
+
+package struct SearchResults: Sendable {
+    package let items: [Item]
+    /// Requests the next page. Nil on the last page.
+    package let cursor: String?
+    /// The number of results in this page and all earlier ones.
+    package let countSoFar: Int
+}

@@ -1,0 +1,209 @@
+internal import APIModel
+internal import Client
+internal import CommandLine
+internal import JSON
+internal import Platform
+internal import World
+
+/// Commands that find items, and that show what has happened lately.
+struct SearchCommands {
+    private static let words = Key(
+        optional: "word", .list(of: .string, allowsDuplicates: true),
+        help: "Words in the name, or their beginnings.")
+    private static let type = Key(
+        optional: "type", .string,
+        help: "file, folder, a media type such as image, or an extension such as pdf.", reach: .flag
+    )
+    private static let owner = Key(
+        optional: "owner", .string, help: "Only items of this user, or `me`.", reach: .flag)
+    private static let tag = Key(
+        optional: "tag", .string, help: "Only items with this tag.", reach: .flag)
+    private static let folder = Key(
+        optional: "in", .path, help: "Search only in this folder.", reach: .flag)
+    private static let newer = Key(
+        optional: "newer-than", .time,
+        help: "Only items modified since then, such as 7d or 2027-01-31.", reach: .flag)
+    private static let older = Key(
+        optional: "older-than", .time, help: "Only items modified before then.", reach: .flag)
+    private static let sizeMin = Key(
+        optional: "min-size", .byteCount(0...Int.max), help: "Only files of at least this size.",
+        reach: .flag)
+    private static let sizeMax = Key(
+        optional: "max-size", .byteCount(0...Int.max), help: "Only items of at most this size.",
+        reach: .flag)
+    private static let limit = Key(
+        "limit", .integer(1...1_000_000), default: 50, help: "The maximum number of results.",
+        reach: .flag)
+    private static let recentLimit = Key(
+        "limit", .integer(1...1_000), default: 20, help: "The maximum number of files.",
+        reach: .flag)
+    private static let item = Key(
+        optional: "path", .path, help: "A file or folder. Defaults to your whole drive.")
+    private static let marksRead = Key(flag: "mark-read", help: "Mark the notifications as read.")
+
+    static let commands: [Command<CommandAction>] = [
+        Command(
+            "search", summary: "Search your files, and those shared with you.",
+            examples: [
+                Example("cairn search report --type pdf --newer-than 30d", "Finds recent reports.")
+            ], arguments: [words],
+            sections: [
+                HelpSection(
+                    "Options", [type, owner, tag, folder, newer, older, sizeMin, sizeMax, limit]),
+                FileCommands.connection,
+            ], action: CommandAction { try SearchCommands($0).search() }),
+        Command(
+            "recent", summary: "List the files that you saved recently.",
+            sections: [HelpSection("Options", [recentLimit]), FileCommands.connection],
+            action: CommandAction { try SearchCommands($0).listRecent() }),
+        Command(
+            "starred", summary: "List your starred files and folders.",
+            sections: [FileCommands.connection],
+            action: CommandAction { try SearchCommands($0).listStarred() }),
+        Command(
+            "activity", summary: "Show who changed what, newest first.", arguments: [item],
+            sections: [HelpSection("Options", [limit]), FileCommands.connection],
+            action: CommandAction { try SearchCommands($0).listActivity() }),
+        Command(
+            "notifications", summary: "List your notifications, newest first.",
+            sections: [HelpSection("Options", [marksRead, limit]), FileCommands.connection],
+            action: CommandAction { try SearchCommands($0).listNotifications() }),
+    ].map { $0.listed(under: "File commands") }
+
+    private let settings: Settings
+    private let client: APIClient
+
+    private init(_ settings: Settings) throws {
+        self.settings = settings
+        client = try APIClient(FileCommands.login(settings))
+        client.refreshGateways()
+    }
+
+    private func search() throws {
+        let now = SystemClock.shared.wallTime()
+        var search = API.Search()
+        search.text = settings[Self.words]?.joined(separator: " ")
+        search.type = settings[Self.type]
+        search.owner = settings[Self.owner]
+        search.tag = settings[Self.tag]
+        search.modifiedAfter = settings[Self.newer]?.past(from: now)
+        search.modifiedBefore = settings[Self.older]?.past(from: now)
+        search.sizeMin = settings[Self.sizeMin]
+        search.sizeMax = settings[Self.sizeMax]
+        if let path = settings[Self.folder] {
+            try FileCommandError.cannot("search in \"\(path)\"") {
+                search.folder = try client.item(at: path).id
+            }
+        }
+        var results: [API.Item] = []
+        repeat {
+            search.limit = min(1_000, fetchedCount - results.count)
+            let page = try client.call(search)
+            results += page.results
+            search.cursor = page.cursor
+        } while search.cursor != nil && results.count < fetchedCount
+        try show(results, as: "results", advice: "add words, or raise --limit") {
+            try lines(for: $0).joined(separator: "\n")
+        }
+    }
+
+    private func listRecent() throws {
+        let page = try client.call(API.ListRecent { $0.limit = settings[Self.recentLimit] })
+        let lines = zip(page.items, try lines(for: page.items.map(\.file))).map {
+            "\(secondsText($0.saved.preciseText))  \($1)"
+        }
+        settings.say(lines.joined(separator: "\n"), object([("items", page.items.json.content)]))
+    }
+
+    private func listStarred() throws {
+        let items = try client.list(API.ListStarred())
+        settings.say(
+            try lines(for: items).joined(separator: "\n"), object([("items", items.json.content)]))
+    }
+
+    private func listActivity() throws {
+        var changes: [API.Change] = []
+        if let path = settings[Self.item] {
+            try FileCommandError.cannot("show the activity of \"\(path)\"") {
+                let id = try client.item(at: path).id
+                changes = try client.list(
+                    API.ListItemActivity { $0.item = id }, limit: fetchedCount)
+            }
+        } else {
+            changes = try client.list(API.ListActivity(), limit: fetchedCount)
+        }
+        try show(changes) { changes in
+            var table = Table(["time", "user", "change", "name"])
+            for change in changes {
+                table.add([
+                    secondsText(change.time.preciseText), change.userName ?? "",
+                    change.type.rawValue, change.name,
+                ])
+            }
+            return table.text
+        }
+    }
+
+    private func listNotifications() throws {
+        let notifications = try client.list(API.ListNotifications(), limit: fetchedCount)
+        try show(notifications) { notifications in
+            var table = Table(["time", "status", "notification"])
+            for notification in notifications {
+                table.add([
+                    secondsText(notification.time.preciseText),
+                    notification.isRead ? "read" : "unread",
+                    notification.sentence,
+                ])
+            }
+            return table.text
+        }
+        if settings[Self.marksRead], let newest = notifications.first {
+            try client.call(API.MarkNotificationsRead { $0.notification = newest.id })
+        }
+    }
+
+    // MARK: Output
+
+    /// One element beyond the limit shows that there are more.
+    private var fetchedCount: Int { settings[Self.limit] + 1 }
+
+    /// Prints the elements up to the limit, and says if some were left out.
+    private func show<Element: APIValue>(
+        _ elements: [Element], as name: String = "items", advice: String = "raise --limit",
+        text: ([Element]) throws -> String
+    ) throws {
+        let limit = settings[Self.limit]
+        let (shown, hasMore) = (Array(elements.prefix(limit)), elements.count > limit)
+        settings.say(
+            try text(shown), object([(name, shown.json.content), ("has_more", .boolean(hasMore))]))
+        if hasMore, !settings[Terminal.json] {
+            Terminal.say("There are more than \(limit) results; \(advice).\n")
+        }
+    }
+
+    /// Each line begins with a path that other commands accept. Another user's item goes by its ID.
+    private func lines(for items: [API.Item]) throws -> [String] {
+        guard !items.isEmpty else { return [] }
+        let ownDrive = try client.item(at: "/").id.prefix { $0 != "-" } + "-"
+        return items.map { item in
+            let path = item.path ?? item.name
+            let owner = item.ownerName ?? item.owner
+            return Terminal.escaped(
+                item.id.hasPrefix(ownDrive)
+                    ? path : "id:\(item.id)  \(path.dropFirst()) (owned by \(owner))")
+        }
+    }
+}
+
+extension API.Notification {
+    fileprivate var sentence: String {
+        let (user, item) = (userName ?? "Somebody", "\"\(name ?? "")\"")
+        return switch kind {
+        case .shared: "\(user) shared \(item) with you"
+        case .commented: "\(user) commented on \(item)"
+        case .conflict: "\(item) was saved as a conflicted copy"
+        case .quota: "Your storage is 90% full"
+        case .accessRequested: "\(user) requests access to \(item)"
+        }
+    }
+}
