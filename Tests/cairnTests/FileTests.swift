@@ -190,7 +190,7 @@ import World
                 #expect(400..<500 ~= refused?.status ?? 0, "\(path): \(refused?.description ?? "")")
             }
             let search = #expect(throws: APIClient.Refused.self) {
-                try client.search(for: String(repeating: "x", count: 6_000))
+                try client.ask("GET", "search?q=" + String(repeating: "x", count: 6_000))
             }
             #expect(400..<500 ~= search?.status ?? 0, "\(search?.description ?? "")")
             #expect(server.stop() == 0)

@@ -1,6 +1,6 @@
 package import APIModel
 internal import Coding
-package import JSON
+internal import JSON
 
 /// Removes the fraction of a second from an API timestamp.
 package func secondsText(_ time: String) -> String {
@@ -81,14 +81,6 @@ extension APIClient {
                     + found.map { "id:\($0.id)" }.joined(separator: ", "))
         }
         return item
-    }
-
-    /// Returns one page of the items whose names have these words.
-    package func search(
-        for words: String, limit: Int = 50, cursor: String? = nil
-    ) throws -> JSONValue {
-        let page = cursor.map { "&cursor=\(percentEncoded($0))" } ?? ""
-        return try ask("GET", "search?q=\(percentEncoded(words))&limit=\(limit)\(page)")
     }
 
     /// Returns nil if the item doesn't exist.

@@ -5,7 +5,7 @@ internal import JSON
 internal import Platform
 internal import World
 
-/// Commands for shares, public links and search.
+/// Commands for shares and public links.
 struct SharingCommands {
     private static let with = Key(
         optional: "with", .list(of: .string),
@@ -32,12 +32,6 @@ struct SharingCommands {
         optional: "max-downloads", .integer(1...1_000_000), help: "Limit the number of downloads.",
         reach: .flag)
     private static let byMe = Key(flag: "by-me", help: "List what you share with others instead.")
-    private static let words = Key(
-        required: "word", .list(of: .string, allowsDuplicates: true),
-        help: "Words in the name, or their beginnings.")
-    private static let limit = Key(
-        "limit", .integer(1...1_000_000), default: 50, help: "The maximum number of results.",
-        reach: .flag)
 
     private enum Permission: String, CaseIterable, Sendable {
         case read, viewer, comment, commenter, write, editor, owner, none, upload
@@ -54,14 +48,7 @@ struct SharingCommands {
         }
     }
 
-    static let commands =
-        [searchCommand.listed(under: "File commands")]
-        + sharingCommands.map { $0.listed(under: "Sharing commands") }
-
-    private static let searchCommand = Command<CommandAction>(
-        "search", summary: "Search for files and folders by name.", arguments: [words],
-        sections: [HelpSection("Options", [limit]), FileCommands.connection],
-        action: CommandAction { try SharingCommands($0).search() })
+    static let commands = sharingCommands.map { $0.listed(under: "Sharing commands") }
 
     private static let sharingCommands: [Command<CommandAction>] = [
         Command(
@@ -209,33 +196,6 @@ struct SharingCommands {
             }
         }
         settings.say(table.text, object([("items", items.json.content)]))
-    }
-
-    func search() throws {
-        let words = settings[Self.words].joined(separator: " ")
-        let limit = settings[Self.limit]
-        var results: [JSONValue] = []
-        var cursor: String?
-        // Fetch one result beyond the limit, to detect whether there are more.
-        repeat {
-            let count = min(1_000, limit + 1 - results.count)
-            let page = try client.search(for: words, limit: count, cursor: cursor)
-            results += page["results"]?.items ?? []
-            cursor = page["cursor"]?.string
-        } while cursor != nil && results.count <= limit
-        let hasMore = results.count > limit
-        results = Array(results.prefix(limit))
-        let lines = results.map { item -> String in
-            let folder = item["path"]?.string ?? "/"
-            return Terminal.escaped(
-                (folder == "/" ? "" : folder) + "/" + (item["name"]?.string ?? "?"))
-        }
-        settings.say(
-            lines.joined(separator: "\n"),
-            object([("results", array(results)), ("has_more", .boolean(hasMore))]))
-        if hasMore, !settings[Terminal.json] {
-            Terminal.say("There are more than \(limit) results; add words, or raise --limit.\n")
-        }
     }
 }
 
