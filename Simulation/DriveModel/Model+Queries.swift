@@ -340,7 +340,7 @@ extension Model {
             .notices(NoticesQuery(after: 0, countMax: 1_000)),
             .audit(DriveAuditQuery(countMax: 1_000)),
             .audit(DriveAuditQuery(countMax: 1_000, isAboutDownloads: true)),
-            .uploads(UploadsQuery(countMax: 1_000)),
+            .uploads(UploadsQuery(countMax: 1_000)), .trashed(TrashedQuery(countMax: 1_000)),
             .search(SearchQuery(kind: .folder, countMax: 1_000)),
             .search(SearchQuery(type: "image", countMax: 1_000)),
             .search(SearchQuery(countMax: 1_000, nameExtension: "txt")),
@@ -369,7 +369,7 @@ extension Model {
 
     package static func questions(about item: UInt64) -> [DriveQueryQuestion] {
         [
-            .stat(StatQuery(item: item, wantsChanges: true)),
+            .stat(StatQuery(item: item, wantsChanges: true, wantsAncestors: true)),
             .versions(VersionsQuery(item: item, countMax: 1_000)),
             .manifest(ManifestQuery(item: item, page: 0)),
             .manifest(ManifestQuery(item: item, version: 1, page: 0)),

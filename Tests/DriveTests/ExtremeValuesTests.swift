@@ -72,14 +72,18 @@ import Testing
         var limits = Limits()
         limits.lookupCountMax = 2_000
         var shard = try Shard(limits: limits)
-        let folder = try shard.folder("shared")
         let guest = Principal(kind: .group, number: 1)
-        _ = try shard.done(
-            .grantAccess(GrantAccess(item: .item(folder), principal: guest, role: .editor)))
+        let folders = try (0..<10).map { try shard.folder("\($0)") }
+        for folder in folders {
+            _ = try shard.done(
+                .grantAccess(GrantAccess(item: .item(folder), principal: guest, role: .editor)))
+        }
         shard.actor = Actor(user: 20, groups: (1...256).map { ActorGroup(group: $0) })
-        let creates = (0..<10).map { DriveOperationAction.make("\($0)", in: folder) }
-        #expect(try shard.apply(creates).refused?.code == .transactionTooLarge)
+        let creates = folders.map { DriveOperationAction.make("a", in: $0) }
+        #expect(try shard.apply(creates).refused?.code == .readLimit)
         for create in creates { _ = try shard.done(create) }
+        // The grants of one folder are looked up once.
+        #expect(try shard.apply((0..<10).map { .make("\($0)", in: folders[0]) }).refused == nil)
     }
 
     @Test func `a sweep isn't refused for the number of rows that it changes`() throws {

@@ -51,8 +51,9 @@ import Testing
         ),
         (
             "folders and grants that one request's permission checks look up",
-            UInt64(limits.lookupCountMax), code(.transactionTooLarge)
+            UInt64(limits.lookupCountMax), code(.readLimit)
         ),
+        ("other rows that one request reads", UInt64(limits.readRowCountMax), code(.readLimit)),
         ("changes that the feed keeps", limits.changeCountMax, code(.resync)),
         (
             "audit rows that are kept, and as many of downloads by links", limits.auditCountMax,

@@ -259,3 +259,29 @@ def test_several_are_selected_with_the_mouse_alone(open_page, anna, folder):
     page.get_by_role("button", name="Move to trash").click()
     expect(row(page, "c.txt")).to_have_count(0)
     assert anna.names(folder) == ["a.txt", "b.txt"]
+
+
+def test_the_list_marks_symbolic_links_and_starred_items(open_page, anna, folder):
+    link = anna.put(folder, "latest", b"v2", kind="inode/symlink")
+    anna.api("PATCH", f"files/{link}", {"starred": True})
+    page = open_page(f"/drive/folder/{folder}")
+    expect(row(page, "latest").get_by_title("Symbolic link")).to_be_visible()
+    expect(row(page, "latest").get_by_title("Starred")).to_be_visible()
+
+
+def test_an_item_from_a_shared_folder_is_restored_from_the_own_trash(open_page, anna, bob, folder):
+    file = anna.put(folder, "agenda.txt", b"x")
+    share = anna.api("POST", "shares", {"resource_id": folder, "share_with": [bob.name], "permission": "write"})
+    bob.api("DELETE", f"files/{file}")
+    page = open_page("/drive/trash", user=bob)
+    for _ in range(100):  # the share reaches Bob's drive in the background
+        if bob.api("GET", "trash/shared")["items"]:
+            break
+        page.wait_for_timeout(50)
+    page.reload()
+    expect(row(page, "agenda.txt")).to_contain_text("Owned by")
+    row(page, "agenda.txt").click()
+    page.keyboard.press("Enter")
+    expect(page.get_by_text("“agenda.txt” restored.")).to_be_visible()
+    assert anna.names(folder) == ["agenda.txt"]
+    anna.api("DELETE", f"shares/{share['share_id']}")

@@ -18,16 +18,24 @@ import Testing
         let bytes = Array(content.utf8)
         let hex = unsafe SHA256.digest(of: bytes.span.bytes).hex
         let checksum = hasChecksum ? "\"\(hex)\"" : "null"
-        return #"{"type":"file","file_id":"\#(id)","name":"\#(name)","size":10,"version":1,"#
-            + #""etag":"\"1\"","modified_at":"2026-01-01T00:00:00Z","checksum":\#(checksum)}"#
+        return #"{"type":"file",\#(fields(name, id)),"size":10,"version":1,"#
+            + #""etag":"\"1\"","checksum":\#(checksum)}"#
     }
 
     private static func folder(_ name: String, id: String = "top", childCount: Int = 0) -> String {
-        #"{"type":"folder","file_id":"\#(id)","name":"\#(name)","child_count":\#(childCount)}"#
+        #"{"type":"folder",\#(fields(name, id)),"checksum":null,"child_count":\#(childCount)}"#
+    }
+
+    /// The fields that every item has.
+    private static func fields(_ name: String, _ id: String) -> String {
+        #""id":"\#(id)","file_id":"\#(id)","name":"\#(name)","parent_folder_id":null,"#
+            + #""owner_id":"1","modified_by":"1","is_shared":false,"starred":false,"comment_count":0,"#
+            + #""created_at":"2026-01-01T00:00:00Z","modified_at":"2026-01-01T00:00:00Z""#
     }
 
     private static func listing(_ items: [String]) -> Answer {
-        Answer(body: #"{"items":[\#(items.joined(separator: ","))]}"#)
+        Answer(
+            body: #"{"items":[\#(items.joined(separator: ","))],"has_more":false,"cursor":null}"#)
     }
 
     private func withGateway(
@@ -58,6 +66,18 @@ import Testing
         }
     }
 
+    @Test func `ls says that it waits, and gives up after one timeout of the server`() throws {
+        try withGateway(answering: { _, _ in
+            Thread.sleep(forTimeInterval: 8.5)
+            return Answer(status: 503, body: #"{"error":{"code":"no_leader"}}"#)
+        }) { shell, gateway in
+            let list = try shell.run("cairn ls")
+            #expect(list.talk.contains("waiting for \(gateway.url)"), "\(list)")
+            #expect(list.code == 1 && list.talk.contains("the cluster has no quorum"), "\(list)")
+            #expect(gateway.requests.count { $0.target != "gateways" } == 1)
+        }
+    }
+
     @Test func `no name from the server leaves the target or reaches a partial file`() throws {
         let names = [
             "../../escaped", "..", ".", "", "/absolute", #"a/\u0301b"#, #"nul\u0000"#,
@@ -66,7 +86,9 @@ import Testing
         let items =
             names.map { Self.file($0) } + [Self.folder("..", id: "up"), Self.folder("loop")]
         try withGateway(answering: { request, _ in
-            if request.target.hasPrefix("files?") { return Answer(body: Self.folder("../other")) }
+            if request.target.hasPrefix("files/root?") {
+                return Answer(body: Self.folder("../other"))
+            }
             return request.target.hasPrefix("folders/")
                 ? Self.listing(items) : Answer(body: Self.content)
         }) { shell, _ in
@@ -85,7 +107,7 @@ import Testing
         ]
         try withGateway(answering: { request, _ in
             switch request.target.prefix(while: { $0 != "?" }) {
-            case "files": Answer(body: Self.folder("d"))
+            case "files/root": Answer(body: Self.folder("d"))
             case "files/wrong/download": Answer(body: "9876543210")
             case "files/long/download": Answer(body: Self.content + "more")
             case "files/good/download": Answer(body: Self.content)
@@ -101,7 +123,7 @@ import Testing
 
     @Test func `an interrupted download resumes in the next run`() throws {
         try withGateway(answering: { request, count in
-            if request.target.hasPrefix("files?") { return Answer(body: Self.file("f")) }
+            if request.target.hasPrefix("files/root?") { return Answer(body: Self.file("f")) }
             return switch count {
             case 0: Answer(body: "0123", declaredByteCount: 10)
             case 1: Answer(status: 500, body: "{}")
@@ -118,7 +140,7 @@ import Testing
     @Test func `a local file that is edited during its download is kept`() throws {
         let path = Mutex("")
         try withGateway(answering: { request, _ in
-            if request.target.hasPrefix("files?") { return Answer(body: Self.file("f")) }
+            if request.target.hasPrefix("files/root?") { return Answer(body: Self.file("f")) }
             // The edit keeps the inode and the size of the file.
             try? "new".write(toFile: path.withLock { $0 }, atomically: false, encoding: .utf8)
             return Answer(body: Self.content)
@@ -133,7 +155,7 @@ import Testing
 
     @Test func `a file without a checksum is compared by downloading it`() throws {
         try withGateway(answering: { request, _ in
-            let isLookup = request.target.hasPrefix("files?")
+            let isLookup = request.target.hasPrefix("files/root?")
             return Answer(body: isLookup ? Self.file("f", hasChecksum: false) : Self.content)
         }) { shell, _ in
             let same = try shell.run("printf 0123456789 >f; cairn get /f")
@@ -145,10 +167,10 @@ import Testing
 
     @Test func `retries keep their key, and a large folder is not listed for a few files`() throws {
         try withGateway(answering: { request, count in
-            if request.target == "files?path=%2F" {
+            if request.target == "files/root" {
                 return Answer(body: Self.folder("", childCount: 20_000))
             }
-            if request.target.hasPrefix("files?") { return Answer(status: 404, body: "{}") }
+            if request.target.hasPrefix("files/root?") { return Answer(status: 404, body: "{}") }
             guard request.target == "files/batch" else {
                 return Answer(status: count == 0 ? 503 : 201, body: Self.file("c"))
             }

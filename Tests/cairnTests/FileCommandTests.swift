@@ -18,6 +18,7 @@ import Testing
             try trashByOriginalPath(owner)
             try errorsNamePaths(owner)
             try namesAreEscaped(owner)
+            try starsTagsAndComments(owner)
             try sharesOpenByPath(owner, try shell(bob.home))
             try linksOpenByAddress(owner, try shell(folder + "/guest"))
             #expect(server.stop() == 0)
@@ -92,6 +93,18 @@ import Testing
         #expect(!text.utf8.contains(0x1b) && !text.contains("\nline"), "\(run)")
     }
 
+    private func starsTagsAndComments(_ shell: ShellFolder) throws {
+        let output = try shell.output(
+            """
+            cairn star t/b; cairn info t/b | grep -c Starred; cairn unstar t/b
+            cairn tag t/b --add draft,red >/dev/null; cairn tag t/b --add final --remove Draft
+            cairn comment t/b --message 'Looks good.'; cairn comment t/b | grep -o 'Anna Lee.*'
+            cairn comment t/b --delete $(cairn comment t/b | tail -1 | cut -d' ' -f1)
+            cairn comment t/b; cairn info t/b | grep 'Starred\\|Modified by'
+            """)
+        #expect(output == "1\nfinal\nred\nAnna Lee  Looks good.\nModified by:  Anna Lee\n")
+    }
+
     private func sharesOpenByPath(_ anna: ShellFolder, _ bob: ShellFolder) throws {
         _ = try anna.output("cairn share t --with bob --permission write --expires 7d")
         let output = try bob.output(
@@ -102,6 +115,10 @@ import Testing
             cairn ls $(cairn shared | grep -o 'id:.*')/sub; cairn ls
             """)
         #expect(output == "anna:t/\n1\na\n")
+        let trashed = try bob.output("cairn rm anna:t/sub/a; cairn ls -l --trash")
+        #expect(trashed.contains("  anna:t/sub/a\n"), "\(trashed)")
+        #expect(try bob.output("cairn restore anna:t/sub/a; cairn ls anna:t/sub") == "a\n")
+        #expect(try anna.output("cairn info t/sub").contains("bob (editor)"))
         try expectFailure(bob, "cairn put a anna:nosuch", "anna shares nothing named")
         try expectFailure(anna, "cairn share t/sub --revoke bob", #"is on the folder "t""#)
         #expect(try !anna.output("cairn share t --revoke bob").contains("bob"))
@@ -124,6 +141,9 @@ import Testing
             """)
         #expect(output == "a\nb\n1\ngot/x/a\ngot/x/b\ngot/b\n")
         #expect(try anna.output("cairn ls inbox | wc -l") == "4\n")
+        _ = try anna.output("cairn link t/x --permission write >edit.url")
+        _ = try guest.output("cairn mkdir $(<edit.url)/made/below")
+        #expect(try anna.output("cairn ls t/x/made") == "below/\n")
         try expectFailure(guest, "cairn ls $(<inbox.url)", "only accepts files")
         _ = try anna.output("cairn share t/b --revoke link")
         try expectFailure(guest, "cairn get $(<file.url) got/", "this link")

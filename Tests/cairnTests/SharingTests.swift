@@ -86,24 +86,21 @@ import Testing
                 try owner.ask("POST", "folders", Self.body(#"{"name":"In"}"#))["file_id"]?.string)
             let closed = try Self.save("m", in: id, owner)
             for name in ["a", "l", "n", "z"] { _ = try Self.save(name, in: id, owner) }
-            // Once "l" and "n" are deleted, the cursors after them are equivalent to forged
-            // cursors.
-            var cursors: [String] = []
-            for limit in [2, 4] {
-                let page = try owner.ask("GET", "folders/\(id)/contents?limit=\(limit)")
-                cursors.append(try #require(page["cursor"]?.string))
-            }
-            for name in ["l", "n"] {
-                _ = try owner.ask("DELETE", "files/\(owner.item(at: "/In/\(name)").id)")
-            }
+            let path = "folders/\(id)/contents?limit=3"
+            let foreign = try #require(try owner.ask("GET", path)["cursor"]?.string)
             for (node, permission) in [(id, "read"), (closed, "none")] {
                 let body =
                     #"{"resource_id":"\#(node)","share_with":["viewer"],"permission":"\#(permission)"}"#
                 _ = try owner.ask("POST", "shares", Self.body(body))
             }
-            let paths = cursors.map { "folders/\(id)/contents?limit=1&cursor=\($0)" }
-            #expect(try viewer.send("GET", paths[0]).body == viewer.send("GET", paths[1]).body)
-            #expect(try viewer.status("GET", paths[0] + "&page=2") == 400)
+            // The page ends at the hidden child, and the total must not count it.
+            let first = try viewer.ask("GET", path)
+            #expect(first["items"]?.items.count == 2 && first["total"] == nil)
+            let cursor = try #require(first["cursor"]?.string)
+            #expect(try viewer.ask("GET", "\(path)&cursor=\(cursor)")["items"]?.items.count == 2)
+            for query in ["AA", foreign, cursor + "&sort=size", cursor + "&page=2"] {
+                #expect(try viewer.status("GET", "\(path)&cursor=\(query)") == 400)
+            }
             #expect(server.stop() == 0)
         }
     }

@@ -21,6 +21,9 @@ static inline CURLcode cairn_set_pointer(CURL *handle, CURLoption option, void *
 static inline CURLcode cairn_set_transfer(CURL *handle, CURLoption option, cairn_transfer call) {
     return curl_easy_setopt(handle, option, call);
 }
+static inline CURLcode cairn_set_progress(CURL *handle, curl_xferinfo_callback call) {
+    return curl_easy_setopt(handle, CURLOPT_XFERINFOFUNCTION, call);
+}
 static inline long cairn_status(CURL *handle) {
     long status = 0;
     curl_easy_getinfo(handle, CURLINFO_RESPONSE_CODE, &status);

@@ -14,6 +14,11 @@ package final class APIClient: @unchecked Sendable {
     private var gateways: [String]
     private let folder = UserConfigFolder()
     private var isLearning = false
+    /// Set for commands that a user waits for.
+    private var reportWait: ((_ gateway: String) -> Void)?
+    /// The outage that `refreshGateways` has met. The next request fails with it, and doesn't wait
+    /// as long again.
+    private var knownOutage: Refused?
     /// The cached result of `sharedItems`.
     var knownSharedItems: [API.IncomingShare]?
 
@@ -34,6 +39,21 @@ package final class APIClient: @unchecked Sendable {
         connection = try HTTPConnection(authority: login.authority, progress: progress)
     }
 
+    /// Makes the client call `report` once if a request has had no answer for a few seconds, and
+    /// give up sooner when the cluster has no quorum. Transfers don't do that, since they are
+    /// expensive to restart.
+    package func failFast(reportingWaits report: @escaping (_ gateway: String) -> Void) {
+        var hasReported = false
+        reportWait = { gateway in
+            if !hasReported { report(gateway) }
+            hasReported = true
+        }
+    }
+
+    private static let silentTime = Duration.seconds(4)
+    /// An election ends well within this time.
+    private static let quorumTime = Duration.seconds(8)
+
     /// Fetches the current addresses of the other gateways, for failover.
     package func refreshGateways() {
         if !folder.gateways(knownTo: login.gateway).isFresh { fetchGateways() }
@@ -43,7 +63,13 @@ package final class APIClient: @unchecked Sendable {
         guard link == nil else { return }
         isLearning = true
         defer { isLearning = false }
-        guard let urls = try? call(API.ListGateways()).urls else { return }
+        let urls: [String]
+        do { urls = try call(API.ListGateways()).urls } catch {
+            if reportWait != nil, let refusal = error as? Refused, refusal.code == "no_leader" {
+                knownOutage = refusal
+            }
+            return
+        }
         let known = Self.alternatives(to: login.gateway, in: urls)
         folder.remember(known, knownTo: login.gateway)
         gateways = gateways.filter { $0 == login.gateway || known.contains($0) }
@@ -97,6 +123,7 @@ package final class APIClient: @unchecked Sendable {
         _ method: String, _ path: String, _ body: HTTPConnection.Body = .none,
         _ headers: [String] = [], key: String? = nil, to sink: (([UInt8]) -> Bool)? = nil
     ) throws -> HTTPConnection.Response {
+        if let outage = knownOutage.take() { throw outage }
         var request = HTTPConnection.Request(method, "")
         request.headers = headers + (link?.headers ?? [])
         if !login.token.isEmpty { request.headers.append("Authorization: Bearer \(login.token)") }
@@ -106,6 +133,12 @@ package final class APIClient: @unchecked Sendable {
         request.body = body
         // A 503 response explains an outage better than a connection error, so keep it to report.
         var unavailable: HTTPConnection.Response?
+        let start = ContinuousClock.now
+        func reportIfSlow() {
+            if start.duration(to: .now) > Self.silentTime { reportWait?(gateways[0]) }
+        }
+        connection.whileWaiting = reportWait == nil ? nil : reportIfSlow
+        defer { connection.whileWaiting = nil }
         for attempt in 1... {
             request.url = "\(gateways[0])/api/v1/\(path)"
             let isLast = attempt == Self.attemptCountMax
@@ -126,6 +159,14 @@ package final class APIClient: @unchecked Sendable {
                     return try Self.checked(unavailable)
                 }
                 guard mayTryAgain, !isLast else { throw error }
+            }
+            // Every gateway gets a chance, because a single one may be cut off from the others.
+            if reportWait != nil, attempt >= gateways.count, let unavailable,
+                start.duration(to: .now) > Self.quorumTime,
+                Refused((try? Self.value(of: unavailable))?["error"], status: 503).code
+                    == "no_leader"
+            {
+                return try Self.checked(unavailable)
             }
             nextGateway()
             if attempt % gateways.count == 0 { usleep(500_000) }

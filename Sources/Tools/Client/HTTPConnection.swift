@@ -54,6 +54,8 @@ package import Synchronization
 
     private let handle: OpaquePointer
     private let progress: ByteCounters
+    /// Called at least once a second while a request waits for the start of its response.
+    var whileWaiting: (() -> Void)?
 
     package init(authority: String?, progress: ByteCounters) throws {
         guard let handle = unsafe curl_easy_init() else {
@@ -117,6 +119,7 @@ package import Synchronization
         var response = Response()
         let sink: (([UInt8]) -> Bool)?
         let progress: ByteCounters
+        var whileWaiting: (() -> Void)?
 
         init(_ body: Body, _ sink: (([UInt8]) -> Bool)?, _ progress: ByteCounters) {
             self.body = body
@@ -184,7 +187,17 @@ package import Synchronization
                     as: UTF8.self))
             return size * count
         }
-        for option in [CURLOPT_READDATA, CURLOPT_WRITEDATA, CURLOPT_HEADERDATA] {
+        transfer.whileWaiting = whileWaiting
+        set(CURLOPT_NOPROGRESS, whileWaiting == nil ? 1 : 0)
+        unsafe _ = cairn_set_progress(native) { context, _, _, _, _ in
+            guard let context = unsafe context else { return 0 }
+            let transfer = unsafe Unmanaged<Transfer>.fromOpaque(context).takeUnretainedValue()
+            if transfer.response.status == 0 { transfer.whileWaiting?() }
+            return 0
+        }
+        for option in [
+            CURLOPT_READDATA, CURLOPT_WRITEDATA, CURLOPT_HEADERDATA, CURLOPT_XFERINFODATA,
+        ] {
             unsafe _ = cairn_set_pointer(native, option, context)
         }
         let code = withExtendedLifetime(transfer) { unsafe curl_easy_perform(native) }

@@ -11,6 +11,7 @@ package struct CommandAction: Sendable {
 package let clientCommands: [Command<CommandAction>] = [
     FileCommands.commands,
     SearchCommands.commands,
+    AnnotationCommands.commands,
     SharingCommands.commands,
     AuditCommands.commands,
 ].flatMap(\.self)

@@ -169,8 +169,8 @@ enum FileCommands {
             action: CommandAction { try ListCommands($0, paths: $0[paths]).print() }),
         Command(
             "mkdir", summary: "Create folders.", arguments: [newFolders],
-            sections: [HelpSection("Options", [parents]), connection],
-            action: CommandAction { try TreeCommands($0).makeFolders() }),
+            sections: [HelpSection("Options", [parents]), connectionOrLink],
+            action: CommandAction { try TreeCommands($0, paths: $0[newFolders]).makeFolders() }),
         Command(
             "mv", summary: "Move or rename files and folders.", discussion: moveRules,
             examples: [
@@ -267,6 +267,19 @@ enum FileCommands {
             }
         }
         return try login(settings)
+    }
+
+    /// A client for a short command, which says so if it has to wait for the cluster.
+    static func client(_ settings: Settings, for paths: [String] = []) throws -> APIClient {
+        let client = try APIClient(login(settings, for: paths))
+        client.failFast { gateway in
+            Terminal.say(
+                Terminal.escaped(
+                    "\(settings.command): waiting for \(gateway); the cluster is busy, "
+                        + "electing a leader, or without a quorum") + "\n")
+        }
+        client.refreshGateways()
+        return client
     }
 
     static func trimmed(_ url: String) -> String {

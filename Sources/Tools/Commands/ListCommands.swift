@@ -17,8 +17,7 @@ struct ListCommands {
     init(_ settings: Settings, paths: [String]) throws {
         self.settings = settings
         self.paths = paths
-        client = try APIClient(FileCommands.login(settings, for: paths))
-        client.refreshGateways()
+        client = try FileCommands.client(settings, for: paths)
     }
 
     // MARK: ls

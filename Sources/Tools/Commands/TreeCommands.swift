@@ -11,10 +11,10 @@ struct TreeCommands {
     private let settings: Settings
     private let client: APIClient
 
-    init(_ settings: Settings) throws {
+    /// `paths` are the arguments that may be public links.
+    init(_ settings: Settings, paths: [String] = []) throws {
         self.settings = settings
-        client = try APIClient(FileCommands.login(settings))
-        client.refreshGateways()
+        client = try FileCommands.client(settings, for: paths)
     }
 
     func move() throws { try transfer("move") { try client.ask("PATCH", "files/\($0.id)", $1) } }

@@ -184,8 +184,12 @@ extension DriveSequence {
         let number = step.optionalNumber()
         let cursor = step.pick([nil, self.cursor, self.cursor?.dropLast().map { $0 }])
         switch kind {
-        case 0: return .stat(StatQuery(item: item, wantsChanges: true))
-        case 1, 2: return .stat(StatQuery(path: name(&step) + "/" + name(&step)))
+        case 0:
+            return .stat(
+                StatQuery(
+                    item: item, wantsChanges: true, wantsAncestors: true, wantsCollaborators: true))
+        case 1: return .trashed(TrashedQuery(countMax: countMax, cursor: cursor))
+        case 2: return .stat(StatQuery(path: name(&step) + "/" + name(&step)))
         case 3..<6:
             return .list(
                 ListQuery(

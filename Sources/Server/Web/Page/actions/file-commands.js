@@ -26,10 +26,13 @@ export function canWriteHere() {
 
 // A guest has the link's permission, and a user has their role in the folder.
 function canEdit() {
-    return ["write", "owner", "editor"].includes(state.guest?.permission ?? state.permission);
+    return ["write", "owner"].includes(state.guest?.permission ?? state.permission);
 }
 
 const isInTrash = () => state.place?.kind === "trash";
+// Only their owners can delete the items that the user has trashed in shared folders.
+const ownTrashCount = () =>
+    state.listing.count - state.listing.items.filter((item) => item?.isInOwnersTrash).length;
 const hasItems = (items) => items.length > 0 && !isInTrash();
 const hasEditableItems = (items) => hasItems(items) && canEdit();
 const hasDownloadableItems = (items) =>
@@ -175,7 +178,7 @@ export function defineFileCommands({ open, rename, goUp, showInFolder }) {
             shortcutTitle: "Add to starred",
             icon: "star",
             keys: ["Alt+S"],
-            isEnabled: (items) => hasEditableItems(items) && !state.guest,
+            isEnabled: (items) => hasItems(items) && !state.guest,
             run: (items) => starItems(items, !items.every((item) => item.starred)),
         },
         trash: {
@@ -197,7 +200,8 @@ export function defineFileCommands({ open, rename, goUp, showInFolder }) {
             icon: "trash",
             keys: ["Delete"],
             isDanger: true,
-            isEnabled: (items) => items.length > 0 && isInTrash(),
+            isEnabled: (items) =>
+                items.length > 0 && isInTrash() && !items.some((item) => item.isInOwnersTrash),
             run: (items) =>
                 confirmAction(
                     `Delete ${itemsText(items)} forever?`,
@@ -210,12 +214,12 @@ export function defineFileCommands({ open, rename, goUp, showInFolder }) {
             title: "Empty trash",
             icon: "trash",
             isDanger: true,
-            isEnabled: () => isInTrash() && state.listing.count > 0,
+            isEnabled: () => isInTrash() && ownTrashCount() > 0,
             run: () =>
                 confirmAction(
                     "Empty trash?",
                     `${
-                        countText(state.listing.count, "item")
+                        countText(ownTrashCount(), "item")
                     } will be deleted forever, including all versions. This can't be undone.`,
                     "Empty trash",
                     async () => {

@@ -29,6 +29,11 @@ async function sendEach(items, send) {
     return { done, failed };
 }
 
+// The server returns no item if the user has no access to it in its new place.
+function visibleItems(done) {
+    return done.map(({ response }) => response).filter((item) => item?.file_id);
+}
+
 function reportFailures(failed, verb) {
     if (failed.length === 0) return;
     showError(
@@ -64,7 +69,7 @@ async function sendMoves(items, folderOf) {
     insertItems(failed.map(({ item }) => item));
     reportFailures(failed, "move");
     refreshFolders(new Set(items.map(folderOf)));
-    return done.map(({ response }) => response);
+    return visibleItems(done);
 }
 
 export async function copyItems(items, folder, folderName) {
@@ -120,7 +125,7 @@ async function sendRestores(items) {
         items,
         (item) => api("POST", `files/${item.file_id}/restore`, {}),
     );
-    const restored = done.map(({ response }) => response);
+    const restored = visibleItems(done);
     insertItems(restored);
     selectItems(restored);
     reportFailures(failed, "restore");

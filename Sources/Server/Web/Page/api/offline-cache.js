@@ -7,7 +7,7 @@ import { clearSavedUploads } from "../uploads/upload-store.js";
 
 // Only the account, single items and the first page of each listing are cached.
 const cachedPaths =
-    /^(me|recent|starred|shared-with-me|trash|files\/[^/?]+|folders\/[^/]+\/contents)(\?|$)/;
+    /^(me|recent|starred|shared-with-me|trash|trash\/shared|files\/[^/?]+|folders\/[^/]+\/contents)(\?|$)/;
 const laterPages = /[?&](cursor|page)=/;
 const responseCountMax = 500;
 const cachePrefix = "cairn-answers-";

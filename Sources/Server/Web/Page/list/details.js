@@ -6,6 +6,7 @@ import { defineCommands, run } from "../base/commands.js";
 import { countText, fullTimeText, kindOf, sizeText, timeText } from "../base/format.js";
 import { updateInListings } from "./folder-cache.js";
 import { announce, showError, showToast } from "../base/toasts.js";
+import { isSymbolicLink } from "./rows.js";
 import { hasRoute } from "../api/routes.js";
 import { api, downloadURL } from "../api/client.js";
 import { loadPreference, savePreference, state, update, watch } from "../base/state.js";
@@ -103,7 +104,7 @@ async function loadDetails(id) {
             item.type === "file" ? api("GET", `files/${id}/versions`) : null,
             optional("GET shares", `shares?resource_id=${item.file_id}`),
             optional("GET files/{}/activity", `files/${id}/activity`),
-            optional("GET files/{}/comments", `files/${id}/comments`),
+            optional("GET files/{}/comments", `files/${id}/comments?limit=200`),
         ]);
         if (isStale()) return;
         fill(item.parent_folder_id === null ? "Files" : item.name, item, [
@@ -141,7 +142,7 @@ function accessSection(access) {
 function propertiesSection(item) {
     const isOwn = item.modified_by === state.user?.user_id;
     const properties = {
-        Type: typeNames[kindOf(item)] +
+        Type: (isSymbolicLink(item) ? "Symbolic link" : typeNames[kindOf(item)]) +
             (item.type === "file" && item.mime_type ? ` (${item.mime_type})` : ""),
         Size: item.type === "file" ? `${sizeText(item.size)}` : countText(item.child_count, "item"),
         Modified: `${fullTimeText(item.modified_at)}${isOwn ? " by you" : ""}`,
@@ -162,7 +163,7 @@ function descriptionSection(item) {
         placeholder: "Add a description",
         rows: 2,
         value: item.description ?? "",
-        readonly: !["owner", "editor"].includes(item.permissions),
+        readonly: !item.permissions.includes("write"),
         onchange: async () => {
             try {
                 await api("PATCH", `files/${item.file_id}`, { description: input.value });

@@ -239,7 +239,7 @@ async function showBreadcrumbs(place) {
             const { permissions } = await api("GET", `files/${place.id}`);
             if (state.place !== place) return;
             top = { name: placeKinds.shared.title, url: "/drive/shared" };
-            update({ permission: permissions });
+            update({ permission: permissions.at(-1) });
             showToolbar();
         }
         if (state.place !== place) return;

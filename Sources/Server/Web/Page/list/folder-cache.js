@@ -21,6 +21,13 @@ export function listingOf(place) {
         const path = kind.path(place);
         const load = async (query) => {
             const response = await api("GET", `${path}${path.includes("?") ? "&" : "?"}${query}`);
+            if (place.kind === "trash" && !response.has_more) {
+                response.items = response.items.concat(await sharedTrash());
+            }
+            if (place.kind === "folder" && response.has_more) {
+                // There is no total if some children may be hidden from the user.
+                response.total ??= (await api("GET", `files/${place.id}`)).child_count;
+            }
             const items = response.items ?? response.results;
             items.forEach(cacheFolder);
             if (place.kind === "starred") { for (const item of items) item.starred = true; }
@@ -41,6 +48,18 @@ export function listingOf(place) {
         cachedListings.delete(cachedListings.keys().next().value);
     }
     return listing;
+}
+
+// Returns the items that the user has trashed in other users' folders.
+async function sharedTrash() {
+    const items = [];
+    let position = "";
+    while (position !== null) {
+        const page = await api("GET", `trash/shared?limit=1000${position}`);
+        items.push(...page.items.map((item) => ({ ...item, isInOwnersTrash: true })));
+        position = page.cursor ? `&cursor=${encodeURIComponent(page.cursor)}` : null;
+    }
+    return items;
 }
 
 // MARK: View preferences per folder

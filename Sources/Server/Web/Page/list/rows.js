@@ -21,8 +21,20 @@ export function nameLabel(name) {
     );
 }
 
+// The command line stores a symbolic link as a file whose content is the link's target.
+export function isSymbolicLink(item) {
+    return item.mime_type === "inode/symlink";
+}
+
 function indicators(item) {
     return [
+        isSymbolicLink(item) &&
+        h(
+            "span.indicator",
+            { title: "Symbolic link" },
+            icon("link"),
+            h("span.visually-hidden", {}, "symbolic link"),
+        ),
         item.type === "folder" && h("span.visually-hidden", {}, "folder"),
         item.starred &&
         h(
@@ -73,6 +85,7 @@ function subtitle(item) {
         const text = accessText({ items: item.shares });
         return h("span.path.shared-with", { title: text }, text);
     }
+    if (item.isInOwnersTrash) return h("span.path", {}, `Owned by ${item.owner_name}`);
     if (item.shared_by) return h("span.path.shared-with", {}, `Shared by ${item.shared_by}`);
     return item.path &&
         h("span.path", {}, item.path.split("/").filter(Boolean).join(" / ") || "Files");
