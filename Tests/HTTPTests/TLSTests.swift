@@ -69,6 +69,25 @@ import World
         }
     }
 
+    @Test(arguments: [("AESGCM", true), ("ALL:!AESGCM:!CHACHA20:!AESCCM", false), ("kRSA", false)])
+    func `only ciphers with AEAD and forward secrecy are accepted`(ciphers: String, works: Bool)
+        async throws
+    {
+        try await withServer(Self.settings()) { server, _ in
+            let client = try Client(to: server.endpoint)
+            let context = unsafe SSL_CTX_new(TLS_client_method())
+            defer { unsafe SSL_CTX_free(context) }
+            unsafe SSL_CTX_ctrl(context, SSL_CTRL_SET_MAX_PROTO_VERSION, Int(TLS1_2_VERSION), nil)
+            unsafe SSL_CTX_set_cipher_list(context, ciphers)
+            let session = unsafe SSL_new(context)
+            defer { unsafe SSL_free(session) }
+            unsafe SSL_set_fd(session, client.descriptor)
+            let result = unsafe SSL_connect(session)
+            withExtendedLifetime(client) {}
+            #expect((result == 1) == works)
+        }
+    }
+
     @Test func `a response in the middle of a request body arrives over TLS too`() async throws {
         try await withServer(
             Self.settings(),

@@ -40,6 +40,15 @@ import World
         #expect(finished(&queue) == ["b granted"])
     }
 
+    @Test func `clients that hold the same amount take turns`() {
+        var queue = queue(total: 1, perClient: 1)
+        _ = queue.take(1, for: anna)
+        for name in ["a1", "a2"] { queue.enqueue(name, 1, for: anna, until: later) }
+        queue.enqueue("b", 1, for: bob, until: later)
+        for _ in 0..<2 { queue.release(1, of: anna) }
+        #expect(finished(&queue) == ["a1 granted", "b granted"])
+    }
+
     @Test func `small requests don't starve a large one`() {
         var queue = queue(total: 4, perClient: 4)
         _ = queue.take(2, for: anna)

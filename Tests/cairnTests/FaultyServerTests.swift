@@ -137,6 +137,18 @@ import Testing
         }
     }
 
+    @Test func `a download waits while the user's share of the server is used up`() throws {
+        try withGateway(answering: { request, count in
+            if request.target.hasPrefix("files/root?") { return Answer(body: Self.file("f")) }
+            return count == 0
+                ? Answer(status: 429, body: #"{"error":{"code":"too_many_requests"}}"#)
+                : Answer(body: Self.content)
+        }) { shell, _ in
+            let content = try shell.output("cairn get /f >/dev/null; cat f")
+            #expect(content == Self.content)
+        }
+    }
+
     @Test func `a local file that is edited during its download is kept`() throws {
         let path = Mutex("")
         try withGateway(answering: { request, _ in

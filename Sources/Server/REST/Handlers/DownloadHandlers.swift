@@ -64,13 +64,19 @@ extension RESTService {
         let tree = try await files.tree(of: input.ids.map(call.item), for: caller)
         if call.request.method != "HEAD" { try await files.startDownload(of: tree, for: caller) }
         let headers = Self.attachment((tree.name ?? "Files") + ".zip", type: "application/zip")
+        // Each lookup takes its turn like a request, so archives can't flood the shards.
+        func lookUp(_ index: Int) async throws -> FileContent? {
+            try await call.ticket.beginWork()
+            defer { call.ticket.endWork() }
+            return try await files.content(at: index, of: tree, for: caller)
+        }
         return .stream(headers: headers + [Self.privateCaching]) { writer in
             var archive = ZipArchive()
             for (index, entry) in tree.entries.enumerated() {
                 let header = try ZipArchive.Header(tree, index)
                 if entry.isFolder {
                     try await writer.write(archive.begin(header))
-                } else if let content = try await files.content(at: index, of: tree, for: caller) {
+                } else if let content = try await lookUp(index) {
                     try await writer.write(archive.begin(header))
                     var checksum = CRC32()
                     try await files.read(content, 0..<content.byteCount, for: caller) {

@@ -32,9 +32,8 @@ extension RESTService {
         let drive = try hexadecimal(input.drive, "drive").map { DriveID(rawValue: $0) }
         let watcher = try await files.watchChanges(
             in: drive, for: call.caller, renewal: renewal(of: call))
-        let host = call.request.header("Host") ?? ""
         return try .webSocket(
-            for: call.request, origin: { $0.hasSuffix("://" + host) }, handler: EventSocket(watcher)
+            for: call.request, origin: call.origin.isOwnPage, handler: EventSocket(watcher)
         )
     }
 

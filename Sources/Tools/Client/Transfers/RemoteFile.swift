@@ -1,4 +1,4 @@
-internal import Coding
+internal import APIModel
 internal import Crypto
 internal import JSON
 internal import World
@@ -110,9 +110,11 @@ extension APIClient {
         while position < file.byteCount {
             let before = position
             do {
-                _ = try send(
-                    "GET", "files/\(percentEncoded(file.id))/download?version=\(file.version)",
-                    .none, position == 0 ? [] : ["Range: bytes=\(position)-"], to: take)
+                let request = API.DownloadFile {
+                    ($0.id, $0.version) = (file.id, file.version)
+                    $0.range = position == 0 ? nil : "bytes=\(position)-"
+                }
+                _ = try send(request, to: take)
                 guard position > before else {
                     throw HTTPConnection.Failure(
                         kind: .broken, description: "the server sent fewer bytes than the file has")
