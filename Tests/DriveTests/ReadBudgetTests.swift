@@ -80,6 +80,19 @@ import Testing
         #expect(pages.count > 1 && pages.flatMap(\.self) == [files[0]])
     }
 
+    @Test func `a search and the feed continue after the budget`() throws {
+        var limits = Limits()
+        limits.readRowCountMax = 100
+        var shard = try Shard(limits: limits)
+        let files = try (0..<60).map { try shard.file("plan \($0)") }
+        _ = try shard.done(.setStar(SetStar(item: .item(files[7]), isStarred: true)))
+        let found = try shard.found(SearchQuery(text: "plan", countMax: 1_000))
+        #expect(found.map(\.entry.item) == files)
+        #expect(found.filter { $0.isStarred == true }.map(\.entry.item) == [files[7]])
+        let first = try shard.changes().count
+        #expect(try first < 60 && first + shard.changes(after: UInt64(first)).count == 60)
+    }
+
     @Test func `a drive that waits for its slot's copy doesn't block other sweeps`() throws {
         var limits = Limits()
         limits.noteCountMax = 5

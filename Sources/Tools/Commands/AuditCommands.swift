@@ -24,8 +24,7 @@ struct AuditCommands {
     ]
 
     private static func list(_ settings: Settings) throws {
-        let client = try APIClient(FileCommands.login(settings))
-        client.refreshGateways()
+        let client = try FileCommands.client(settings)
         let limit = settings[limit]
         // One entry beyond the limit tells whether there are more.
         let found =

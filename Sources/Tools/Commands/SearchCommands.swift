@@ -66,8 +66,7 @@ struct SearchCommands {
 
     private init(_ settings: Settings) throws {
         self.settings = settings
-        client = try APIClient(FileCommands.login(settings))
-        client.refreshGateways()
+        client = try FileCommands.client(settings)
     }
 
     private func search() throws {

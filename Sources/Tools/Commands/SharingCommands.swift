@@ -87,8 +87,7 @@ struct SharingCommands {
 
     init(_ settings: Settings) throws {
         self.settings = settings
-        client = try APIClient(FileCommands.login(settings))
-        client.refreshGateways()
+        client = try FileCommands.client(settings)
     }
 
     func share() throws {

@@ -10,7 +10,7 @@ extension Transaction {
         var answer = SharesAnswer()
         var (before, rowCount) = (query.before, 0)
         while let number = try lastShared(before: before) {
-            guard rowCount < countMax else {
+            guard rowCount < countMax, rowCount == 0 || hasPageBudget else {
                 answer.before = before
                 break
             }
@@ -20,7 +20,7 @@ extension Transaction {
             guard try item(number) != nil, case let walk = try walk(from: number), walk.isInTree
             else { continue }
             let shared = ItemShares(
-                info: info(walk.item.parent, walk.item.name, try entry(of: walk)),
+                info: try listed(walk.item.parent, walk.item.name, try entry(of: walk)),
                 grants: try sharingGrants(on: walk),
                 links: try linkTokens(of: number).map { (token) throws(Failure) in
                     try info(ofLink: token, on: walk)

@@ -11,11 +11,12 @@ extension Drive {
             throw refusal(.chunksMalformed)
         }
         var found: [UInt8] = []
+        var rowCountLeft = limits.readRowCountMax
         for start in stride(from: 0, to: query.chunks.count, by: ChunkList.idByteCount) {
             let id = query.chunks[start..<(start + ChunkList.idByteCount)]
             let isFound =
                 try query.isOfFiles == true
-                ? isInFile(id, in: state) : hasReference(to: id, in: state)
+                ? isInFile(id, in: state, &rowCountLeft) : hasReference(to: id, in: state)
             found.append(isFound ? 1 : 0)
         }
         return ReferencesAnswer(areReferenced: found)
@@ -58,28 +59,35 @@ extension Drive {
     }
 
     /// Whether a version has the chunk. Running uploads don't count, because the chunk's bytes may
-    /// not have arrived yet.
+    /// not have arrived yet. But any number of uploads may name a chunk, so past the budget of rows
+    /// every reference counts.
     private func isInFile(
-        _ chunk: ArraySlice<UInt8>, in state: some StoreReader
+        _ chunk: ArraySlice<UInt8>, in state: some StoreReader, _ rowCountLeft: inout Int
     ) throws(Failure) -> Bool {
-        var isFound = false
-        var manifests: Set<[UInt8]> = []
-        try Failure.rethrowing { () throws(StoreError) in
-            try state.scan(KeyRange(prefix: DriveKeys.references(to: chunk))) { key, _ in
-                var reader = KeyReader([UInt8](copying: key)[(1 + ChunkList.idByteCount)...])
-                guard let drive = reader.fixed(), let table = reader.byte(),
-                    let number = reader.ordered()
-                else { return true }
-                isFound = table == DriveKeys.Table.version.rawValue
-                if !isFound { manifests.insert(DriveKeys(drive: drive).manifest(number)) }
-                return !isFound
+        let references = KeyRange(prefix: DriveKeys.references(to: chunk))
+        var start = references.lower
+        while rowCountLeft > 0 {
+            var next: [UInt8]?
+            try Failure.rethrowing { () throws(StoreError) in
+                try state.scan(KeyRange(from: start, to: references.upper)) { key, _ in
+                    next = [UInt8](copying: key)
+                    return false
+                }
             }
+            guard let key = next else { return false }
+            rowCountLeft -= 2
+            start = key + [0]
+            var reader = KeyReader(key[(1 + ChunkList.idByteCount)...])
+            guard let drive = reader.fixed(), let table = reader.byte(),
+                let number = reader.ordered()
+            else { continue }
+            if table == DriveKeys.Table.version.rawValue { return true }
+            let row = try Failure.rethrowing { () throws(StoreError) in
+                try state.read(DriveKeys(drive: drive).manifest(number))
+            }
+            if row.flatMap({ decoded(ManifestRow.self, $0) })?.upload == nil { return true }
         }
-        for key in manifests.sorted(by: { $0.lexicographicallyPrecedes($1) }) where !isFound {
-            let row = try Failure.rethrowing { () throws(StoreError) in try state.read(key) }
-            isFound = row.flatMap { decoded(ManifestRow.self, $0) }?.upload == nil
-        }
-        return isFound
+        return try hasReference(to: chunk, in: state)
     }
 
     // MARK: Backups

@@ -13,7 +13,9 @@ extension Transaction {
         var seenCount = 0
         var (savedFiles, paths) = ([] as Set<UInt64>, [:] as [UInt64: String])
         while next > drive.changeFirst {
-            guard answer.changes.count < countMax, seenCount < limits.searchedRowCountMax else {
+            guard answer.changes.count < countMax, seenCount < limits.searchedRowCountMax,
+                seenCount == 0 || hasPageBudget
+            else {
                 answer.before = next
                 return answer
             }
@@ -46,7 +48,7 @@ extension Transaction {
         guard try item(number) != nil, case let walk = try walk(from: number), walk.isInTree,
             case let entry = try entry(of: walk), entry.kind == .file
         else { return nil }
-        var file = info(walk.item.parent, walk.item.name, entry)
+        var file = try listed(walk.item.parent, walk.item.name, entry)
         file.path = try path(of: walk.item.parent, &paths)
         return file
     }

@@ -99,7 +99,8 @@ extension Transaction {
         var sequence = query.after + 1
         var (paths, pathByteCount) = ([:] as [UInt64: String], 0)
         while changes.count < countMax, sequence < drive.changeNext,
-            sequence - query.after <= limits.pageCountMax, pathByteCount < Self.pathsByteCountMax
+            sequence - query.after <= limits.pageCountMax, pathByteCount < Self.pathsByteCountMax,
+            sequence == query.after + 1 || hasPageBudget
         {
             let key = keys.change(sequence)
             guard let change = try row(ChangeRow.self, at: key) else {

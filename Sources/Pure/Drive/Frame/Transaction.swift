@@ -348,7 +348,7 @@ final class Transaction: TypedRows {
     /// Whether a query may examine another item for its page. Otherwise it returns a cursor. The
     /// rest of the budget is for the last item, and for completing the answer.
     var hasPageBudget: Bool {
-        readRowCount < limits.readRowCountMax / 4 && lookupCount < limits.lookupCountMax / 4
+        readRowCount < limits.readRowCountMax / 2 && lookupCount < limits.lookupCountMax / 2
     }
 
     /// Allocates the next number. It is unique in the drive even after a move to another shard,

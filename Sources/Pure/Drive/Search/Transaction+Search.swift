@@ -208,7 +208,9 @@ extension Transaction {
         var last: [UInt8]?
         try scan(prefix, after: query.cursor?[...], descending: descending) {
             (rest, _) throws(Failure) in
-            guard answer.items.count < countMax, seenCount < limits.searchedRowCountMax else {
+            guard answer.items.count < countMax, seenCount < limits.searchedRowCountMax,
+                seenCount == 0 || hasPageBudget
+            else {
                 answer.cursor = last
                 return false
             }
@@ -257,7 +259,7 @@ extension Transaction {
         let walk = try walk(from: number)
         guard walk.isInTree, try role(on: walk) != nil else { return nil }
         if let folder = query.folder, folder == number || !walk.contains(folder) { return nil }
-        return info(item.parent, item.name, entry)
+        return try listed(item.parent, item.name, entry)
     }
 
     /// Compares bytes, because `String` compares by canonical equivalence.

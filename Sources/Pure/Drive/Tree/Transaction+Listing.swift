@@ -62,6 +62,13 @@ extension Transaction {
         return ItemInfo(parent: parent, name: name, entry: entry)
     }
 
+    /// An item of a list, which says whether the actor has starred it.
+    func listed(_ parent: UInt64, _ name: String, _ entry: EntryRow) throws(Failure) -> ItemInfo {
+        var info = info(parent, name, entry)
+        info.isStarred = try isStarred(entry) ? true : nil
+        return info
+    }
+
     // MARK: Paths
 
     private typealias FoundEntry = (parent: UInt64, name: String, entry: EntryRow)
@@ -225,22 +232,14 @@ extension Transaction {
 
     /// Builds a list item. In the trash, the key doesn't contain the name.
     func info(_ folder: UInt64, _ name: NameKey, _ entry: EntryRow) throws(Failure) -> ItemInfo {
-        var info = try infoWithoutStar(folder, name, entry)
-        info.isStarred = try isStarred(entry) ? true : nil
-        return info
-    }
-
-    private func infoWithoutStar(
-        _ folder: UInt64, _ name: NameKey, _ entry: EntryRow
-    ) throws(Failure) -> ItemInfo {
         guard folder == WellKnownItem.trash else {
             guard let text = name.name else { throw damaged("a name", keys.entry(folder, name)) }
-            return info(folder, text, entry)
+            return try listed(folder, text, entry)
         }
         guard let item = try row(ItemRow.self, at: keys.item(entry.item)) else {
             throw damaged("an item", keys.item(entry.item))
         }
-        var info = info(folder, item.name, entry)
+        var info = try listed(folder, item.name, entry)
         info.trashed = item.trashed
         return info
     }
