@@ -47,7 +47,7 @@ extension API {
         package typealias Output = Item
         package static let definition = OperationDefinition(
             .patch, "files/{file_id}", "Rename, move or update an item atomically.",
-            access: .writeOrLink, otherResponses: [itemHidden])
+            access: .writeOrLink, otherResponses: [itemHidden, Transfer.accepted])
 
         package var id = ""
         package var conditions = ConditionHeaders()
@@ -64,7 +64,10 @@ extension API {
         package static let fields: [Field<Self>] =
             [
                 .path("file_id", \.id), .optional("name", \.name),
-                .optional("parent_folder_id", \.parent),
+                .optional(
+                    "parent_folder_id", \.parent,
+                    "A move to another drive takes steps, and gives the item a new id. It can only "
+                        + "be combined with `name`."),
                 .optional("description", \.description, "Up to 4096 bytes. Empty removes it."),
                 .optional("tags", \.tags, "Replaces all tags. Up to 32 tags of 64 bytes."),
                 .optional("starred", \.isStarred, "Only you see your star."),

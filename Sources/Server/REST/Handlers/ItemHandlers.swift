@@ -1,10 +1,11 @@
 internal import APIModel
 internal import Files
+internal import HTTP
 
 // Handlers for files, folders and the trash.
 extension RESTService {
     static let itemRoutes = [
-        Route(findItem), Route(getItem), Route(updateItem), Route(createFolder), Route(listFolder),
+        Route(findItem), Route(getItem), Route(responding: updateItem), Route(createFolder), Route(listFolder),
         Route(deleteItem), Route(restoreItem), Route(listTrash), Route(listSharedTrash),
         Route(emptyTrash),
     ]
@@ -25,15 +26,21 @@ extension RESTService {
                     ? [.ancestors, .collaborators] : .collaborators, for: call.caller))
     }
 
-    private func updateItem(_ input: API.UpdateItem, _ call: Call) async throws -> API.Item {
+    private func updateItem(_ input: API.UpdateItem, _ call: Call) async throws -> Response {
         let update = ItemUpdate(
             name: input.name, parent: try input.parent.map(call.item),
             description: input.description, tags: input.tags, isStarred: input.isStarred,
             modified: input.modified, mediaType: input.mediaType?.text, mode: input.mode?.bits)
-        let item = try await files.update(
-            call.item(input.id), update, if: Precondition(input.conditions, of: call.request),
-            for: call.caller)
-        return await describe(ifVisible: item, call)
+        let id = try call.item(input.id)
+        let precondition = try Precondition(input.conditions, of: call.request)
+        if let parent = update.parent, parent.drive != id.drive {
+            let transfer = try await files.moveToAnotherDrive(
+                id, update, if: precondition, for: call.caller)
+            return await response(to: transfer, status: API.UpdateItem.status)
+        }
+        guard let item = try await files.update(id, update, if: precondition, for: call.caller)
+        else { return Response(status: 204, headers: []) }
+        return .json(await describe(item).json)
     }
 
     /// The response has no body if the caller can't see the item after a change.

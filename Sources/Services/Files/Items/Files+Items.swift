@@ -85,7 +85,7 @@ extension Files {
     ) async throws -> Item? {
         try update.checkLengths()
         if let parent = update.parent, parent.drive != id.drive {
-            throw ServiceError(.invalid, "cross_drive", "the item can't move to another drive")
+            throw ServiceError(.invalid, "cross_drive", "a move to another drive is a transfer")
         }
         var operations = update.actions(on: id).map { DriveOperation(action: $0) }
         guard !operations.isEmpty else {

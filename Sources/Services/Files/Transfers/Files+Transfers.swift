@@ -51,10 +51,17 @@ extension Files {
     /// Copies an item with its description and tags, and then moves the original to the trash. The
     /// original keeps the old versions, comments and shares.
     package func moveToAnotherDrive(
-        _ source: ItemID, to parent: ItemID, name: String? = nil,
-        if precondition: Precondition = Precondition(), for caller: Caller
+        _ source: ItemID, _ update: ItemUpdate, if precondition: Precondition = Precondition(),
+        for caller: Caller
     ) async throws -> Transfer {
-        try await begin(source, parent, name, isMove: true, precondition, caller)
+        guard let parent = update.parent, parent.drive != source.drive,
+            update.actions(on: source).count == 1
+        else {
+            throw ServiceError(
+                .invalid, "cross_drive",
+                "a move to another drive can change only the name; make other changes afterwards")
+        }
+        return try await begin(source, parent, update.name, isMove: true, precondition, caller)
     }
 
     /// Does the next part of a transfer. A token can be used again, also after an error.
