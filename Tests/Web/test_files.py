@@ -128,6 +128,41 @@ def test_an_older_version_is_restored(open_page, anna, folder):
     assert anna.api("GET", f"files/{file}/download") == b"first"
 
 
+def test_a_version_is_kept_and_another_is_deleted(open_page, anna, folder):
+    for text in (b"first", b"second"):
+        file = anna.put(folder, "minutes.txt", text)
+    page = open_page(f"/drive/folder/{folder}")
+    row(page, "minutes.txt").click()
+    page.keyboard.press("Alt+Enter")
+    page.get_by_role("button", name="Keep version from").first.click()
+    expect(page.get_by_text("current version, kept forever")).to_be_visible()
+    page.get_by_role("button", name="Delete version from").click()
+    page.get_by_role("dialog").get_by_role("button", name="Delete forever").click()
+    expect(page.get_by_role("button", name="Delete version from")).to_have_count(0)
+    versions = anna.api("GET", f"files/{file}/versions")["versions"]
+    assert [(version["version_id"], version["keep_forever"]) for version in versions] == [("2", True)]
+
+
+def test_a_file_moves_into_a_folder_of_another_user(open_page, anna, bob, folder):
+    inbox = bob.create_folder("Inbox of Bob")
+    share = {"resource_id": inbox, "share_with": [anna.name], "permission": "write"}
+    bob.api("POST", "shares", share)
+    anna.put(folder, "report.txt", b"the report")
+    page = open_page("/drive/shared")
+    expect(row(page, "Inbox of Bob")).to_be_visible()
+    page = open_page(f"/drive/folder/{folder}")
+    row(page, "report.txt").click(button="right")
+    page.get_by_role("menuitem", name="Move to…").click()
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_role("button", name="Files", exact=True).click()
+    dialog.get_by_role("option", name="Shared with me").click()
+    dialog.get_by_role("option", name="Inbox of Bob").click()
+    dialog.get_by_role("button", name="“Inbox of Bob”").click()
+    expect(page.get_by_text("“report.txt” moved to Inbox of Bob.")).to_be_visible()
+    assert (bob.names(inbox), anna.names(folder)) == (["report.txt"], [])
+    bob.api("DELETE", f"files/{inbox}?permanent=true")
+
+
 def test_editing_a_text_does_not_overwrite_a_concurrent_edit(open_page, anna, folder):
     file = anna.put(folder, "plan.md", b"# Plan")
     page = open_page(f"/drive/folder/{folder}")

@@ -70,6 +70,10 @@ import Testing
         Case(send: "POST files/{file_id}/copy {}", between: purge),
         Case(
             before: save, send: "POST files/{file_id}/versions/{version_id}/restore", between: save),
+        Case(
+            send: #"PATCH files/{file_id}/versions/{version_id} {"keep_forever":true}"#,
+            between: #"PATCH files/{file_id}/versions/{version_id} {"keep_forever":false}"#),
+        Case(before: save, send: "DELETE files/{file_id}/versions/{version_id}"),
         Case(send: comment),
         Case(
             before: comment, send: #"PATCH files/{file_id}/comments/{comment_id} {"text":"a"}"#,
@@ -118,6 +122,7 @@ import Testing
         (Case(before: link, send: #"POST links/{code}/open {"password":""}"#), 200),
         (Case(send: #"POST files/check-hash {"checksum":"{hash}"}"#), 200),
         (Case(send: draw), 200), (Case(send: begin), 200), (Case(before: begin, send: chunk), 204),
+        (Case(send: #"POST transfers/continue {"token":"{transfer}"}"#), 200),
         (Case(send: "POST logout"), 401),
     ]
 
@@ -128,6 +133,7 @@ import Testing
             try checkOtherContent(fixture)
             try checkRefusals(fixture)
             for item in Self.cases { try check(item, fixture) }
+            try fixture.beginTransfer()
             for (item, status) in Self.casesWithoutKey {
                 let request = try fixture.prepare(item)
                 #expect(try fixture.send(request, key: "same").status < 300, "\(request)")
@@ -286,6 +292,23 @@ import Testing
             values["version_id"] = try file.json["version"]?.integer.map { "\($0)" }
             for request in item.before { try run(request) }
             return filled(item.request)
+        }
+
+        /// Begins a copy that is too large for one request, and continues it up to its last token.
+        func beginTransfer() throws {
+            var item = try send("PUT folders/root/files/copied text").json["id"]?.string ?? ""
+            for name in ["inner", "outer"] {
+                let folder = try send(#"POST folders {"name":"\#(name)"}"#).json["id"]?.string ?? ""
+                for _ in 0..<32 {
+                    _ = try send(#"POST files/\#(item)/copy {"parent_folder_id":"\#(folder)"}"#)
+                }
+                item = folder
+            }
+            var answer = try send("POST files/\(item)/copy {}")
+            while let token = try answer.json["token"]?.string {
+                values["transfer"] = token
+                answer = try send(#"POST transfers/continue {"token":"\#(token)"}"#)
+            }
         }
 
         func run(_ request: String) throws {

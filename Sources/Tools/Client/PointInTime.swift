@@ -1,5 +1,4 @@
 internal import APIModel
-internal import Coding
 internal import JSON
 package import World
 
@@ -38,14 +37,9 @@ package struct PointInTime: Sendable {
     }
 
     func version(of file: RemoteItem, _ client: APIClient) throws -> RemoteFile {
-        var cursor = ""
-        while true {
-            let page = try client.ask("GET", "files/\(percentEncoded(file.id))/versions\(cursor)")
-            for version in page["versions"]?.items ?? [] where has("modified_at", of: version) {
-                return try RemoteFile(version: version, of: file.id)
-            }
-            guard let next = page["cursor"]?.string else { break }
-            cursor = "?cursor=\(percentEncoded(next))"
+        for version in try client.versions(ofFile: file.id)
+        where has("modified_at", of: version.json) {
+            return try RemoteFile(version: version.json, of: file.id)
         }
         throw TransferError("its version of that time isn't kept any more; a backup may have it")
     }

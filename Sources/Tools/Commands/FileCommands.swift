@@ -84,10 +84,6 @@ enum FileCommands {
         flag: "permanent", help: "Delete permanently, instead of moving to the trash.")
     static let ignoresMissing = Key(
         flag: "force", short: "f", help: "Ignore paths that don't exist.")
-    static let restoresVersion = Key(
-        optional: "restore", .integer(1...Int.max),
-        help: "Restore this version as the current one.",
-        reach: .flag)
 
     // MARK: Commands
 
@@ -205,10 +201,7 @@ enum FileCommands {
             "info", summary: "Show the details of a file or folder.", arguments: [one],
             sections: [connectionOrLink],
             action: CommandAction { try ListCommands($0, paths: [$0[one]]).describe() }),
-        Command(
-            "versions", summary: "List or restore the versions of a file.", arguments: [one],
-            sections: [HelpSection("Options", [restoresVersion]), connection],
-            action: CommandAction { try TreeCommands($0).versions() }),
+        VersionsCommand.command,
         Command(
             "du", summary: "Show the size of a folder and its subfolders.", arguments: [path],
             sections: [connectionOrLink],
@@ -222,7 +215,9 @@ enum FileCommands {
 
     private static let moveRules =
         "A single source gets the path DEST, unless that is a folder or ends in a slash. Otherwise "
-        + "the sources go into the folder DEST, which is created if it is missing."
+        + "the sources go into the folder DEST, which is created if it is missing. Either side "
+        + "may be shared with you, as in USER:NAME. A move to another user's drive copies the "
+        + "current content, and then moves the original to the trash."
 
     private static let destinationRules =
         "Sources are copied into the folder DEST, which is created if it is missing. FOLDER/. means "

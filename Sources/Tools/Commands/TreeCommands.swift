@@ -1,6 +1,7 @@
 internal import APIModel
 internal import Client
 internal import CommandLine
+internal import Glibc
 internal import JSON
 internal import World
 
@@ -17,20 +18,21 @@ struct TreeCommands {
         client = try FileCommands.client(settings, for: paths)
     }
 
-    func move() throws { try transfer("move") { try client.ask("PATCH", "files/\($0.id)", $1) } }
+    func move() throws {
+        try transfer("move") { item, folder, name in
+            API.UpdateItem { ($0.id, $0.parent, $0.name) = (item, folder, name) }
+        }
+    }
 
     func copy() throws {
-        try transfer("copy") { try client.ask("POST", "files/\($0.id)/copy", $1) }
+        try transfer("copy") { item, folder, name in
+            API.CopyItem { ($0.item, $0.parent, $0.name) = (item, folder, name) }
+        }
     }
 
     func emptyTrash() throws {
         try client.call(API.EmptyTrash())
         settings.say("", object([("done", .boolean(true))]))
-    }
-
-    func versions() throws {
-        let path = settings[Keys.one]
-        try FileCommandError.cannot("access the versions of \"\(path)\"") { try versions(of: path) }
     }
 
     func describeAccount() throws {
@@ -53,23 +55,33 @@ struct TreeCommands {
         operands.finish()
     }
 
-    /// Moves or copies the sources. `send` gets an item, and the fields that name its destination.
-    private func transfer(_ verb: String, _ send: (RemoteItem, JSONValue) throws -> JSONValue)
-        throws
-    {
+    /// Moves or copies the sources. `request` makes the request for one of them.
+    private func transfer<Operation: APIOperation>(
+        _ verb: String, _ request: (_ item: String, _ folder: String, _ name: String) -> Operation
+    ) throws where Operation.Output == API.Item {
         let (sources, destination) = (settings[Keys.remoteSources], settings[Keys.to])
         var operands = PathArgumentRunner(settings)
         for source in sources {
             try operands.attempt("\(verb) \"\(source)\" to \"\(destination)\"") {
                 let item = try client.item(at: source)
                 let (folder, name) = try target(destination, mayRename: sources.count == 1)
-                let fields = object([
-                    ("name", .string(name ?? item.name)), ("parent_folder_id", .string(folder.id)),
-                ])
-                settings.say("", try send(item, fields))
+                var isProgressShown = false
+                defer { if isProgressShown { Terminal.say("\r\u{1b}[K") } }
+                let made = try client.complete(request(item.id, folder.id, name ?? item.name)) {
+                    guard isatty(STDERR_FILENO) == 1, !settings[Terminal.json] else { return }
+                    isProgressShown = true
+                    Terminal.say("\r\u{1b}[K\(Self.text(of: $0))")
+                }
+                settings.say("", made?.json ?? object([]))
             }
         }
         operands.finish()
+    }
+
+    private static func text(of transfer: API.Transfer) -> String {
+        guard transfer.itemCount > 0 else { return "Counting: \(transfer.itemCountTotal) items" }
+        return "\(transfer.itemCount) of \(transfer.itemCountTotal) items, "
+            + "\(shortByteCount(transfer.byteCount)) of \(shortByteCount(transfer.byteCountTotal))"
     }
 
     /// Returns the folder that receives an item, and the item's new name if it gets one.
@@ -154,27 +166,5 @@ struct TreeCommands {
                     + choices.joined(separator: ", "))
         }
         return latest
-    }
-
-    private func versions(of path: String) throws {
-        let route = "files/\(try client.item(at: path).id)/versions"
-        if let version = settings[Keys.restoresVersion] {
-            return settings.say("", try client.ask("POST", "\(route)/\(version)/restore"))
-        }
-        var versions: [JSONValue] = []
-        var query: String? = ""
-        while let page = query {
-            let answer = try client.ask("GET", route + page)
-            versions += answer["versions"]?.items ?? []
-            query = answer["cursor"]?.string.map { "?cursor=\($0)" }
-        }
-        var table = Table(["version", "size", "modified"])
-        for version in versions {
-            table.add([
-                version["version_id"]?.string ?? "", shortByteCount(version["size"]?.integer ?? 0),
-                secondsText(version["modified_at"]?.string ?? ""),
-            ])
-        }
-        settings.say(table.text, object([("versions", array(versions))]))
     }
 }

@@ -5,7 +5,8 @@ internal import HTTP
 // Handlers for files, folders and the trash.
 extension RESTService {
     static let itemRoutes = [
-        Route(findItem), Route(getItem), Route(responding: updateItem), Route(createFolder), Route(listFolder),
+        Route(findItem), Route(getItem), Route(responding: updateItem), Route(createFolder),
+        Route(listFolder),
         Route(deleteItem), Route(restoreItem), Route(listTrash), Route(listSharedTrash),
         Route(emptyTrash),
     ]

@@ -153,7 +153,7 @@ export function defineFileCommands({ open, rename, goUp, showInFolder }) {
             title: "Copy",
             icon: "copy",
             keys: ["Ctrl+C"],
-            isEnabled: hasEditableItems,
+            isEnabled: (items) => (state.guest ? hasEditableItems(items) : hasItems(items)),
             run: (items) => putOnClipboard(items, false),
         },
         cut: {

@@ -4,6 +4,26 @@ import { openDialog } from "../base/dialogs.js";
 import { pathTo } from "../list/folder-cache.js";
 import { errorMessage } from "../api/request.js";
 import { api } from "../api/client.js";
+import { state } from "../base/state.js";
+
+// This entry lists the folders that others share with the user. It can't be picked itself.
+const shared = { file_id: "shared", name: "Shared with me", type: "folder" };
+
+// Returns the items in a folder, and the path to it.
+async function contentsOf(id) {
+    if (id === shared.file_id) {
+        return [(await api("GET", "shared-with-me?limit=1000")).items, [shared]];
+    }
+    // Sorting by type lists folders first.
+    const [response, path] = await Promise.all([
+        api("GET", `folders/${id}/contents?sort=type&limit=1000`),
+        pathTo(id),
+    ]);
+    return [
+        path.length === 0 && !state.access ? [...response.items, shared] : response.items,
+        path,
+    ];
+}
 
 // Calls `run` with the ID and name of the highlighted folder, or else of the open one. The IDs in
 // `excluded` are not listed.
@@ -28,6 +48,7 @@ export function pickFolder(title, buttonTitle, start, excluded, run) {
     const activate = (wanted) => {
         active = Math.min(folders.length - 1, wanted);
         button.textContent = `${buttonTitle} “${folders[active]?.name ?? name}”`;
+        button.disabled = (folders[active]?.file_id ?? folder) === shared.file_id;
         [...list.children].forEach((option, index) => {
             option.ariaSelected = String(index === active);
             if (index === active) option.scrollIntoView({ block: "nearest" });
@@ -39,16 +60,10 @@ export function pickFolder(title, buttonTitle, start, excluded, run) {
         folder = id;
         let path = [];
         try {
-            // Sorting by type lists folders first.
-            const [response, found] = await Promise.all([
-                api("GET", `folders/${id}/contents?sort=type&limit=1000`),
-                pathTo(id),
-            ]);
+            const [items, found] = await contentsOf(id);
             if (folder !== id) return;
             path = found;
-            folders = response.items.filter((item) =>
-                item.type === "folder" && !excluded.has(item.file_id)
-            );
+            folders = items.filter((item) => item.type === "folder" && !excluded.has(item.file_id));
             list.replaceChildren(...folders.map((item, index) =>
                 h(
                     "div.option",
@@ -57,7 +72,7 @@ export function pickFolder(title, buttonTitle, start, excluded, run) {
                         id: `folder-${index}`,
                         onclick: () => open(item.file_id),
                     },
-                    icon("folder"),
+                    icon(item === shared ? "people" : "folder"),
                     item.name,
                     icon("right"),
                 )

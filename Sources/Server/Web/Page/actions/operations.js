@@ -1,17 +1,18 @@
 // Operations on files and folders. The page shows them optimistically, and rolls back with an error
 // message if the server rejects them.
-import { itemsText } from "../base/format.js";
+import { countText, itemsText } from "../base/format.js";
 import {
     insertItems,
     refreshFolders,
     removeFromListings,
     updateInListings,
 } from "../list/folder-cache.js";
-import { announce, showError, showUndoToast, trackPending } from "../base/toasts.js";
+import { announce, showError, showToast, showUndoToast, trackPending } from "../base/toasts.js";
 import { api } from "../api/client.js";
 import { state } from "../base/state.js";
 
 const concurrencyMax = 4;
+const progressMilliseconds = 2000;
 
 // Calls `send` for each item. Returns { done: [{ item, response }], failed: [{ item, error }] }.
 async function sendEach(items, send) {
@@ -44,11 +45,46 @@ function reportFailures(failed, verb) {
 
 // MARK: Moving
 
+// Sends a copy or a move, and returns the new item. A large one takes several requests, and a toast
+// shows its progress.
+async function transfer(verb, item, method, path, body) {
+    let response = await api(method, path, body);
+    if (!response?.token) return response;
+    const warn = (event) => event.preventDefault();
+    addEventListener("beforeunload", warn);
+    let [dismiss, shownAt] = [null, 0];
+    try {
+        while (response.token) {
+            if (Date.now() - shownAt > progressMilliseconds) {
+                const { items_done: done, items_total: total } = response;
+                const progress = done > 0
+                    ? ` ${done.toLocaleString()} of ${countText(total, "item")}`
+                    : "";
+                [dismiss, shownAt] = [showToast(`${verb} “${item.name}”…${progress}`), Date.now()];
+            }
+            response = await api("POST", "transfers/continue", { token: response.token });
+        }
+        return response.item;
+    } finally {
+        dismiss?.();
+        removeEventListener("beforeunload", warn);
+    }
+}
+
+// An item's ID begins with the ID of its drive.
+function isInSameDrive(item, folder) {
+    if (folder === "root") return item.owner_id === state.user?.user_id;
+    return item.file_id.split("-")[0] === folder.split("-")[0];
+}
+
 export async function moveItems(items, folder, folderName) {
     const moving = items.filter((item) =>
         item.parent_folder_id !== folder && item.file_id !== folder
     );
     if (moving.length === 0) return;
+    if (!moving.every((item) => isInSameDrive(item, folder))) {
+        return moveToAnotherDrive(moving, folder, folderName);
+    }
     const done = await sendMoves(moving, () => folder);
     if (done.length === 0) return;
     const origins = new Map(moving.map((item) => [item.file_id, item.parent_folder_id]));
@@ -56,6 +92,23 @@ export async function moveItems(items, folder, folderName) {
         `${itemsText(done)} moved to ${folderName}.`,
         () => sendMoves(done, (item) => origins.get(item.file_id)),
     );
+}
+
+// The items get new IDs there, so the move is neither shown in advance nor undone.
+async function moveToAnotherDrive(items, folder, folderName) {
+    const { done, failed } = await sendEach(
+        items,
+        (item) =>
+            transfer("Moving", item, "PATCH", `files/${item.file_id}`, {
+                parent_folder_id: folder,
+            }),
+    );
+    const moved = done.map(({ item }) => item);
+    removeFromListings(moved);
+    insertItems(done.map(({ response }) => response).filter(Boolean));
+    refreshFolders([folder]);
+    reportFailures(failed, "move");
+    if (moved.length > 0) showToast(`${itemsText(moved)} moved to ${folderName}.`);
 }
 
 async function sendMoves(items, folderOf) {
@@ -75,7 +128,10 @@ async function sendMoves(items, folderOf) {
 export async function copyItems(items, folder, folderName) {
     const { done, failed } = await sendEach(
         items,
-        (item) => api("POST", `files/${item.file_id}/copy`, { parent_folder_id: folder }),
+        (item) =>
+            transfer("Copying", item, "POST", `files/${item.file_id}/copy`, {
+                parent_folder_id: folder,
+            }),
     );
     reportFailures(failed, "copy");
     const copies = done.map(({ response }) => response);

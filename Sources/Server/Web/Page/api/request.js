@@ -35,7 +35,6 @@ const errorMessages = {
     unreachable: "Can't reach the server. Check your connection.",
     node_drained: "This server is out of service. Use another one, or try again later.",
     changed: "Someone else has changed this item. Reload it and try again.",
-    cross_drive: "Items can't be moved to another user's drive. Make a copy instead.",
     unauthorized: "Your session has expired. Log in again.",
     wrong_password: "Incorrect password. Try again.",
 };

@@ -4,11 +4,11 @@ import { h, icon, iconButton, replaceKeepingFocus } from "../base/dom.js";
 import { errorMessage } from "../api/request.js";
 import { defineCommands, run } from "../base/commands.js";
 import { countText, fullTimeText, kindOf, sizeText, timeText } from "../base/format.js";
-import { updateInListings } from "./folder-cache.js";
-import { announce, showError, showToast } from "../base/toasts.js";
 import { isSymbolicLink } from "./rows.js";
+import { versionsSection } from "./versions.js";
+import { announce, showError } from "../base/toasts.js";
 import { hasRoute } from "../api/routes.js";
-import { api, downloadURL } from "../api/client.js";
+import { api } from "../api/client.js";
 import { loadPreference, savePreference, state, update, watch } from "../base/state.js";
 
 const waitMilliseconds = 120; // avoids requests while the cursor moves quickly
@@ -101,7 +101,9 @@ async function loadDetails(id) {
     try {
         const item = await api("GET", `files/${id}`);
         const [versions, access, activity, comments] = await Promise.all([
-            item.type === "file" ? api("GET", `files/${id}/versions`) : null,
+            item.type === "file" && item.permissions.includes("write")
+                ? api("GET", `files/${id}/versions`)
+                : null,
             optional("GET shares", `shares?resource_id=${item.file_id}`),
             optional("GET files/{}/activity", `files/${id}/activity`),
             optional("GET files/{}/comments", `files/${id}/comments?limit=200`),
@@ -111,7 +113,7 @@ async function loadDetails(id) {
             access && accessSection(access),
             propertiesSection(item),
             descriptionSection(item),
-            versions && versionsSection(item, versions.versions),
+            versions && versionsSection(item, versions, () => showDetails(true)),
             comments && commentsSection(item, comments.items),
             activity?.items.length > 0 && activitySection(item, activity.items),
         ]);
@@ -173,62 +175,6 @@ function descriptionSection(item) {
         },
     });
     return h("section", {}, input);
-}
-
-function versionsSection(item, versions) {
-    const restore = async (version) => {
-        try {
-            const restored = await api(
-                "POST",
-                `files/${item.file_id}/versions/${version.version_id}/restore`,
-            );
-            updateInListings(item.file_id, restored);
-            showDetails(true);
-            showToast(
-                `“${item.name}” restored to the version from ${fullTimeText(version.modified_at)}.`,
-            );
-        } catch (error) {
-            showError("Couldn't restore this version.", error);
-        }
-    };
-    return h(
-        "section",
-        {},
-        h("h3", {}, "Version history"),
-        h(
-            "ul.versions",
-            {},
-            versions.map((version, index) =>
-                h(
-                    "li",
-                    {},
-                    h(
-                        "span",
-                        { title: fullTimeText(version.modified_at) },
-                        timeText(version.modified_at),
-                    ),
-                    h(
-                        "span.hint",
-                        {},
-                        index === 0
-                            ? `${sizeText(version.size)}, current version`
-                            : sizeText(version.size),
-                    ),
-                    index > 0 && iconButton(
-                        "undo",
-                        `Restore version from ${fullTimeText(version.modified_at)}`,
-                        () => restore(version),
-                    ),
-                    h("a.icon-button", {
-                        href: downloadURL(item, version.version_id),
-                        download: item.name,
-                        title: "Download this version",
-                        "aria-label": `Download version from ${fullTimeText(version.modified_at)}`,
-                    }, icon("download")),
-                )
-            ),
-        ),
-    );
 }
 
 function commentsSection(item, comments) {

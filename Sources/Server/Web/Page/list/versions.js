@@ -1,0 +1,92 @@
+// The version history in the details pane.
+import { h, icon, iconButton } from "../base/dom.js";
+import { confirmAction } from "../base/dialogs.js";
+import { fullTimeText, sizeText, timeText } from "../base/format.js";
+import { updateInListings } from "./folder-cache.js";
+import { announce, showError, showToast } from "../base/toasts.js";
+import { api, downloadURL } from "../api/client.js";
+import { state } from "../base/state.js";
+
+// `page` is the first page of the file's versions. `reload` shows the pane again after a change.
+export function versionsSection(item, page, reload) {
+    const list = h("ul.versions", {});
+    let cursor = null;
+    const older = h("button.command", {
+        type: "button",
+        onclick: async () => {
+            older.disabled = true;
+            try {
+                const query = `cursor=${encodeURIComponent(cursor)}`;
+                append(await api("GET", `files/${item.file_id}/versions?${query}`));
+            } catch (error) {
+                showError("Couldn't load older versions.", error);
+            }
+            older.disabled = false;
+        },
+    }, "Show older versions");
+    const append = (next) => {
+        list.append(...next.items.map((version) => versionRow(item, version, reload)));
+        cursor = next.cursor;
+        if (!cursor) older.remove();
+    };
+    const section = h("section", {}, h("h3", {}, "Version history"), list, older);
+    append(page);
+    return section;
+}
+
+function versionRow(item, version, reload) {
+    const path = `files/${item.file_id}/versions/${version.version_id}`;
+    const time = fullTimeText(version.modified_at);
+    const isCurrent = Number(version.version_id) >= item.version;
+    const isOwner = item.permissions.includes("owner");
+    const restore = async () => {
+        try {
+            updateInListings(item.file_id, await api("POST", `${path}/restore`));
+            reload();
+            showToast(`“${item.name}” restored to the version from ${time}.`);
+        } catch (error) {
+            showError("Couldn't restore this version.", error);
+        }
+    };
+    const toggleKept = async () => {
+        try {
+            await api("PATCH", path, { keep_forever: !version.keep_forever });
+            reload();
+            announce(version.keep_forever ? "This version can expire." : "Kept forever.");
+        } catch (error) {
+            showError("Couldn't change this version.", error);
+        }
+    };
+    const remove = () =>
+        confirmAction(
+            "Delete version?",
+            `The version from ${time} will be deleted forever. This can't be undone.`,
+            "Delete forever",
+            async () => {
+                await api("DELETE", path);
+                reload();
+            },
+        );
+    const keepButton = iconButton("pin", `Keep version from ${time} forever`, toggleKept);
+    keepButton.setAttribute("aria-pressed", String(version.keep_forever));
+    const notes = [
+        sizeText(version.size),
+        isCurrent && "current version",
+        version.keep_forever && "kept forever",
+    ];
+    return h(
+        "li",
+        {},
+        h("span", { title: time }, timeText(version.modified_at)),
+        h("span.hint", {}, notes.filter(Boolean).join(", ")),
+        !state.access && (isOwner || !version.keep_forever) && keepButton,
+        !isCurrent && iconButton("undo", `Restore version from ${time}`, restore),
+        !isCurrent && isOwner && iconButton("trash", `Delete version from ${time}`, remove),
+        h("a.icon-button", {
+            href: downloadURL(item, version.version_id),
+            download: item.name,
+            title: "Download this version",
+            "aria-label": `Download version from ${time}`,
+        }, icon("download")),
+    );
+}

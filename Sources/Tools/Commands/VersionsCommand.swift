@@ -1,0 +1,66 @@
+internal import APIModel
+internal import Client
+internal import CommandLine
+internal import JSON
+internal import World
+
+/// `cairn versions`.
+enum VersionsCommand {
+    private static let restore = version("restore", "Restore this version as the current one.")
+    private static let keep = version("keep", "Keep this version forever.")
+    private static let unkeep = version("unkeep", "Let this version expire again.")
+    private static let delete = version("delete", "Delete this version permanently.")
+
+    private static func version(_ name: String, _ help: String) -> Key<Int?> {
+        Key(optional: name, .integer(1...Int.max), help: help, reach: .flag)
+    }
+
+    static let command = Command(
+        "versions", summary: "List, restore, keep or delete the versions of a file.",
+        discussion: "The column `quota` shows the bytes that earlier versions don't hold already. "
+            + "Only an owner may delete a version, or let a kept one expire.",
+        examples: [Example("cairn versions plan.txt --keep 3", "Version 3 never expires.")],
+        arguments: [FileCommands.one],
+        sections: [
+            HelpSection("Options", [restore, keep, unkeep, delete]), FileCommands.connection,
+        ], action: CommandAction { try run($0) })
+
+    private static func run(_ settings: Settings) throws {
+        guard [restore, keep, unkeep, delete].count(where: { settings[$0] != nil }) <= 1 else {
+            throw FileCommandError("use only one of --restore, --keep, --unkeep and --delete")
+        }
+        let client = try APIClient(FileCommands.login(settings))
+        client.refreshGateways()
+        let path = settings[FileCommands.one]
+        try FileCommandError.cannot("access the versions of \"\(path)\"") {
+            let file = try client.item(at: path).id
+            if let number = settings[restore] {
+                let request = API.RestoreVersion { ($0.file, $0.version) = (file, "\(number)") }
+                return settings.say("", try client.call(request).json)
+            }
+            if let number = settings[keep] ?? settings[unkeep] {
+                try client.call(
+                    API.UpdateVersion {
+                        ($0.file, $0.version) = (file, "\(number)")
+                        $0.isKept = settings[keep] != nil
+                    })
+            } else if let number = settings[delete] {
+                try client.call(API.DeleteVersion { ($0.file, $0.version) = (file, "\(number)") })
+            } else {
+                return list(try client.versions(ofFile: file), settings)
+            }
+            settings.say("", object([("done", .boolean(true))]))
+        }
+    }
+
+    private static func list(_ versions: [API.Version], _ settings: Settings) {
+        var table = Table(["version", "size", "quota", "modified", "kept"])
+        for version in versions {
+            table.add([
+                version.id, shortByteCount(version.size), shortByteCount(version.quotaUsed),
+                secondsText(version.saved.preciseText), version.isKept ? "forever" : "",
+            ])
+        }
+        settings.say(table.text, object([("versions", array(versions.map(\.json)))]))
+    }
+}

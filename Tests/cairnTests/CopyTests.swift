@@ -1,0 +1,203 @@
+import APIModel
+import Client
+import JSON
+import TestSupport
+import Testing
+
+/// Copies and moves within and between drives, and the quota of versions. One server serves all
+/// checks.
+@Suite(.ownThread) struct CopyTests {
+    @Test func `copies and moves of any size lose nothing, and versions cost their new bytes`()
+        throws
+    {
+        try withFolder { folder in
+            let server = try RunningServer(folder: folder)
+            let users = try Users(
+                anna: TestUser("anna", of: server), bob: TestUser("bob", of: server), server: server
+            )
+            try checkVersions(users, in: folder)
+            try checkSmallTransfers(users)
+            try checkLargeTransfers(users)
+            #expect(server.stop() == 0)
+        }
+    }
+
+    private struct Users {
+        let anna: TestUser
+        let bob: TestUser
+        let server: RunningServer
+
+        func setQuota(of name: String, _ quota: String) throws {
+            try #require(try server.cairn("admin", "user", "set", name, "--quota", quota).code == 0)
+        }
+    }
+
+    private func checkVersions(_ users: Users, in folder: String) throws {
+        let (anna, client) = (users.anna, try users.anna.client())
+        let shell = try ShellFolder(in: folder, variables: ["HOME": anna.home])
+        func run(_ script: String) throws {
+            let run = try shell.run("set -e; " + script)
+            #expect(run.code == 0, "\(script): \(run.talk)")
+        }
+        try run("head -c 40000000 /dev/urandom > big; echo text > small; cairn put big small /")
+        try users.setQuota(of: "anna", "40MB")
+        try run("touch -d tomorrow big small; cairn put big small /")
+        #expect(try client.usage("used") == 40_000_005)
+        #expect(try client.usage("metadata") > 0)
+        let edit = "echo edit | dd of=big conv=notrunc; touch -d '2 days' big; cairn put big /"
+        #expect(try shell.run(edit).talk.contains("quota"))
+        try users.setQuota(of: "anna", "45MB")
+        try run(edit)
+        #expect(try client.usage("used") == 40_000_005 + (4 << 20))
+
+        let file = try client.item(at: "big").id
+        let edited = try #require(try client.versions(ofFile: file).first).id
+        try run("cairn versions big --restore 1; cairn versions big --keep 1")
+        #expect(try client.usage("used") == 40_000_005 + (4 << 20))
+        #expect(try anna.cairn("versions", "big").output.contains("forever"))
+        try run("cairn versions big --delete \(edited); cairn versions big --unkeep 1")
+        #expect(try client.usage("used") == 40_000_005)
+        #expect(try client.versions(ofFile: file).allSatisfy { !$0.isKept && $0.id != edited })
+        let wrong = refusal {
+            try client.call(API.RestoreVersion { ($0.file, $0.version) = (file, "v1") })
+        }
+        #expect(wrong?.status == 404 && wrong?.description.contains("v1 is not a version") == true)
+        try users.setQuota(of: "anna", "1GB")
+    }
+
+    private func checkSmallTransfers(_ users: Users) throws {
+        let (anna, bob) = (try users.anna.client(), try users.bob.client())
+        let team = try anna.makeFolders(at: "team").id
+        let docs = try anna.makeFolders(at: "team/docs").id
+        let note = try anna.put("note", Array("hello".utf8), in: docs)
+        _ = try anna.put("photo", [UInt8](repeating: 7, count: 100_000), in: docs)
+        let secret = try anna.put("secret", [1], in: docs)
+        try anna.call(API.UpdateItem { ($0.id, $0.tags) = (note, ["red"]) })
+        #expect(try users.anna.cairn("mv", "big", "team/docs").code == 0)
+        #expect(refusal { try bob.call(API.CopyItem { $0.item = docs }) }?.status == 404)
+        try anna.share(team, "read")
+        #expect(refusal { try bob.call(move(docs, to: "root")) }?.status == 403)
+        try anna.share(team, "write")
+        try anna.share(secret, "none")
+
+        try users.setQuota(of: "bob", "1MB")
+        #expect(refusal { try bob.call(API.CopyItem { $0.item = docs }) }?.code == "quota_exceeded")
+        try users.setQuota(of: "bob", "1GB")
+        #expect(refusal { try bob.call(move(docs, to: "root")) }?.code == "hidden_items")
+        #expect(try bob.names(in: "/").isEmpty)
+        #expect(try bob.complete(API.CopyItem { $0.item = docs }) { _ in }?.name == "docs")
+        #expect(try bob.names(in: "docs") == ["big", "note", "photo"])
+        for name in ["big", "note", "photo"] {
+            #expect(try bob.content("docs/\(name)") == anna.content("team/docs/\(name)"), "\(name)")
+        }
+        #expect(try bob.usage("reserved") == 0)
+
+        // A retry gets the moved file, although its original is in the trash by then.
+        let moved = try bob.call(move(note, to: "root"), key: "note")
+        #expect(try bob.call(move(note, to: "root"), key: "note").id == moved.id)
+        #expect(try moved.tags == ["red"] && anna.itemIfExists(at: "team/docs/note") == nil)
+        let back = try users.bob.cairn("mv", "docs", "id:\(team)/from bob")
+        #expect(back.code == 0, "\(back.talk)")
+        #expect(try anna.names(in: "team/from bob") == ["big", "note", "photo"])
+        #expect(try bob.names(in: "/") == ["note"])
+    }
+
+    private func checkLargeTransfers(_ users: Users) throws {
+        let (anna, bob) = (try users.anna.client(), try users.bob.client())
+        let tree = try anna.makeFolders(at: "team/tree").id
+        let first = try anna.makeFolders(at: "team/tree/part").id
+        for number in 0..<110 { _ = try anna.put("f\(number)", [UInt8(number)], in: first) }
+        for _ in 1..<20 { try anna.call(API.CopyItem { ($0.item, $0.parent) = (first, tree) }) }
+        let count = 20 * 111
+
+        // Within a drive, the command line continues the copy by itself.
+        let copied = try users.anna.cairn("cp", "team/tree", "copy")
+        #expect(copied.code == 0, "\(copied.talk)")
+        #expect(try anna.count(below: "copy") == count)
+
+        // A file that was copied already is edited during the move, so the original stays.
+        var token = try bob.interrupted(move(tree, to: "root"), key: "edited")
+        #expect(refusal { try anna.finish(token) }?.code == "token_invalid")
+        for part in try anna.names(in: "team/tree") {
+            _ = try anna.put("f0", [9, 9], in: anna.item(at: "team/tree/\(part)").id)
+        }
+        #expect(refusal { try bob.finish(token) }?.code == "transfer_incomplete")
+        #expect(try anna.count(below: "team/tree") == count)
+        #expect(try users.bob.cairn("rm", "tree").code == 0)
+
+        // The quota interrupts the move. It continues with the same key, and with an old token.
+        token = try bob.interrupted(move(tree, to: "root"), key: "whole")
+        try users.setQuota(of: "bob", "1kB")
+        #expect(refusal { try bob.finish(token) }?.code == "quota_exceeded")
+        try users.setQuota(of: "bob", "1GB")
+        _ = try bob.interrupted(move(tree, to: "root"), key: "whole")
+        let moved = try bob.finish(token)
+        #expect(try bob.finish(token)?.id == moved?.id)
+        #expect(try bob.names(in: "/") == ["note", "tree"] && bob.count(below: "tree") == count)
+        #expect(try bob.content("tree/part/f0") == [9, 9])
+        #expect(try anna.itemIfExists(at: "team/tree") == nil)
+    }
+
+    private func move(_ item: String, to folder: String) -> API.UpdateItem {
+        API.UpdateItem { ($0.id, $0.parent) = (item, folder) }
+    }
+
+    private func refusal(_ body: () throws -> some Any) -> APIClient.Refused? {
+        do { _ = try body() } catch { return error as? APIClient.Refused }
+        return nil
+    }
+}
+
+extension APIClient {
+    fileprivate func put(_ name: String, _ bytes: [UInt8], in folder: String) throws -> String {
+        let response = try send("PUT", "folders/\(folder)/files/\(name)", .bytes(bytes))
+        return try #require(try Self.value(of: response)["id"]?.string)
+    }
+
+    fileprivate func share(_ item: String, _ permission: String) throws {
+        let body = #"{"resource_id":"\#(item)","share_with":["bob"],"permission":"\#(permission)"}"#
+        try #require(try status("POST", "shares", body) < 300)
+    }
+
+    fileprivate func usage(_ name: String) throws -> Int {
+        try #require(try Self.value(of: send("GET", "me"))["quota"]?[name]?.integer)
+    }
+
+    fileprivate func content(_ path: String) throws -> [UInt8] {
+        var bytes: [UInt8] = []
+        _ = try send("GET", "files/\(item(at: path).id)/download") {
+            bytes += $0
+            return true
+        }
+        return bytes
+    }
+
+    fileprivate func names(in path: String) throws -> [String] {
+        try items(in: item(at: path)).map(\.name)
+    }
+
+    /// Counts the subfolders of a folder, and their children.
+    fileprivate func count(below path: String) throws -> Int {
+        let id = try item(at: path).id
+        return try list(API.ListFolder { $0.id = id }).reduce(0) { $0 + 1 + ($1.childCount ?? 0) }
+    }
+
+    /// Runs a transfer until its first files are copied, and returns its token.
+    fileprivate func interrupted(_ operation: some APIOperation, key: String) throws -> String {
+        let response = try send(operation, key: key)
+        try #require(response.status == 202)
+        var transfer = try API.Transfer(json: Self.value(of: response), .ignore)
+        while transfer.itemCount < 100, let token = transfer.token {
+            transfer = try call(API.ContinueTransfer { $0.token = token })
+        }
+        return try #require(transfer.token)
+    }
+
+    fileprivate func finish(_ first: String) throws -> API.Item? {
+        var transfer = API.Transfer { $0.token = first }
+        while let token = transfer.token {
+            transfer = try call(API.ContinueTransfer { $0.token = token })
+        }
+        return transfer.item
+    }
+}
