@@ -60,7 +60,7 @@ extension API {
             .optional("blur_hash", \.blurHash, "A placeholder for an image: https://blurha.sh"),
             .required("is_shared", \.isShared, "Whether the item has shares of its own."),
             .required("starred", \.isStarred), .required("comment_count", \.commentCount),
-            .optional("path", \.path), .optional("trashed_at", \.trashed),
+            .optional("path", \.path, "From the topmost folder that you can see, with the name."), .optional("trashed_at", \.trashed),
             .optional("trashed_from", \.trashedFrom, "The folder that the item was in."),
             .optional("is_conflict", \.isConflict, "Set if a save made a conflicted copy."),
             .optional("description", \.description), .optional("tags", \.tags),

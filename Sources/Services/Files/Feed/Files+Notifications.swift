@@ -52,8 +52,9 @@ extension Files {
         )
     }
 
-    /// Marks the notification and all earlier ones.
+    /// Marks the notification and all earlier ones. The id `0` comes before the first.
     package func markNotificationsRead(upTo id: String, for caller: Caller) async throws {
+        if id == "0" { return }
         let numbers = try withoutEpoch(id).split(separator: "-").map { UInt64($0) }
         guard numbers.count == 2, let last = numbers[0], let time = numbers[1] else {
             throw DriveError(code: .cursorInvalid)

@@ -53,7 +53,8 @@ package struct Item: Sendable {
     /// Set if the item is directly in the trash.
     package let trashed: (time: WallTime, from: ItemID)?
     package internal(set) var isStarred = false
-    /// In search results: the path from the topmost folder that the caller can see.
+    /// In search results: the path from the topmost folder that the caller can see, ending in the
+    /// item's name.
     package internal(set) var path: String?
     package internal(set) var details: Details?
     /// The folders above the item that the caller can see, from the top. Nil unless requested.

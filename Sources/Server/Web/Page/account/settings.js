@@ -203,7 +203,13 @@ customElements.define(
                         "div",
                         {},
                         h("p", {}, device.device_name),
-                        h("p.hint", {}, `Last active ${timeText(device.last_seen_at)}`),
+                        h(
+                            "p.hint",
+                            {},
+                            device.last_sync_at
+                                ? `Last synced ${timeText(device.last_sync_at)}`
+                                : `Linked ${timeText(device.last_seen_at)}, never synced`,
+                        ),
                     ),
                     h("button.command", {
                         type: "button",

@@ -9,15 +9,17 @@ import { state, watch } from "../base/state.js";
 
 const retrySecondsMax = 30;
 let liveSocket = null;
-let liveDrive = null; // the drive part of an item ID; "" is the user's own drive
+let liveDrive = null; // the drive part of an item ID; "" is the user's drive with all shared items
+let isFeedPartial = false; // too many drives are shared with the user for one feed
 let changesCursor = null;
 let retrySeconds = 1;
 let userTimer = 0;
 
-// Subscribes to changes in the drive of the current folder.
+// Subscribes to a feed that covers the current folder.
 export async function followPlace() {
     const id = state.place.id ?? "root";
-    const drive = await isOwn(id).catch(() => true) ? "" : id.split("-")[0];
+    const isCovered = !isFeedPartial || await isOwn(id).catch(() => true);
+    const drive = isCovered ? "" : id.split("-")[0];
     if (drive === liveDrive && liveSocket) return;
     liveDrive = drive;
     liveSocket?.close();
@@ -83,16 +85,23 @@ async function fetchChanges() {
         isBehind = true;
         return;
     }
+    if (response.is_partial && !isFeedPartial) {
+        isFeedPartial = true;
+        await followPlace();
+        if (socket !== liveSocket) return;
+    }
     const isFirst = changesCursor === null;
     changesCursor = response.cursor;
     if (isFirst) return state.listing?.refresh();
     if (response.has_more) isBehind = true;
     const { changes } = response;
-    const gone = changes.filter(({ type }) => type === "trashed" || type === "deleted");
+    const gone = changes.filter(({ type }) => type === "delete");
     if (state.place.kind !== "trash") removeFromListings(gone);
     const changed = new Set(changes.map((change) => change.file_id));
     const isShown = state.listing?.items.some((item) => changed.has(item.file_id));
-    if (isShown || state.place.kind !== "folder") state.listing?.refresh();
+    // The open folder may have been shared or revoked.
+    const isAffected = changed.has(state.place.id) || changes.some(({ type }) => type === "rescan");
+    if (isShown || isAffected || state.place.kind !== "folder") state.listing?.refresh();
     else refreshFolders(new Set(changes.map((change) => change.parent_folder_id).filter(Boolean)));
 }
 

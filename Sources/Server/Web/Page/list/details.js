@@ -26,15 +26,14 @@ const typeNames = {
 };
 // Each verb is followed by the affected item.
 const activityNames = {
-    created: "created",
-    moved: "moved",
-    content: "uploaded a new version of",
-    details: "edited the details of",
-    trashed: "trashed",
-    restored: "restored",
-    deleted: "permanently deleted",
-    access: "changed sharing for",
-    commented: "commented on",
+    create: "created",
+    move: "moved",
+    update: "uploaded a new version of",
+    metadata: "edited the details of",
+    delete: "permanently deleted",
+    restore: "restored",
+    share: "changed sharing for",
+    comment: "commented on",
 };
 
 let shownID = null;
@@ -237,9 +236,9 @@ function activitySection(item, entries) {
                     "li.hint",
                     {},
                     `${entry.user_id === state.user?.user_id ? "You" : entry.user_name} ${
-                        activityNames[entry.type] ?? "changed"
+                        entry.is_trashed ? "trashed" : activityNames[entry.type] ?? "changed"
                     } ${entry.file_id === item.file_id ? "this item" : `“${entry.name}”`}, ${
-                        timeText(entry.time)
+                        timeText(entry.timestamp)
                     }`,
                 )
             ),

@@ -20,7 +20,9 @@ export function listingOf(place) {
         const kind = placeKinds[place.kind];
         const path = kind.path(place);
         const load = async (query) => {
-            const response = await api("GET", `${path}${path.includes("?") ? "&" : "?"}${query}`);
+            const url = `${path}${path.includes("?") ? "&" : "?"}${query}`;
+            const spansDrives = place.kind === "search" || place.kind === "starred";
+            const response = await (spansDrives ? loadFullPage(url) : api("GET", url));
             if (place.kind === "trash" && !response.has_more) {
                 response.items = response.items.concat(await sharedTrash());
             }
@@ -30,7 +32,6 @@ export function listingOf(place) {
             }
             const items = response.items ?? response.results;
             items.forEach(cacheFolder);
-            if (place.kind === "starred") { for (const item of items) item.starred = true; }
             if (place.id === "root") {
                 rootID ??= items[0]?.parent_folder_id ?? (await api("GET", "files/root")).file_id;
             }
@@ -60,6 +61,22 @@ async function sharedTrash() {
         position = page.cursor ? `&cursor=${encodeURIComponent(page.cursor)}` : null;
     }
     return items;
+}
+
+// The server may end a page early, but a listing expects all pages except the last to be full.
+async function loadFullPage(url) {
+    const [path, queryText] = url.split("?");
+    const query = new URLSearchParams(queryText);
+    const limit = Number(query.get("limit"));
+    let response = await api("GET", url);
+    const key = response.results ? "results" : "items";
+    while (response.has_more && response[key].length < limit) {
+        query.set("cursor", response.cursor);
+        query.set("limit", limit - response[key].length);
+        const next = await api("GET", `${path}?${query}`);
+        response = { ...next, [key]: [...response[key], ...next[key]] };
+    }
+    return response;
 }
 
 // MARK: View preferences per folder

@@ -87,8 +87,12 @@ function subtitle(item) {
     }
     if (item.isInOwnersTrash) return h("span.path", {}, `Owned by ${item.owner_name}`);
     if (item.shared_by) return h("span.path.shared-with", {}, `Shared by ${item.shared_by}`);
-    return item.path &&
-        h("span.path", {}, item.path.split("/").filter(Boolean).join(" / ") || "Files");
+    if (!item.path) return null;
+    const folders = item.path.split("/").slice(1, -1);
+    if (item.owner_id === state.user?.user_id) {
+        return h("span.path", {}, folders.join(" / ") || "Files");
+    }
+    return h("span.path", {}, [`Shared by ${item.owner_name}`, ...folders].join(" / "));
 }
 
 export function listRow(item, index, isSelected, time) {

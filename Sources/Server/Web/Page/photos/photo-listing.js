@@ -119,7 +119,7 @@ export class PhotoListing extends Listing {
 }
 
 function firstPage(kind) {
-    return `type=${kind}&limit=1000`;
+    return `type=${kind}&owner=me&limit=1000`;
 }
 
 function idOf(item) {
