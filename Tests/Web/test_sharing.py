@@ -165,3 +165,17 @@ def test_shared_by_me_lists_shares_and_removes_them(open_page, anna, bob, folder
     expect(page.get_by_text("Only you have access.")).to_be_visible()
     page.keyboard.press("Escape")
     expect(row(page, name)).to_have_count(0)
+
+
+def test_a_search_finds_shared_files_until_the_share_is_revoked(open_page, anna, bob, folder):
+    shared = anna.create_folder("Minutes", folder)
+    name = f"agenda{shared.split('-')[1]}.txt"
+    anna.put(shared, name, b"x")
+    page = open_page(f"/drive/search?q={name}", user=bob)
+    expect(page.get_by_text("No results")).to_be_visible()
+    page.wait_for_load_state("networkidle")
+    anna.api("POST", "shares", {"resource_id": shared, "share_with": [bob.name]})
+    expect(row(page, name)).to_contain_text("Minutes")
+    share = next(share for share in anna.api("GET", f"shares?resource_id={shared}")["items"] if share.get("name") == bob.name)
+    anna.api("DELETE", f"shares/{share['share_id']}")
+    expect(row(page, name)).to_have_count(0)

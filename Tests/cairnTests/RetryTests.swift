@@ -362,16 +362,18 @@ import Testing
                 body: String(decoding: response.body, as: UTF8.self))
         }
 
-        /// Every change of a file, comment or share moves the drive's cursor.
+        /// Every change of a file, comment or share is the drive's latest activity.
         func state() throws -> [String] {
             try [
-                "sync/changes", "me", "me/tokens", "devices", "notifications", "admin/users",
+                "activity?limit=1", "me", "me/tokens", "devices", "notifications", "admin/users",
                 "admin/groups", "admin/domains",
             ].map { path in
                 let answer = try send("GET " + path)
                 #expect(answer.status == 200, "\(path): \(answer)")
                 // These values decrease in the background, some time after a file is deleted.
                 return answer.body.replacing(/"(used|file_count)":\d+/, with: "")
+                    // Sealing makes each cursor different.
+                    .replacing(/"(sync_)?cursor":"[^"]*"/, with: "")
             }
         }
 

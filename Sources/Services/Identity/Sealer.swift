@@ -47,6 +47,12 @@ package struct Sealer: Sendable {
         return bytes
     }
 
+    /// Tells this key from others, and reveals nothing about it.
+    package var fingerprint: UInt64 {
+        let digest = code(of: [Array("fingerprint".utf8)])
+        return (0..<8).reduce(0) { $0 << 8 | UInt64(digest.bytes[$1]) }
+    }
+
     /// Authenticates a list of byte strings without encrypting them.
     func code(of parts: [[UInt8]]) -> Digest {
         let bytes = lengthPrefixed(parts)

@@ -106,28 +106,35 @@ extension Files {
     /// `drive` is nil for the feed that includes shared content.
     func text(of cursor: FeedCursor, drive: DriveID?, for caller: Caller) async throws -> String {
         let sealed = try await self.cursor(at: cursor.bytes, in: Self.feedScope(drive, caller))
-        return withEpoch(sealed ?? "")
+        return try await withHistory(sealed ?? "")
     }
 
     func feedCursor(_ text: String, drive: DriveID?, for caller: Caller) async throws -> FeedCursor
     {
         try FeedCursor(
-            await position(of: withoutEpoch(text), in: Self.feedScope(drive, caller)) ?? [])
+            await position(of: withoutHistory(text), in: Self.feedScope(drive, caller)) ?? [])
     }
 
     private static func feedScope(_ drive: DriveID?, _ caller: Caller) -> CursorScope {
         CursorScope("changes", [drive?.description ?? "all"], for: caller)
     }
 
-    /// The epoch stays outside the seal, because a restored cluster may have another key.
-    func withEpoch(_ text: String) -> String { "\(String(epoch, radix: 16)).\(text)" }
+    /// Names the cluster's history. A restore renews the epoch, and a rollback may lose the key of the
+    /// seals. Both must give `rewound`, so the name stays outside the seal.
+    private func history() async throws -> UInt64 {
+        try await authenticator.sealer().fingerprint ^ epoch
+    }
 
-    func withoutEpoch(_ text: String) throws -> String {
+    func withHistory(_ text: String) async throws -> String {
+        "\(String(try await history(), radix: 16)).\(text)"
+    }
+
+    func withoutHistory(_ text: String) async throws -> String {
         let parts = text.split(separator: ".")
         guard parts.count == 2, let written = UInt64(parts[0], radix: 16) else {
             throw DriveError(code: .cursorInvalid)
         }
-        guard written == epoch else { throw DriveError(code: .rewound) }
+        guard try await history() == written else { throw DriveError(code: .rewound) }
         return String(parts[1])
     }
 }

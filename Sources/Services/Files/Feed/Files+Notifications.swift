@@ -39,7 +39,7 @@ extension Files {
             elements.append(
                 UserNotification(
                     // The id tells histories apart as a feed's cursor does.
-                    id: withEpoch("\(notice.sequence)-\(row.time)"),
+                    id: try await withHistory("\(notice.sequence)-\(row.time)"),
                     kind: UserNotification.Kind(row.kind),
                     time: WallTime(stored: row.time), isRead: notice.sequence <= found.seen,
                     user: row.user.map { AccountID(rawValue: $0) },
@@ -55,7 +55,7 @@ extension Files {
     /// Marks the notification and all earlier ones. The id `0` comes before the first.
     package func markNotificationsRead(upTo id: String, for caller: Caller) async throws {
         if id == "0" { return }
-        let numbers = try withoutEpoch(id).split(separator: "-").map { UInt64($0) }
+        let numbers = try await withoutHistory(id).split(separator: "-").map { UInt64($0) }
         guard numbers.count == 2, let last = numbers[0], let time = numbers[1] else {
             throw DriveError(code: .cursorInvalid)
         }

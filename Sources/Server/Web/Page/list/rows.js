@@ -3,6 +3,7 @@ import { accessText } from "../sharing/access.js";
 import { h, icon } from "../base/dom.js";
 import { countText, dayText, extensionOf, fullTimeText, isSameDay } from "../base/format.js";
 import { kindOf, sizeText, timeText } from "../base/format.js";
+import { state } from "../base/state.js";
 import { queueThumbnail } from "../photos/thumbnails.js";
 import { downloadURL, thumbnailURL } from "../api/client.js";
 
