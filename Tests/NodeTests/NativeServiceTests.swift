@@ -4,6 +4,7 @@ import Journal
 import Platform
 import Raft
 import Schema
+import Synchronization
 import Telemetry
 import TestSupport
 import Testing
@@ -14,7 +15,7 @@ import World
 
 /// Tests for the service that native clients and joining nodes connect to.
 @Suite struct NativeServiceTests {
-    @Test func `unauthenticated requests are limited across all connections`() async throws {
+    @Test func `unauthenticated requests and connections are limited`() async throws {
         try await withFolder { path in
             let cluster = ClusterID(high: 1, low: 1)
             let now = SystemClock.shared.wallTime()
@@ -72,6 +73,14 @@ import World
             do { _ = try await answer } catch {
                 #expect("\(error)".contains("there is no cluster here yet"))
             }
+            // A new connection displaces the oldest one that has no account.
+            service.strangers.withLock { $0.countMax = 1 }
+            let first = service.strangers.withLock { $0.links }
+            let late = try ClusterClient([endpoint], token: token, timeout: .seconds(60), on: loop)
+            _ = try? await late.ask(.standing(ClientNodeStateQuery(node: 1)))
+            let second = service.strangers.withLock { $0.links }
+            #expect(first.count == 1 && second.count == 1 && first.first !== second.first)
+            await late.close()
             await client.close()
             service.stop()
             try await replicas.stop()

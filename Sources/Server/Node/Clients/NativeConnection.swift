@@ -58,7 +58,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
         service.closed(self)
     }
 
-    /// Closes the connection because its credentials are no longer valid. Callable from any thread.
+    /// Closes the connection, such as when its credentials are revoked. Callable from any thread.
     func end() {
         loop.run { [self] in
             state = .over
@@ -117,7 +117,11 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
 
     private func accept(_ next: State) {
         state = next
-        if case .joining = next {} else { timer = nil }
+        if case .joining = next {
+        } else {
+            timer = nil
+            service.removeStranger(self)
+        }
         let record = service.record
         send(
             ClientHelloReply(

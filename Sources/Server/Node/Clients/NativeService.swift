@@ -22,6 +22,8 @@ package import World
 /// 4. An unauthenticated request may become a command of the control group, and continues after its
 ///    connection closes. So all connections together have at most `unauthenticatedRequestCountMax` of them
 ///    pending.
+/// 5. Connections without an account get at most half of all slots, and the oldest makes room for a
+///    new one. So strangers who hold connections open can't keep administrators out.
 package final class NativeService: Sendable {
     static let version: UInt32 = 1
     static let waitingMax = 4096
@@ -43,6 +45,8 @@ package final class NativeService: Sendable {
     /// The authenticated connections, including those checked only against this node's local data.
     private let links = Mutex<[ObjectIdentifier: (link: NativeConnection, secret: AccountSecret)]>(
         [:])
+    /// The connections without an account, oldest first, and their limit.
+    let strangers = Mutex<(links: [NativeConnection], countMax: Int)>(([], linkCountMax / 2))
     private let unauthenticatedRequestCount = Mutex(0)
 
     package init(
@@ -73,7 +77,8 @@ package final class NativeService: Sendable {
         settings.byteCountMessageMax = ClusterClient.byteCountMessageMax
         let listening = try network.listen(
             at: endpoint, settings: settings, on: loop,
-            accept: { [self] link in NativeConnection(self, link, on: loop) }, refused: refused)
+            accept: { [self] link in admit(NativeConnection(self, link, on: loop)) },
+            refused: refused)
         listener.withLock { $0 = listening }
         return listening.endpoint
     }
@@ -82,11 +87,24 @@ package final class NativeService: Sendable {
         listener.withLock { $0 }?.close()
     }
 
+    private func admit(_ link: NativeConnection) -> NativeConnection {
+        strangers.withLock { strangers in
+            strangers.links.append(link)
+            return strangers.links.count > strangers.countMax ? strangers.links.removeFirst() : nil
+        }?.end()
+        return link
+    }
+
+    func removeStranger(_ link: NativeConnection) {
+        strangers.withLock { $0.links.removeAll { $0 === link } }
+    }
+
     func opened(_ link: NativeConnection, by secret: AccountSecret) {
         links.withLock { $0[ObjectIdentifier(link)] = (link, secret) }
     }
 
     func closed(_ link: NativeConnection) {
+        removeStranger(link)
         _ = links.withLock { $0.removeValue(forKey: ObjectIdentifier(link)) }
     }
 
