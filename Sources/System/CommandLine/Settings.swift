@@ -55,6 +55,8 @@ package struct Settings: Sendable {
         existing(key.declaration).source
     }
 
+    var secretFlags: [String] { entries.filter(\.declaration.isSecret).map(\.declaration.flag) }
+
     private func existing(_ key: KeyDeclaration) -> Entry {
         guard let entry = entry(of: key.name) else {
             preconditionFailure("the command has no key \(key.name)")

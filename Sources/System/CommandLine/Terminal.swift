@@ -24,6 +24,7 @@ package enum Terminal {
     package static func start<Action>(_ program: Program<Action>) -> (Action, Settings) {
         switch program.interpret(environment) {
         case .action(let action, let settings):
+            hideValues(of: settings.secretFlags)
             for warning in settings.warnings { say("\(settings.command): warning: \(warning)\n") }
             return (action, settings)
         case .answer(let text):
@@ -32,6 +33,20 @@ package enum Terminal {
         case .refusal(let text):
             say(text)
             exit(.wrongUsage)
+        }
+    }
+
+    /// Overwrites the values of flags in the process's arguments, which every user of the machine can
+    /// read. They were visible since the start, so environment variables are still safer.
+    private static func hideValues(of flags: [String]) {
+        let arguments = CommandLine.arguments
+        for index in arguments.indices.dropFirst() {
+            let joined = flags.first { arguments[index].utf8.starts(with: ($0 + "=").utf8) }
+            guard joined != nil || flags.contains(arguments[index - 1]),
+                let text = unsafe CommandLine.unsafeArgv[index]
+            else { continue }
+            let start = joined.map { $0.utf8.count + 1 } ?? 0
+            unsafe (text + start).update(repeating: 0, count: unsafe strlen(text) - start)
         }
     }
 
