@@ -50,7 +50,7 @@ def test_two_factor_authentication_is_set_up_and_required_at_the_next_login(open
     page.get_by_role("button", name="Turn on").click()
     codes = page.locator(".codes")
     expect(codes).to_be_visible()
-    recovery_code = codes.inner_text().split()[0]
+    recovery_code, last_code = codes.inner_text().split()[:2]
     page.keyboard.press("Escape")
 
     guest = open_page(user=None)
@@ -66,6 +66,7 @@ def test_two_factor_authentication_is_set_up_and_required_at_the_next_login(open
 
     page.get_by_role("button", name="Turn off").click()
     page.get_by_role("dialog").get_by_label("Password").fill(cora.password)
+    page.get_by_role("dialog").get_by_label("Two-factor or recovery code").fill(last_code)
     page.get_by_role("dialog").get_by_role("button", name="Turn off").click()
     expect(page.get_by_role("button", name="Set up")).to_be_visible()
 
@@ -110,6 +111,27 @@ def test_an_invitation_lets_a_user_choose_a_name_and_a_password_once(open_page):
     guest.reload()
     expect(guest.get_by_label("Password")).to_be_visible()
     choose("the other one 8")
+
+
+def test_an_older_session_confirms_a_new_token_with_its_password(open_page):
+    user = User(f"emil-{uuid.uuid4().hex[:8]}")
+    page = open_page("/drive/settings", user=user, service_workers="block")
+
+    def answer_as_to_an_older_session(route):
+        if route.request.method != "POST" or "current_password" in route.request.post_data_json:
+            return route.continue_()
+        route.fulfill(status=403, json={"error": {"code": "confirmation_required", "message": "log in again"}})
+
+    page.route("**/api/v1/me/tokens", answer_as_to_an_older_session)
+    page.get_by_role("button", name="New token").click()
+    page.get_by_label("Token name").fill("Backup")
+    page.keyboard.press("Enter")
+    page.get_by_label("Your password").fill("not the password")
+    page.keyboard.press("Enter")
+    expect(page.get_by_text("Incorrect password")).to_be_visible()
+    page.get_by_label("Your password").fill(user.password)
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("heading", name="Your new token")).to_be_visible()
 
 
 def test_a_device_is_listed_and_unlinked(open_page, anna):

@@ -1,3 +1,4 @@
+internal import APIModel
 internal import Client
 internal import CommandLine
 internal import JSON
@@ -99,6 +100,7 @@ enum FileCommands {
         Command(
             "whoami", summary: "Show your account and its storage use.", sections: [connection],
             action: CommandAction { try TreeCommands($0).describeAccount() }),
+        APITokenCommands.command,
     ]
 
     private static let fileCommands: [Command<CommandAction>] = [
@@ -284,7 +286,7 @@ enum FileCommands {
 
     static func logOut(_ settings: Settings) throws {
         let login = try login(settings)
-        try APIClient(login).ask("POST", "logout")
+        try APIClient(login).call(API.LogOut())
         if login.name != nil { UserConfigFolder().removeLogin() }
         settings.say("Logged out.", object([("done", .boolean(true))]))
     }

@@ -1,3 +1,4 @@
+internal import APIModel
 internal import Accounts
 internal import Client
 internal import CommandLine
@@ -12,7 +13,7 @@ struct LoginCommand {
     private static let user = Key(
         optional: "user", .string, help: "Your username. Prompted for if omitted.",
         reach: .outsideFile)
-    private static let password = Key(
+    static let password = Key(
         optional: "password", .string, help: "Your password. Prompted for if omitted.",
         reach: .outsideFile, isSecret: true)
     private static let newPassword = Key(
@@ -20,7 +21,7 @@ struct LoginCommand {
         help:
             "The password to set with a login link or a temporary password; prompted for if absent.",
         reach: .outsideFile, isSecret: true)
-    private static let code = Key(
+    static let code = Key(
         optional: "code", .string,
         help: "A two-factor authentication code or a recovery code. Prompted for if needed.",
         reach: .flag)
@@ -71,12 +72,13 @@ struct LoginCommand {
         var login = Login(gateway: url, token: "", name: nil, authority: try authority())
         let client = try APIClient(login)
         let (user, password) = try credentials(client)
-        var fields = [
-            "name": user, "password": password, "client_name": "cairn on \(Self.hostName)",
-        ]
-        fields["new_password"] = settings[Self.newPassword]
-        fields["code"] = settings[Self.code]
-        guard let token = try send(fields, with: client)["token"]?.string else { throw notCairn }
+        var request = API.LogIn()
+        request.name = user
+        request.password = password
+        request.clientName = "cairn on \(Self.hostName)"
+        request.newPassword = settings[Self.newPassword]
+        request.code = settings[Self.code]
+        guard let token = try send(request, with: client).token else { throw notCairn }
         login.name = user
         login.token = token
         try login.write(to: UserConfigFolder())
@@ -111,29 +113,31 @@ struct LoginCommand {
         guard let link = LoginLink(code: linkCode) else {
             throw UsageError(description: "the login link is incomplete; copy it again")
         }
-        let account = try client.ask("POST", "login/link", object([("code", .string(linkCode))]))
-        guard let user = account["name"]?.string else { throw notCairn }
-        return (user, link.password)
+        return (try client.call(API.GetLoginLink { $0.code = linkCode }).name, link.password)
     }
 
     /// Sends the login request, and prompts for each further field that the server demands.
-    private func send(_ given: [String: String], with client: APIClient) throws -> JSONValue {
-        var fields = given
+    private func send(_ request: API.LogIn, with client: APIClient) throws -> API.Session {
+        var request = request
         while true {
             do {
-                return try client.ask("POST", "login", object(fields.map { ($0, .string($1)) }))
+                return try client.call(request)
             } catch let error as APIClient.Refused
-                where error.code == "code_required" && fields["code"] == nil
+                where error.code == "code_required" && request.code == nil
             {
-                fields["code"] = try Prompt.line(
-                    "Two-factor authentication code: ",
-                    orElse: "this account uses two-factor authentication; pass a code with --code")
+                request.code = try Self.promptForCode()
             } catch let error as APIClient.Refused
-                where error.code == "password_expired" && fields["new_password"] == nil
+                where error.code == "password_expired" && request.newPassword == nil
             {
-                fields["new_password"] = try promptForNewPassword()
+                request.newPassword = try promptForNewPassword()
             }
         }
+    }
+
+    static func promptForCode() throws -> String {
+        try Prompt.line(
+            "Two-factor authentication code: ",
+            orElse: "this account uses two-factor authentication; pass a code with --code")
     }
 
     private func promptForNewPassword() throws -> String {

@@ -36,13 +36,11 @@ struct TreeCommands {
     }
 
     func describeAccount() throws {
-        let me = try client.ask("GET", "me")
-        let (used, total) = (
-            me["quota"]?["used"]?.integer ?? 0, me["quota"]?["total"]?.integer ?? 0
-        )
+        let me = try client.call(API.GetMe())
+        let (used, total) = (me.quota?.used ?? 0, me.quota?.total ?? 0)
         settings.say(
-            "\(Terminal.escaped(me["name"]?.string ?? "?")): \(shortByteCount(used)) of \(shortByteCount(total)) used, in "
-                + "\(me["file_count"]?.integer ?? 0) files and folders", me)
+            "\(Terminal.escaped(me.name)): \(shortByteCount(used)) of \(shortByteCount(total)) "
+                + "used, in \(me.itemCount ?? 0) files and folders", me.json)
     }
 
     func makeFolders() throws {

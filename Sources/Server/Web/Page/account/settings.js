@@ -4,6 +4,7 @@ import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { timeText } from "../base/format.js";
 import { openAuditLog } from "../sharing/audit-log.js";
+import { codeField, sendConfirmed } from "./confirm.js";
 import { drawQRCode } from "./qr-code.js";
 
 const themeNames = { system: "System", light: "Light", dark: "Dark" };
@@ -82,6 +83,8 @@ customElements.define(
 
         #passwordSection() {
             const { api, showToast } = this.host;
+            // Only an older session of an account with a second factor needs a code.
+            const codeSlot = h("div", { hidden: true });
             const part = form(
                 [
                     field("Current password", {
@@ -94,11 +97,28 @@ customElements.define(
                         type: "password",
                         autocomplete: "new-password",
                     }),
+                    codeSlot,
+                    h(
+                        "label.check",
+                        {},
+                        h("input", { type: "checkbox", name: "revoke_tokens" }),
+                        "Also revoke my access tokens",
+                    ),
                 ],
                 "Change password",
                 async (values) => {
-                    await api("PUT", "me/password", values);
+                    const revokes = Boolean(values.revoke_tokens);
+                    try {
+                        await api("PUT", "me/password", { ...values, revoke_tokens: revokes });
+                    } catch (error) {
+                        if (error.code !== "code_required") throw error;
+                        codeSlot.replaceChildren(codeField());
+                        codeSlot.hidden = false;
+                        throw { message: "Enter your two-factor code as well." };
+                    }
                     part.reset();
+                    codeSlot.replaceChildren();
+                    codeSlot.hidden = true;
                     showToast("Password changed. Your other sessions were logged out.");
                     this.#load();
                 },
@@ -167,7 +187,7 @@ customElements.define(
         #removeSecondFactor() {
             openDialog("Turn off two-factor authentication", (close) =>
                 form(
-                    [currentPasswordField()],
+                    [currentPasswordField(), codeField()],
                     "Turn off",
                     async (values) => {
                         await this.host.api("POST", "me/two-factor/remove", values);
@@ -250,11 +270,12 @@ customElements.define(
         #row(item, isSession) {
             const notes = [
                 `Created ${timeText(item.created_at)}`,
+                item.address && `from ${item.address}`,
                 item.expires_at && `expires ${timeText(item.expires_at)}`,
                 item.is_read_only && "read-only",
             ];
             const revoke = async () => {
-                await this.host.api("DELETE", `me/tokens/${item.token_id}`);
+                await sendConfirmed(this.host.api, "DELETE", `me/tokens/${item.token_id}`);
                 this.host.showToast(`Access revoked for “${item.name}”.`);
                 this.#load();
             };
@@ -303,7 +324,7 @@ customElements.define(
                         if (!name.trim()) {
                             throw { message: "Enter a name for the token." };
                         }
-                        const { token } = await this.host.api("POST", "me/tokens", {
+                        const { token } = await sendConfirmed(this.host.api, "POST", "me/tokens", {
                             name: name.trim(),
                             is_read_only: Boolean(is_read_only),
                         });

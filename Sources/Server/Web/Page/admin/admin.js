@@ -1,6 +1,7 @@
 // The administration page: cluster status, users, groups, domains and public links. It is loaded on
 // demand. `host` is { api }.
 import { roleNames } from "../sharing/access.js";
+import { sendConfirmed } from "../account/confirm.js";
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog, promptForText } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
@@ -128,7 +129,8 @@ customElements.define(
             const items = [];
             let cursor = "";
             do {
-                const page = await this.host.api("GET", `admin/${name}?cursor=${cursor}`);
+                const query = cursor && `?cursor=${cursor}`;
+                const page = await this.host.api("GET", `admin/${name}${query}`);
                 items.push(...page.items);
                 cursor = page.cursor;
             } while (cursor && items.length < this.#rowCounts[name]);
@@ -327,10 +329,11 @@ customElements.define(
         #resetPassword(user) {
             confirmAction(
                 `Reset password for ${user.name}?`,
-                `The current password will stop working, and ${user.name} will be logged out everywhere. You'll get a link for setting a new password.`,
+                `The current password and all access tokens will stop working, and ${user.name} will be logged out everywhere. You'll get a link for setting a new password.`,
                 "Reset password",
                 async () => {
-                    const created = await this.host.api("PATCH", `admin/users/${user.user_id}`, {
+                    const path = `admin/users/${user.user_id}`;
+                    const created = await sendConfirmed(this.host.api, "PATCH", path, {
                         reset_password: true,
                     });
                     showLoginLink(user.name, created);

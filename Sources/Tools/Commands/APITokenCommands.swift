@@ -1,0 +1,100 @@
+internal import APIModel
+internal import Client
+internal import CommandLine
+internal import JSON
+internal import World
+
+/// `cairn api-token`: manages the user's own API tokens and sessions.
+struct APITokenCommands {
+    private static let name = Key(required: "name", .string, help: "What the token is for.")
+    private static let id = Key(required: "id", .string, help: "An ID from `cairn api-token list`.")
+    private static let isReadOnly = Key(flag: "read-only", help: "Allow no changes.")
+    private static let confirmation = HelpSection(
+        "Confirmation, if your login is more than ten minutes old",
+        [LoginCommand.password, LoginCommand.code])
+
+    static let command = Command<CommandAction>(
+        group: "api-token", summary: "Manage your API tokens and sessions.",
+        commands: [
+            Command(
+                "create", summary: "Create an API token for a script or an app.",
+                discussion: "The token is printed once, and is valid until it is revoked. It can't "
+                    + "create or revoke tokens, or change your password.",
+                examples: [
+                    Example(
+                        "cairn api-token create backup --read-only", "Prints a token for CAIRN_TOKEN.")
+                ], arguments: [name],
+                sections: [
+                    HelpSection("Options", [isReadOnly]), confirmation, FileCommands.connection,
+                ],
+                action: CommandAction { try APITokenCommands($0).create() }),
+            Command(
+                "list", summary: "List your API tokens and sessions.",
+                sections: [FileCommands.connection],
+                action: CommandAction { try APITokenCommands($0).list() }),
+            Command(
+                "revoke", summary: "Revoke an API token, or end a session.", arguments: [id],
+                sections: [confirmation, FileCommands.connection],
+                action: CommandAction { try APITokenCommands($0).revoke() }),
+        ])
+
+    private let settings: Settings
+    private let client: APIClient
+
+    private init(_ settings: Settings) throws {
+        self.settings = settings
+        client = try APIClient(FileCommands.login(settings))
+    }
+
+    private func create() throws {
+        var request = API.CreateToken()
+        request.name = settings[Self.name]
+        request.isReadOnly = settings[Self.isReadOnly]
+        let created = try call(request, confirming: \.confirmation)
+        settings.say(Terminal.escaped(created.token), created.json)
+    }
+
+    private func list() throws {
+        for token in try client.call(API.ListTokens()).items {
+            let kind = token.kind == .program ? "API token" : token.kind.rawValue
+            let notes = [
+                kind, token.isReadOnly ? "read-only" : nil, "created \(token.created.text)",
+                token.address.map { "from \($0)" }, token.isCurrent ? "in use here" : nil,
+            ]
+            let line =
+                "\(token.id)  \(token.name) (\(notes.compactMap(\.self).joined(separator: ", ")))"
+            settings.say(Terminal.escaped(line), token.json)
+        }
+    }
+
+    private func revoke() throws {
+        try call(API.RevokeToken { $0.token = settings[Self.id] }, confirming: \.confirmation)
+        settings.say("Revoked.", object([("done", .boolean(true))]))
+    }
+
+    /// Sends the request, and adds each factor that the server demands.
+    @discardableResult
+    private func call<Operation: APIOperation>(
+        _ request: Operation, confirming fields: WritableKeyPath<Operation, API.Confirmation>
+    ) throws -> Operation.Output {
+        var request = request
+        while true {
+            do { return try client.call(request) } catch let error as APIClient.Refused {
+                let sent = request[keyPath: fields]
+                if error.code == "confirmation_required", sent.password == nil {
+                    request[keyPath: fields].password =
+                        try settings[LoginCommand.password]
+                        ?? Prompt.secret(
+                            "Password: ",
+                            orElse: "this needs a recent login; log in again, or set CAIRN_PASSWORD"
+                        )
+                } else if error.code == "code_required", sent.code == nil {
+                    request[keyPath: fields].code =
+                        try settings[LoginCommand.code] ?? LoginCommand.promptForCode()
+                } else {
+                    throw error
+                }
+            }
+        }
+    }
+}
