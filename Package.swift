@@ -303,7 +303,12 @@ let package = Package(
             of: "Drive", uses: ["CommandSequences", "DriveModel", "KeyValue", "RocksDB", "Schema"]),
         tests(of: "Histories"),
         tests(of: "HTTP", uses: ["COpenSSL", "Platform", "World"]),
-        tests(of: "Identity", uses: ["Crypto", "VirtualWorld", "World"]),
+        tests(
+            of: "Identity",
+            uses: [
+                "Accounts", "Cluster", "ControlModel", "Crypto", "Journal", "KeyValue", "Raft",
+                "Replication", "Requests", "Schema", "VirtualWorld", "World",
+            ]),
         tests(of: "Journal", uses: ["World"], rules: rules),
         tests(of: "JSON"),
         tests(of: "KeyValue", uses: ["RocksDB"]),

@@ -15,6 +15,7 @@ struct ControlGroup {
     var time = start
     var actor: UInt64 = 0
     var request: ControlRequest?
+    var isSelfService = false
 
     /// Creates a cluster with node 1 and an administrator, account 1.
     init(
@@ -49,7 +50,9 @@ struct ControlGroup {
     mutating func apply(_ body: ControlCommandBody) throws -> ControlAnswer {
         time += Self.second
         return try machine.apply(
-            ControlCommand(actor: actor, origin: "test", request: request, body: body), time: time,
+            ControlCommand(
+                actor: actor, origin: "test", request: request, isSelfService: isSelfService,
+                body: body), time: time,
             to: &rows)
     }
 

@@ -26,6 +26,8 @@ import Testing
         limits.membershipCountMax = 2
         limits.domainCountMax = 1
         limits.accountTokenCountMax = 3
+        limits.loginNetworkCountMax = 2
+        limits.sharedFailureFactor = 2
         limits.requestCountMax = 4
         limits.requestTime = 60 * ControlGroup.second
         return limits
@@ -36,8 +38,14 @@ import Testing
         var group = try ControlGroup(limits: Self.limits)
         var model = Model(limits: Self.limits, time: group.time)
         var workload = Workload(seed: seed)
+        if seed % 2 == 1 {
+            try group.done(.set("audit.max-entries", 100))
+            _ = model.apply(.set("audit.max-entries", 100), time: group.time)
+        }
         for step in 0..<1_500 {
             let place = "seed \(seed), step \(step)"
+            group.isSelfService = step / 300 % 2 == 1 && step % 4 != 0
+            model.isSelfService = group.isSelfService
             group.actor = workload.actor(model)
             model.actor = group.actor
             if workload.draws.chance(2) {

@@ -10,7 +10,7 @@ import Testing
             let server = try RunningServer(folder: folder)
             let anna = try TestUser("anna", of: server)
             func create() throws -> (id: String, token: String) {
-                let made = try anna.cairn("api-token", "create", "backup", "--json").output
+                let made = try anna.cairn("token", "create", "backup", "--json").output
                 return (try value(of: "token_id", in: made), try value(of: "token", in: made))
             }
             func run(_ token: String, _ words: String...) throws -> Run {
@@ -18,10 +18,11 @@ import Testing
                     words, variables: ["HOME": folder, "CAIRN_URL": anna.url, "CAIRN_TOKEN": token])
             }
             let (id, token) = try create()
-            #expect(try anna.cairn("api-token", "list").output.contains("\(id)  backup (API token, "))
+            #expect(
+                try anna.cairn("api-token", "list").output.contains("\(id)  backup (API token, "))
             #expect(try run(token, "whoami").output.hasPrefix("anna: "))
-            #expect(try run(token, "api-token", "create", "more").talk.contains("log in instead"))
-            #expect(try anna.cairn("api-token", "revoke", id).code == 0)
+            #expect(try run(token, "token", "create", "more").talk.contains("log in instead"))
+            #expect(try anna.cairn("token", "revoke", id).code == 0)
             #expect(try run(token, "whoami").code == 1)
             #expect(try anna.client().status("DELETE", "me/tokens/\(id)") == 404)
 
@@ -31,7 +32,7 @@ import Testing
             let item = try #require(made["file_id"]?.string)
             let link = try client.ask(
                 "POST", "shares/public", object([("resource_id", .string(item))]))
-            let code = try #require(link["url"]?.string?.split(separator: "/").last)
+            let code = try #require(link["short_code"]?.string)
             let guest = try anna.anonymousClient()
             for number in 10..<22 {
                 #expect(try guest.status("GET", "links/\(code.dropLast(4))xx\(number)") == 404)

@@ -43,7 +43,8 @@ import Testing
     private static let draw = "POST me/two-factor"
     private static let setFactor =
         #"PUT me/two-factor {"secret":"{secret}","code":"{otp}","password":"{own}"}"#
-    private static let removeFactor = #"POST me/two-factor/remove {"password":"{own}"}"#
+    private static let removeFactor =
+        #"POST me/two-factor/remove {"password":"{own}","code":"{next_otp}"}"#
     private static let form =
         "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"{name}\"\r\n\r\n"
         + "text\r\n--cut--\r\n"
@@ -334,6 +335,7 @@ import Testing
             if let secret = values["secret"].flatMap(OneTimeCode.secret) {
                 let step = UInt64(Date().timeIntervalSince1970) / 30
                 values["otp"] = OneTimeCode.code(at: step, secret: secret)
+                values["next_otp"] = OneTimeCode.code(at: step + 1, secret: secret)
             }
             return values.reduce(request) { $0.replacing("{\($1.key)}", with: $1.value) }
         }

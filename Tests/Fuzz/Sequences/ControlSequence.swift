@@ -106,6 +106,7 @@ package struct ControlSequence {
         } else {
             let accepted = try ControlCommand(decoding: bytes)
             model.actor = accepted.actor
+            model.isSelfService = accepted.isSelfService == true
             _ = model.apply(accepted.body, time: time)
         }
     }

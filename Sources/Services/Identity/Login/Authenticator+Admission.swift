@@ -81,6 +81,7 @@ extension Authenticator {
     }
 
     private static func check(_ caller: Caller, _ requirement: Requirement) throws {
+        if caller.isReadOnly, requirement.writes { throw ServiceError.readOnly }
         if caller.needsTwoFactorSetup {
             guard requirement.accepted.contains(.restrictedSession) else {
                 throw ServiceError(
@@ -93,7 +94,6 @@ extension Authenticator {
         {
             throw ServiceError.sessionRequired
         }
-        if caller.isReadOnly, requirement.writes { throw ServiceError.readOnly }
         if requirement.needsAdministrator { try caller.requireAdministrator() }
     }
 }
