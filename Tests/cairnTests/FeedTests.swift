@@ -47,6 +47,7 @@ import Testing
             try waitsForVisibleChanges(scene)
             try startsAtTimesAndRecordsDevices(scene)
             try followsGroupsAndManyShares(scene)
+            try limitsWatchers(scene)
             #expect(scene.server.stop() == 0)
         }
     }
@@ -138,6 +139,25 @@ import Testing
         let idle = try scene.bob.ask(
             "GET", "sync/changes/wait?timeout=1&cursor=\(try Feed(scene.bob).cursor)")
         #expect(idle["changes"]?.items.isEmpty == true)
+    }
+
+    private func limitsWatchers(_ scene: Scene) throws {
+        let wait = "GET /api/v1/sync/changes/wait?cursor=\(try Feed(scene.anna).cursor)&timeout="
+        func isAdmitted() throws -> Bool {
+            try scene.server.answer(to: wait + "1", token: scene.annaUser.token).hasPrefix(
+                "HTTP/1.1 200")
+        }
+        var polls = try (0..<70).map { _ in
+            try scene.server.begin(wait + "480", token: scene.annaUser.token)
+        }
+        #expect(try (0..<30).contains { _ in try !isAdmitted() })
+        #expect(try scene.anna.status("GET", "me") == 200)
+        // Closing a connection ends its wait.
+        polls.removeAll()
+        #expect(
+            try (0..<100).contains { _ in
+                usleep(100_000); return try isAdmitted()
+            })
     }
 
     private func startsAtTimesAndRecordsDevices(_ scene: Scene) throws {

@@ -41,7 +41,7 @@ extension RESTService {
         let credentials = try Credentials(of: call.request, from: call.origin)
         return { [self] in
             try requireService()
-            return try await authenticator.admit(
+            return try await authenticator.renew(
                 credentials, needing: Requirement([.session, .apiToken], writes: false))
         }
     }

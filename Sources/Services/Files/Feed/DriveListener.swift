@@ -12,6 +12,8 @@ final class DriveListener: Sendable {
         var notified: Set<DriveID> = []
         var isDue = false
         var isCancelled = false
+        /// When `next` returned the last two times, the earlier one first.
+        var returns: [Instant] = []
         var sleeper: CheckedContinuation<Void, Never>?
         /// Only jobs of `lane` use the timer.
         var timer: (any LaneTimer)?
@@ -21,6 +23,9 @@ final class DriveListener: Sendable {
     private let lane: any Lane
     private let lease: FairShare.Lease
     private let state = Mutex(State())
+
+    /// `next` returns at most twice in this time, which bounds the work that a busy drive causes.
+    private static let interval = Duration.milliseconds(200)
 
     init(_ files: Files, for caller: Caller) async throws {
         notifier = files.notifier
@@ -67,6 +72,12 @@ final class DriveListener: Sendable {
 
     /// Returns the drives that have changed since the last call, or nil after the timeout.
     func next() async throws -> Set<DriveID>? {
+        let returns = state.withLock { $0.returns }
+        if returns.count == 2, case let pause = returns[0] + Self.interval - lane.clock.now(),
+            pause > .zero
+        {
+            await Task(executorPreference: lane) { [lane] in await lane.sleep(pause) }.value
+        }
         await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in wake { $0.sleeper = continuation } }
         } onCancel: {
@@ -74,6 +85,7 @@ final class DriveListener: Sendable {
         }
         try Task.checkCancellation()
         return state.withLock { state in
+            state.returns = returns.suffix(1) + [lane.clock.now()]
             defer { (state.changed, state.isDue) = ([], false) }
             return state.isDue ? nil : state.changed
         }

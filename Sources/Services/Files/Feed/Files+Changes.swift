@@ -17,8 +17,9 @@ extension Files {
     package func waitForChanges(
         _ request: ChangesRequest, timeout: Duration, for caller: Caller, renewal: CallerRenewal
     ) async throws -> ChangePage {
-        if case .now = request.start { return try await changes(request, for: caller) }
         let listener = try await DriveListener(self, for: caller)
+        defer { withExtendedLifetime(listener) {} }
+        if case .now = request.start { return try await changes(request, for: caller) }
         // Jitter keeps clients that were disconnected together from reconnecting together.
         listener.setTimeout(timeout * Int(800 + authenticator.random.next() % 201) / 1_000)
         var reader = try await firstRead(request, for: caller)

@@ -19,6 +19,16 @@ extension Authenticator {
         return caller
     }
 
+    /// Checks the credentials of a waiting request again. This is no new request, so it doesn't count
+    /// against the rate limit.
+    package func renew(_ credentials: Credentials, needing requirement: Requirement) async throws
+        -> Caller
+    {
+        let caller = try await authenticate(credentials, accepting: requirement.accepted)
+        try Self.check(caller, requirement)
+        return caller
+    }
+
     /// Admits a request for an operation that needs no credentials.
     package func admitGuest(from address: String) async throws -> Caller {
         try await rateLimiter.admit(.guest, from: address)
