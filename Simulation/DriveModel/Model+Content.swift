@@ -1,7 +1,7 @@
 internal import Drive
 internal import Schema
 
-// The model's versions, uploads, quota and trash.
+// The model's versions, quota and trash.
 extension Model {
     mutating func takeNumber() -> UInt64 {
         numberNext = max(numberNext, time / 1_000) + 1
@@ -35,7 +35,7 @@ extension Model {
         stride(from: 0, to: chunks.count, by: 36).map { Array(chunks[$0..<($0 + 32)]) }
     }
 
-    private static func byteCount(of chunks: [UInt8]) -> UInt64 {
+    static func byteCount(of chunks: [UInt8]) -> UInt64 {
         stride(from: 0, to: chunks.count, by: 36).reduce(0) {
             $0 + UInt64(chunks[$1 + 32]) + UInt64(chunks[$1 + 33]) << 8
         }
@@ -74,7 +74,10 @@ extension Model {
         case .upload(let reference):
             let upload = try upload(reference.number)
             guard upload.missing.allSatisfy(\.isEmpty) else { throw Refusal(code: .chunksMissing) }
-            uploads[reference.number] = nil
+            if upload.byteCount > upload.reserved {
+                try requireRoom(upload.byteCount - upload.reserved)
+            }
+            endUpload(reference.number, isSaved: true)
             return ModelVersion(
                 number: 0, byteCount: upload.pages.reduce(0) { $0 + Self.byteCount(of: $1) },
                 chunks: upload.pages.flatMap { Self.ids(of: $0) }, created: time,
@@ -89,73 +92,6 @@ extension Model {
         version.created = time
         item.versions.append(version)
         item.blurHash = nil
-    }
-
-    mutating func begin(_ begin: BeginUpload) throws(Refusal) -> DriveResult {
-        let item = try extendable(begin.item)
-        if let draft = begin.draft, !draft.conditions.isEmpty {
-            let found = try occupant(of: begin.item, draft.name)
-            if !holds(draft.conditions, for: found),
-                draft.copiesOnConflict != true || !isVisibleFile(found)
-            {
-                throw Refusal(code: .changed)
-            }
-        }
-        if uploads.count >= Int(limits.uploadCountMax) { throw Refusal(code: .tooManyUploads) }
-        try requireRoom(begin.byteCount ?? 0)
-        let number = takeNumber()
-        uploads[number] = Upload(
-            user: actor.user, link: actor.user == 0 ? actor.link?.token : nil, item: item,
-            expires: time + limits.uploadTime, reserved: begin.byteCount ?? 0,
-            isOpen: begin.byteCount == nil, label: begin.label)
-        return DriveResult(upload: number)
-    }
-
-    private func extendable(_ place: ItemReference) throws(Refusal) -> UInt64 {
-        if hasUploadLink(to: place) { return place.number ?? 0 }
-        let item = try visible(place)
-        if way(up: item).contains(2) { throw Refusal(code: .noItem) }
-        try require(.editor, at: item)
-        return item
-    }
-
-    func upload(_ number: UInt64) throws(Refusal) -> Upload {
-        guard let upload = uploads[number], upload.user == actor.user,
-            upload.link == (actor.user == 0 ? actor.link?.token : nil)
-        else { throw Refusal(code: .noUpload) }
-        return upload
-    }
-
-    mutating func add(_ add: AddChunks) throws(Refusal) -> DriveResult {
-        var upload = try upload(add.upload)
-        if actor.user != owner { _ = try extendable(.item(upload.item)) }
-        if add.page != upload.pages.count { throw Refusal(code: .uploadPage) }
-        upload.pages.append(add.chunks)
-        let missing = add.missing ?? []
-        upload.missing.append(Set(missing.indices.filter { missing[$0] == 1 }))
-        let byteCount = upload.pages.reduce(0) { $0 + Self.byteCount(of: $1) }
-        if byteCount > upload.reserved {
-            if !upload.isOpen { throw Refusal(code: .uploadTooLong) }
-            try requireRoom(byteCount - upload.reserved)
-            upload.reserved = byteCount
-        }
-        let expires = time + limits.uploadTime
-        if expires > upload.expires + limits.uploadTime / 24 { upload.expires = expires }
-        uploads[add.upload] = upload
-        return DriveResult(upload: add.upload)
-    }
-
-    mutating func receive(_ receive: ReceiveChunk) throws(Refusal) -> DriveResult {
-        var upload = try upload(receive.upload)
-        if actor.user != owner { _ = try extendable(.item(upload.item)) }
-        let page = Int(receive.page)
-        if page >= upload.pages.count { throw Refusal(code: .uploadPage) }
-        if upload.missing[page].remove(Int(receive.place)) != nil {
-            let expires = time + limits.uploadTime
-            if expires > upload.expires + limits.uploadTime / 24 { upload.expires = expires }
-            uploads[receive.upload] = upload
-        }
-        return DriveResult(upload: receive.upload)
     }
 
     // MARK: Versions
@@ -342,13 +278,14 @@ extension Model {
     package mutating func sweep(time: UInt64) {
         self.time = time
         actor = Actor(user: 0)
-        uploads = uploads.filter { $0.value.expires >= time }
+        sweepIdleUploads()
         for number in oldestInTrash()
         where time > limits.trashTime
             && items[number]?.trashed?.time ?? .max < time - limits.trashTime
         {
             audit(.deleted, doom(number))
         }
+        sweepRevokedUploads()
         for grant in deleted.values.flatMap(\.grants) {
             if let told = grant.told { sentCounts[told, default: 0] += 1 }
         }
@@ -377,7 +314,7 @@ extension Model {
 
     /// The earliest expiry or deletion that no sweep has handled yet.
     package var sweepDue: UInt64? {
-        var times = uploads.values.map(\.expires)
+        var times = uploads.values.map { min($0.expires, $0.lapses ?? .max) }
         times += children(of: 2).compactMap { $0.item.trashed.map { $0.time + limits.trashTime } }
         for item in items.values {
             times += item.versions.filter { !$0.isKept }.compactMap { end(of: $0, of: item) }

@@ -8,6 +8,8 @@ extension Model {
         if !isMet, write.copiesOnConflict != true || !isVisibleFile(found) {
             throw Refusal(code: .changed)
         }
+        let small = if case .small(let small) = write.content.source { small.data.count } else { 0 }
+        try requireAllowance(in: limitingLink, byteCount: UInt64(small), isFile: true)
         var result: DriveResult
         if let found {
             if !isVisibleFile(found) { throw Refusal(code: .nameTaken) }
@@ -26,6 +28,7 @@ extension Model {
         item.type = write.type ?? item.type
         if let mode = write.mode { item.mode = mode % 512 }
         items[number] = item
+        try charge(limitingLink, byteCount: item.byteCount, isFile: true)
         if case .upload(let upload) = write.content.source { result.upload = upload.number }
         result.written = WrittenFile(
             parent: item.parent, created: item.created, modified: item.modified,

@@ -59,9 +59,15 @@ package struct Model {
         package let link: FixedBytes<32>?
         package let item: UInt64
         package var expires: UInt64
-        package var reserved: UInt64
-        package let isOpen: Bool
+        package var reserved: UInt64 = 0
+        /// Nil if the size isn't known.
+        package let size: UInt64?
         package let label: String?
+        package let limitingLink: FixedBytes<32>?
+        package var stored: UInt64 = 0
+        package var lapses: UInt64?
+        /// The uploader, as of the upload's last progress.
+        package var actor: Actor
         package var pages: [[UInt8]] = []
         /// For each page, which chunks are still to come.
         package var missing: [Set<Int>] = []
@@ -95,6 +101,10 @@ package struct Model {
     /// The notifications, except those about the quota.
     package var notices: [NoticeRow] = []
     package var uploads: [UInt64: Upload] = [:]
+    /// The abandoned bytes of the owner (true) and of all others (false).
+    var abandoned: [Bool: AbandonedBytes] = [:]
+    /// Whether the next sweep checks the uploaders' rights.
+    var isUploadCheckDue = false
     /// The stored answers, oldest first.
     package var requests:
         [(request: Request, digest: FixedBytes<32>?, time: UInt64, answer: DriveAnswer)] = []
@@ -238,10 +248,11 @@ package struct Model {
         case .beginUpload(let begin): return try self.begin(begin)
         case .addChunks(let add): return try self.add(add)
         case .receiveChunk(let receive): return try self.receive(receive)
+        case .reserveSpace(let request): return try reserve(request)
         case .cancelUpload(let cancel):
             if actor.user != owner { _ = try upload(cancel.upload) }
             if uploads[cancel.upload] == nil { throw Refusal(code: .noUpload) }
-            uploads[cancel.upload] = nil
+            endUpload(cancel.upload, isSaved: cancel.isSaved == true)
             return DriveResult(upload: cancel.upload)
         case .save(let save): return try self.save(save)
         case .write(let write): return try self.write(write)
@@ -400,6 +411,9 @@ package struct Model {
                 user: actor.user, device: actor.device, parentBefore: parentBefore,
                 version: item.versionLast == 0 || kind == .commented ? nil : item.versionLast,
                 principal: principal))
+        if [.access, .moved, .trashed, .deleted].contains(kind), !uploads.isEmpty {
+            isUploadCheckDue = true
+        }
         let sequence = UInt64(changes.count)
         for start in [item.parent, parentBefore ?? 0] {
             for folder in way(up: start) { items[folder]?.changeLast = sequence }

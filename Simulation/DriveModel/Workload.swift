@@ -219,7 +219,9 @@ package struct Workload {
                     token: token, role: role(), expires: expires(model),
                     password: draws.chance(30) ? [UInt8(draws.below(2))] : nil,
                     downloadCountMax: draws.chance(40) ? UInt64(draws.below(3)) : nil,
-                    isDisabled: draws.chance(15), isUploadOnly: draws.chance(20) ? true : nil))
+                    isDisabled: draws.chance(15), isUploadOnly: draws.chance(20) ? true : nil,
+                    uploadByteCountMax: draws.chance(30) ? UInt64(draws.below(900)) : nil,
+                    uploadFileCountMax: draws.chance(20) ? UInt64(draws.below(3)) : nil))
         case 38..<40: return .removeLink(RemoveLink(token: draws.pick(Self.tokens)))
         default: return .countDownload(CountDownload())
         }
@@ -304,10 +306,14 @@ package struct Workload {
                 BeginUpload(
                     byteCount: draws.chance(70) ? uploadSize() : nil,
                     item: reference(model), label: draws.chance(30) ? "photo" : nil,
-                    draft: draws.chance(30) ? draft(model) : nil))
+                    draft: draws.chance(30) ? draft(model) : nil,
+                    byteCountStored: draws.chance(30) ? uploadSize() : nil))
         case 7..<14:
             let upload = upload(model)
             let page = model.uploads[upload]?.pages.count ?? 0
+            if draws.chance(20) {
+                return .reserveSpace(ReserveSpace(upload: upload, byteCount: uploadSize()))
+            }
             if page > 0, draws.chance(40) {
                 return .receiveChunk(
                     ReceiveChunk(
@@ -321,7 +327,9 @@ package struct Workload {
                     chunks: chunks(count),
                     missing: draws.chance(20) ? (0..<count).map { _ in UInt8(draws.below(2)) } : nil
                 ))
-        case 14..<16: return .cancelUpload(CancelUpload(upload: upload(model)))
+        case 14..<16:
+            return .cancelUpload(
+                CancelUpload(upload: upload(model), isSaved: draws.chance(30) ? true : nil))
         case 16..<32:
             let item = reference(model)
             let current = model.items[item.number ?? 0]?.versionLast ?? 0
@@ -357,6 +365,9 @@ package struct Workload {
                 BeginUpload(byteCount: uploadSize(), item: reference(model)))
         }
         let upload = draws.pick(uploads)
+        if draws.chance(40) {
+            return .reserveSpace(ReserveSpace(upload: upload, byteCount: uploadSize()))
+        }
         let page = model.uploads[upload]?.pages.count ?? 0
         return .addChunks(AddChunks(upload: upload, page: UInt32(page), chunks: chunks(1)))
     }

@@ -25,6 +25,9 @@ import Testing
         limits.raisedChangeCount = 7
         limits.uploadCountMax = 3
         limits.uploadTime = 25 * Shard.second
+        limits.reservationTime = 8 * Shard.second
+        limits.linkUploadCountMax = 2
+        limits.abandonedByteCountMin = 0
         limits.trashTime = 30 * Shard.second
         limits.versionCount = 3
         limits.versionAge = 20 * Shard.second

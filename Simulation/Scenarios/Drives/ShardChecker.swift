@@ -124,6 +124,7 @@ final class ShardChecker: @unchecked Sendable {
         limits.changeCountMax = 30
         limits.uploadCountMax = 3
         limits.uploadTime = 5 * second
+        limits.reservationTime = 2 * second
         limits.trashTime = 6 * second
         limits.versionCount = 3
         limits.versionAge = 4 * second

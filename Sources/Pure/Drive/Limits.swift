@@ -104,8 +104,23 @@ package struct Limits: Sendable {
     /// Uploads in progress in one drive. `tooManyUploads`.
     package var uploadCountMax: UInt32 = 10_000
     /// Nanoseconds without new chunks after which an upload expires. It may expire up to a 24th
-    /// earlier.
+    /// earlier. A guest's upload lasts a 24th of this time.
     package var uploadTime: UInt64 = 24 * Limits.hour
+    /// Nanoseconds without progress after which an upload holds only the space of its stored bytes.
+    package var reservationTime: UInt64 = Limits.hour / 12
+    /// Uploads that one query examines.
+    static let examinedUploadCountMax = 1_000
+    /// Within `abandonedTime` nanoseconds, uploads may abandon twice the drive's quota, and at least
+    /// this many bytes. `tooManyAbandoned`.
+    package var abandonedByteCountMin: UInt64 = 32 << 20
+    package var abandonedTime: UInt64 = 12 * Limits.hour
+    /// Uploads in progress through one link. `tooManyUploads`.
+    package var linkUploadCountMax: UInt32 = 200
+    /// A link without a limit of its own takes half of the drive's quota, and at most this many
+    /// bytes. `linkByteLimit`.
+    package var linkByteCountDefault: UInt64 = 10_000_000_000
+    /// Files that a link without a limit of its own takes. `linkFileLimit`.
+    package var linkFileCountDefault: UInt64 = 10_000
     /// The number of a file's latest versions that are kept beyond `versionAge`, up to
     /// `versionAgeMax`.
     package var versionCount: UInt64 = 100

@@ -31,7 +31,7 @@ extension DriveError: ServiceErrorConvertible {
         case .nameTaken, .driveExists, .cycle, .notInTrash, .versionCurrent: .conflict
         case .changed: .preconditionFailed
         case .requestReused: .keyReused
-        case .quotaExceeded: .quotaExceeded
+        case .quotaExceeded, .linkByteLimit, .linkFileLimit, .tooManyAbandoned: .quotaExceeded
         case .slotFrozen, .slotMoved, .slotElsewhere, .checkTooOld, .outboxFull: .unavailable
         case .fileTooLarge: .tooLarge
         case .resync, .rewound: .gone

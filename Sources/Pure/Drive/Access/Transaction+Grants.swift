@@ -295,7 +295,11 @@ extension Transaction {
                 downloadCountMax: put.downloadCountMax,
                 downloadCount: before?.downloadCount ?? 0, isDisabled: put.isDisabled,
                 grantedBy: actor.user, granted: before?.granted ?? time,
-                isFirm: isFirm ? true : nil, isUploadOnly: put.isUploadOnly),
+                isFirm: isFirm ? true : nil, isUploadOnly: put.isUploadOnly,
+                uploadByteCountMax: put.uploadByteCountMax,
+                uploadFileCountMax: put.uploadFileCountMax,
+                uploadedByteCount: before?.uploadedByteCount,
+                uploadedFileCount: before?.uploadedFileCount, uploadCount: before?.uploadCount),
             at: keys.link(put.token))
         try self.put(bytes: [], at: keys.linked(walk.number, put.token))
         try audit(of: walk, .linkPut, put.token, put.role)

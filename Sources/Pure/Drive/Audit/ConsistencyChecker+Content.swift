@@ -16,6 +16,13 @@ extension ConsistencyChecker {
                 try rows.bytes(at: rows.keys.version(file, number)) != nil
             else { return report("kept for ever, but not there: \(fullKey)") }
         }
+        // Versions from before this table existed have no row in it.
+        try forEach(.checksum) { (key, _, fullKey) throws(Failure) in
+            guard let checksum = key.bytes(32), let file = key.ordered(), let number = key.ordered(),
+                let version = try rows.row(VersionRow.self, at: rows.keys.version(file, number)),
+                version.checksum.map({ [UInt8]($0) }) == Array(checksum)
+            else { return report("a checksum of no version: \(fullKey)") }
+        }
         try auditAging()
         try auditRequests()
         if let due = rows.drive.sweepDue, try rows.bytes(at: rows.keys.sweep(at: due)) == nil {
@@ -123,7 +130,10 @@ extension ConsistencyChecker {
             if let mark = manifest.upload {
                 reserved += mark.byteCountReserved
                 uploadCount += 1
-                if try rows.bytes(at: rows.keys.expiring(mark.expires, number)) == nil {
+                if mark.byteCountStored ?? 0 > mark.byteCountReserved {
+                    report("upload \(number) has stored more than it has reserved")
+                }
+                if try rows.bytes(at: rows.keys.expiring(mark.due, number)) == nil {
                     report("upload \(number) never expires")
                 }
             }

@@ -31,6 +31,16 @@ struct ChunkList {
         return ids
     }
 
+    /// The first place of a chunk in the list, and its length there.
+    func first(_ id: ArraySlice<UInt8>) -> (place: Int, byteCount: UInt32)? {
+        for place in 0..<count {
+            let item = bytes[(place * Self.itemByteCount)...].prefix(Self.itemByteCount)
+            guard item.first == id.first, item.starts(with: id) else { continue }
+            return (place, item.suffix(4).reversed().reduce(0) { $0 << 8 | UInt32($1) })
+        }
+        return nil
+    }
+
     func forEachID<E: Error>(_ body: (ArraySlice<UInt8>) throws(E) -> Void) throws(E) {
         for start in stride(from: 0, to: bytes.count, by: Self.itemByteCount) {
             try body(bytes[start..<(start + Self.idByteCount)])

@@ -30,7 +30,9 @@ extension Transaction {
         let quota = min(quota, Limits.driveByteCountMax)
         let free = quota > taken ? quota - taken : 0
         guard byteCount <= free else {
-            throw refusal(.quotaExceeded, value: byteCount, limit: free)
+            let reserved = drive.byteCountReserved > 0 ? drive.byteCountReserved : nil
+            throw .refused(
+                DriveError(code: .quotaExceeded, value: byteCount, limit: free, reserved: reserved))
         }
     }
 }

@@ -3,36 +3,52 @@ internal import Schema
 
 // Uploads: manifests that no version uses yet.
 //
-// 1. An upload reserves its space when it begins, so every upload that begins can finish. An upload
-//    of unknown size reserves space with each page instead.
+// 1. An upload reserves space for its chunks, as `Transaction+Reservations` says.
 // 2. Its chunks are referenced as soon as they are named, long before there is a version.
 // 3. An upload ends when it becomes a version, is cancelled, or expires; then its mark is removed.
 //    New chunks postpone the expiry. The owner may cancel any upload, because it uses the owner's
 //    quota.
 // 4. A manifest without a mark and without versions is doomed: it is swept page by page.
-// 5. An actor who may no longer edit an upload's target can't add to the upload.
+// 5. An actor who may no longer edit an upload's target can't add to the upload. After a change
+//    of access, sweeps end such uploads, and the owner's uploads whose target was deleted.
 // 6. An upload whose chunks were named before their bytes arrived is complete when all have
 //    arrived.
 extension Transaction {
     func begin(_ begin: BeginUpload) throws(Failure) -> DriveResult {
-        let walk = try extendable(begin.item)
-        if let draft = begin.draft { try checkConditions(of: draft, at: begin.item) }
-        guard drive.uploadCount < limits.uploadCountMax else {
-            throw refusal(.tooManyUploads, limit: UInt64(limits.uploadCountMax))
-        }
-        try reserve(begin.byteCount ?? 0)
+        let walk = try checkMayBegin(begin)
         let number = takeNumber()
-        let mark = UploadMark(
-            user: actor.user, expires: time + limits.uploadTime,
-            byteCountReserved: begin.byteCount ?? 0, link: anonymousLink, item: walk.number,
-            label: begin.label, isOpen: begin.byteCount == nil ? true : nil, draft: begin.draft)
+        var mark = UploadMark(
+            user: actor.user, expires: time + uploadTime, byteCountReserved: 0,
+            link: anonymousLink, item: walk.number, label: begin.label,
+            isOpen: begin.byteCount == nil ? true : nil, draft: begin.draft,
+            byteCount: begin.byteCount, limitingLink: try limitingLink()?.token, created: time)
+        try changeLink(mark.limitingLink) { $0.uploadCount = ($0.uploadCount ?? 0) + 1 }
+        try reserve(begin.byteCountStored ?? 0, for: &mark)
         drive.uploadCount += 1
-        try put(
-            ManifestRow(versionCount: 0, pageCount: 0, byteCount: 0, upload: mark),
-            at: keys.manifest(number))
-        try put(bytes: [], at: keys.expiring(mark.expires, number))
-        requestSweep(at: mark.expires + 1)
+        let manifest = ManifestRow(versionCount: 0, pageCount: 0, byteCount: 0)
+        try putProgress(of: number, manifest, mark, dueBefore: nil)
         return DriveResult(upload: number)
+    }
+
+    /// Checks rights, conditions and space. Returns the upload's target.
+    @discardableResult
+    func checkMayBegin(_ begin: BeginUpload) throws(Failure) -> AncestorWalk {
+        let walk = try extendable(begin.item)
+        if let draft = begin.draft { try checkDestination(of: draft, at: begin.item) }
+        // A quarter is kept for the owner.
+        let countMax = limits.uploadCountMax - (isOwner ? 0 : limits.uploadCountMax / 4)
+        guard drive.uploadCount < countMax else {
+            throw refusal(.tooManyUploads, limit: UInt64(countMax))
+        }
+        if let link = try limitingLink()?.row {
+            guard link.uploadCount ?? 0 < limits.linkUploadCountMax else {
+                throw refusal(.tooManyUploads, limit: UInt64(limits.linkUploadCountMax))
+            }
+            try requireAllowance(in: link, byteCount: begin.byteCount ?? 0, fileCount: 1)
+        }
+        try requireUnreserved(begin.byteCount ?? 0)
+        try requireFewAbandoned()
+        return walk
     }
 
     /// Resolves an item that the actor may upload to.
@@ -44,10 +60,15 @@ extension Transaction {
         return walk
     }
 
-    func addChunks(_ add: AddChunks) throws(Failure) -> DriveResult {
-        var (manifest, mark) = try upload(add.upload)
-        // Invariant 5: adding chunks requires that the actor may still edit the upload's target.
+    /// Loads an upload that the actor may add to (invariant 5).
+    func extendableUpload(_ number: UInt64) throws(Failure) -> (ManifestRow, UploadMark) {
+        let (manifest, mark) = try upload(number)
         if !isOwner { _ = try extendable(ItemReference(number: mark.item)) }
+        return (manifest, mark)
+    }
+
+    func addChunks(_ add: AddChunks) throws(Failure) -> DriveResult {
+        var (manifest, mark) = try extendableUpload(add.upload)
         guard add.page == manifest.pageCount, add.page < limits.pageCountOfManifestMax else {
             throw refusal(.uploadPage, value: UInt64(add.page), limit: UInt64(manifest.pageCount))
         }
@@ -58,26 +79,21 @@ extension Transaction {
         guard add.missing.map({ $0.count == chunks.count }) ?? true else {
             throw refusal(.chunksMalformed)
         }
-        let start = manifest.byteCount
+        let (start, due) = (manifest.byteCount, mark.due)
         let byteCount = start + chunks.byteCount
-        if byteCount > mark.byteCountReserved {
-            guard mark.isOpen == true else {
-                throw refusal(.uploadTooLong, value: byteCount, limit: mark.byteCountReserved)
+        if let size = mark.size {
+            guard byteCount <= size else {
+                throw refusal(.uploadTooLong, value: byteCount, limit: size)
             }
-            guard byteCount <= Limits.fileByteCountMax else {
-                throw refusal(.fileTooLarge, value: byteCount, limit: Limits.fileByteCountMax)
-            }
-            try reserve(byteCount - mark.byteCountReserved)
-            mark.byteCountReserved = byteCount
+        } else if case let stored = mark.byteCountStored ?? 0, byteCount > stored {
+            try reserve(byteCount - stored, for: &mark)
         }
         manifest.byteCount = byteCount
         manifest.pageCount += 1
         if missingCount > 0 {
             mark.missingCount = (mark.missingCount ?? 0) + UInt32(missingCount)
         }
-        try postponeExpiry(of: add.upload, &mark)
-        manifest.upload = mark
-        try put(manifest, at: keys.manifest(add.upload))
+        try putProgress(of: add.upload, manifest, mark, dueBefore: due)
         let key = keys.page(add.upload, add.page)
         let page = ManifestPage(
             chunks: add.chunks, start: start, missing: missingCount > 0 ? add.missing : nil)
@@ -88,9 +104,8 @@ extension Transaction {
 
     /// Marks a chunk as arrived (invariant 6). Does nothing if the chunk isn't missing.
     func receive(_ receive: ReceiveChunk) throws(Failure) -> DriveResult {
-        var (manifest, mark) = try upload(receive.upload)
-        // Invariant 5: adding chunks requires that the actor may still edit the upload's target.
-        if !isOwner { _ = try extendable(ItemReference(number: mark.item)) }
+        let (manifest, before) = try extendableUpload(receive.upload)
+        var mark = before
         guard receive.page < manifest.pageCount else {
             throw refusal(
                 .uploadPage, value: UInt64(receive.page), limit: UInt64(manifest.pageCount))
@@ -105,25 +120,13 @@ extension Transaction {
         try put(page, at: keys.page(receive.upload, receive.page))
         let missingCount = (mark.missingCount ?? 0) - 1
         mark.missingCount = missingCount > 0 ? missingCount : nil
-        try postponeExpiry(of: receive.upload, &mark)
-        manifest.upload = mark
-        try put(manifest, at: keys.manifest(receive.upload))
+        try putProgress(of: receive.upload, manifest, mark, dueBefore: before.due)
         return DriveResult(upload: receive.upload)
-    }
-
-    /// Postpones the expiry. A gain below a 24th of `uploadTime` isn't worth writing two rows. The
-    /// sweep for the old time still runs, and finds nothing.
-    private func postponeExpiry(of number: UInt64, _ mark: inout UploadMark) throws(Failure) {
-        let expires = time + limits.uploadTime
-        guard expires > mark.expires + limits.uploadTime / 24 else { return }
-        try remove(keys.expiring(mark.expires, number))
-        try put(bytes: [], at: keys.expiring(expires, number))
-        mark.expires = expires
     }
 
     func cancel(_ cancel: CancelUpload) throws(Failure) -> DriveResult {
         let (manifest, mark) = try upload(cancel.upload, orAnybodys: isOwner)
-        try end(cancel.upload, manifest, mark, versionCount: 0)
+        try end(cancel.upload, manifest, mark, versionCount: 0, isSaved: cancel.isSaved == true)
         return DriveResult(upload: cancel.upload)
     }
 
@@ -140,45 +143,83 @@ extension Transaction {
         return (manifest, mark)
     }
 
-    private func isActors(_ mark: UploadMark) -> Bool {
+    func isActors(_ mark: UploadMark) -> Bool {
         mark.user == actor.user && mark.link == anonymousLink
     }
 
-    func uploads(_ query: UploadsQuery) throws(Failure) -> UploadsAnswer {
-        let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
-        let prefix = keys.table(.expiring)
-        var answer = UploadsAnswer()
-        var last: [UInt8] = []
-        try scan(prefix, after: query.cursor?[...]) { (rest, _) throws(Failure) in
-            guard answer.uploads.count < countMax else {
-                answer.cursor = last
-                return false
-            }
-            var reader = KeyReader(rest)
-            guard reader.fixed() != nil, let number = reader.ordered(),
-                case let manifest = try manifest(number), let mark = manifest.upload
-            else { throw damaged("an upload", prefix + rest) }
-            if isOwner || isActors(mark) {
-                answer.uploads.append(UploadInfo(number: number, upload: manifest))
-                last = Array(rest)
-            }
-            return true
-        }
-        return answer
-    }
-
-    /// Ends an upload and removes its mark (invariant 3).
+    /// Ends an upload and removes its mark (invariant 3). With `isSaved`, a file has the upload's
+    /// chunks although it doesn't use the manifest.
     func end(
-        _ number: UInt64, _ manifest: ManifestRow, _ mark: UploadMark, versionCount: UInt64
+        _ number: UInt64, _ manifest: ManifestRow, _ mark: UploadMark, versionCount: UInt64,
+        isSaved: Bool = false
     ) throws(Failure) {
+        if versionCount > 0, manifest.byteCount > mark.byteCountReserved {
+            try requireUnreserved(manifest.byteCount - mark.byteCountReserved)
+        }
         var manifest = manifest
         manifest.upload = nil
         manifest.versionCount = versionCount
         drive.uploadCount -= 1
-        drive.byteCountReserved -= mark.byteCountReserved
-        try remove(keys.expiring(mark.expires, number))
+        try release(mark, isSaved: isSaved || versionCount > 0)
+        try remove(keys.expiring(mark.due, number))
+        guard versionCount > 0 || manifest.pageCount > 0 else {
+            return try remove(keys.manifest(number))
+        }
         try put(manifest, at: keys.manifest(number))
         if versionCount == 0 { try doom(manifest: number) }
+    }
+
+    // MARK: Uploads that have lost their right
+
+    /// Has sweeps check all uploads (invariant 5). The command itself doesn't check them, because
+    /// an uploader could then make a revocation too large to apply.
+    func requestUploadCheck() {
+        guard drive.uploadCount > 0 else { return }
+        drive.uploadCheck = []
+        requestSweep(at: time)
+    }
+
+    /// Checks the next few uploads, and ends those whose uploader has lost the right to add to them.
+    func sweepRevokedUploads() throws(Failure) {
+        guard let after = drive.uploadCheck else { return }
+        let prefix = keys.table(.expiring)
+        var found: [[UInt8]] = []
+        try scan(prefix, after: after.isEmpty ? nil : after[...]) { (rest, _) throws(Failure) in
+            found.append(Array(rest))
+            return found.count < limits.sweptUploadCount
+        }
+        for key in found {
+            guard hasSweepBudget else { return }
+            let (number, manifest, mark) = try upload(expiringAt: key[...])
+            if try !isPermitted(mark) { try end(number, manifest, mark, versionCount: 0) }
+            drive.uploadCheck = key
+        }
+        if found.count < limits.sweptUploadCount { drive.uploadCheck = nil }
+    }
+
+    private func isPermitted(_ mark: UploadMark) throws(Failure) -> Bool {
+        guard try item(mark.item) != nil, try !walk(from: mark.item).isDoomed else { return false }
+        guard let uploader = mark.actor.flatMap({ decoded(Actor.self, $0) }) else { return true }
+        do throws(Failure) {
+            _ = try asked(as: uploader) { () throws(Failure) in
+                try extendable(ItemReference(number: mark.item))
+            }
+            return true
+        } catch {
+            guard case .refused = error else { throw error }
+            return false
+        }
+    }
+
+    /// Loads the upload that a row of the table `expiring` names.
+    func upload(
+        expiringAt rest: ArraySlice<UInt8>
+    ) throws(Failure) -> (number: UInt64, ManifestRow, UploadMark) {
+        var reader = KeyReader(rest)
+        guard reader.fixed() != nil, let number = reader.ordered(),
+            case let manifest = try manifest(number), let mark = manifest.upload
+        else { throw damaged("an upload", keys.table(.expiring) + rest) }
+        return (number, manifest, mark)
     }
 
     // MARK: Manifests of versions
@@ -240,56 +281,5 @@ extension Transaction {
         let key = keys.page(manifest, page)
         guard let row = try row(ManifestPage.self, at: key) else { throw damaged("a page", key) }
         return row
-    }
-
-    // MARK: Reading
-
-    func upload(_ query: UploadQuery) throws(Failure) -> UploadAnswer {
-        let manifest = try upload(query.upload).0
-        var answer = UploadAnswer(upload: manifest)
-        if let page = query.page, page < manifest.pageCount {
-            let row = try pageRow(page, of: query.upload)
-            answer.chunks = row.chunks
-            answer.missing = row.missing
-        }
-        return answer
-    }
-
-    func knownChunks(_ query: KnownChunksQuery) throws(Failure) -> KnownChunksAnswer {
-        guard query.chunks.count % ChunkList.idByteCount == 0 else {
-            throw refusal(.chunksMalformed)
-        }
-        var known: [UInt8] = []
-        var rowCountLeft = limits.searchedRowCountMax
-        for start in stride(from: 0, to: query.chunks.count, by: ChunkList.idByteCount) {
-            let id = query.chunks[start..<(start + ChunkList.idByteCount)]
-            let isKnown = isOwner ? try isSaved(id, &rowCountLeft) : false
-            known.append(isKnown ? 1 : 0)
-        }
-        return KnownChunksAnswer(areKnown: known)
-    }
-
-    /// Whether a saved file has the chunk. Incomplete uploads don't count, because a client can
-    /// name any chunk in one. Past the budget of rows a chunk may count as unknown, and the client
-    /// sends it again.
-    private func isSaved(
-        _ chunk: ArraySlice<UInt8>, _ rowCountLeft: inout Int
-    ) throws(Failure) -> Bool {
-        var prefix = DriveKeys.references(to: chunk)
-        prefix.append(fixed: keys.id)
-        var isSaved = false
-        try scan(prefix) { (rest, _) throws(Failure) in
-            var reader = KeyReader(rest)
-            switch reader.byte().flatMap({ DriveKeys.Table(rawValue: $0) }) {
-            case .version: isSaved = true
-            case .page:
-                guard let number = reader.ordered() else { throw damaged("a reference", prefix) }
-                isSaved = try manifest(number).versionCount > 0
-            default: break
-            }
-            rowCountLeft -= 1
-            return !isSaved && rowCountLeft > 0
-        }
-        return isSaved
     }
 }

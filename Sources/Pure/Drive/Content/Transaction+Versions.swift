@@ -79,6 +79,7 @@ extension Transaction {
             try dropReferences(chunks, from: key)
         }
         if let manifest = version.manifest { try drop(manifest: manifest) }
+        if let checksum = version.checksum { try remove(keys.checksum(checksum, file, number)) }
         try remove(key)
     }
 
@@ -100,6 +101,9 @@ extension Transaction {
         entry.blurHash = nil
         let key = keys.version(entry.item, number)
         try put(version, at: key, isNew: true)
+        if let checksum = version.checksum {
+            try put(bytes: [], at: keys.checksum(checksum, entry.item, number), isNew: true)
+        }
         if let chunks = version.chunks.flatMap({ ChunkList($0) }) {
             try addReferences(chunks, from: key)
         }

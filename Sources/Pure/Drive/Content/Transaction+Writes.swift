@@ -20,6 +20,12 @@ extension Transaction {
         let destination = try destination(write.item, write.name)
         let isConflict = try conflicts(
             destination, with: write.conditions, mayCopy: write.copiesOnConflict == true)
+        let link = try limitingLink()
+        if let link {
+            // A batch has to start over if one of its files is refused after it has changed rows.
+            let small = if case .small(let small) = write.content.source { small.data.count } else { 0 }
+            try requireAllowance(in: link.row, byteCount: UInt64(small), fileCount: 1)
+        }
         var result: DriveResult
         switch destination {
         case .taken(let name): throw refusal(.nameTaken, name: name)
@@ -42,15 +48,16 @@ extension Transaction {
         }
         if case .upload(let upload) = write.content.source { result.upload = upload.number }
         result.written = try written(result.item ?? 0)
+        try chargeLink(link?.token, byteCount: result.written?.byteCount ?? 0, fileCount: 1)
         return result
     }
 
-    /// Refuses an upload whose conditions fail already, before any of its bytes are sent.
-    func checkConditions(of draft: FileDraft, at item: ItemReference) throws(Failure) {
-        guard !draft.conditions.isEmpty else { return }
+    /// Refuses an upload whose save would fail already, before any of its bytes are sent.
+    func checkDestination(of draft: FileDraft, at item: ItemReference) throws(Failure) {
+        let destination = try destination(item, draft.name)
         _ = try conflicts(
-            destination(item, draft.name), with: draft.conditions,
-            mayCopy: draft.copiesOnConflict == true)
+            destination, with: draft.conditions, mayCopy: draft.copiesOnConflict == true)
+        if case .taken(let name) = destination { throw refusal(.nameTaken, name: name) }
     }
 
     private func destination(

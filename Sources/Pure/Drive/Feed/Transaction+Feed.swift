@@ -20,6 +20,10 @@ extension Transaction {
     ) throws(Failure) -> UInt64 {
         let sequence = drive.changeNext
         drive.changeNext += 1
+        switch kind {
+        case .access, .moved, .trashed, .deleted: requestUploadCheck()
+        default: break
+        }
         try put(
             ChangeRow(
                 kind: kind, item: number, parent: item.parent, name: item.name, time: time,

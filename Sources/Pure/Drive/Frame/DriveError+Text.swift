@@ -33,6 +33,9 @@ extension DriveErrorCode {
         case .rewound: "rewound"
         case .quotaExceeded: "quota_exceeded"
         case .noUpload: "no_upload"
+        case .linkByteLimit: "link_byte_limit"
+        case .linkFileLimit: "link_file_limit"
+        case .tooManyAbandoned: "too_many_abandoned_uploads"
         case .uploadPage: "upload_page"
         case .uploadTooLong: "upload_too_long"
         case .tooManyUploads: "too_many_uploads"
@@ -123,7 +126,17 @@ extension DriveError: CustomStringConvertible {
                 + "list the drive again, and start without a cursor"
         case .quotaExceeded:
             "quota exceeded: \(value) bytes are needed, and \(limit) are free; "
-                + "empty the trash or ask for a larger quota"
+                + (reserved.map {
+                    "unfinished uploads have reserved \($0) bytes; cancel them (`cairn uploads`), "
+                } ?? "") + "empty the trash or ask for a larger quota"
+        case .linkByteLimit:
+            "the upload needs \(value) bytes, and this link accepts only \(limit) more; "
+                + "ask its owner to raise its upload limit"
+        case .linkFileLimit:
+            "this link has reached its limit of \(limit) files; ask its owner to raise the limit"
+        case .tooManyAbandoned:
+            "cancelled and failed uploads have left \(value) bytes to clean up; "
+                + "try again in \(limit) minutes, or ask for a larger quota"
         case .noUpload: "upload \(value) has finished or expired, or isn't yours; start a new one"
         case .uploadPage: "got page \(value) of chunks, but expected \(limit); send pages in order"
         case .uploadTooLong:

@@ -44,6 +44,7 @@ internal import Schema
 ///    37  typed    | "audio", "image", "video" | 0 | item → nothing
 ///    38  guest answered | user (8) | time (8) | user (8) | id (16) → nothing: others' requests
 ///    39  guest requests | user (8)               → how many requests that user has
+///   130  checksum | checksum (32) | file | number → nothing: that version has the checksum
 ///
 /// These keys belong to the shard as a whole:
 ///
@@ -92,6 +93,7 @@ package struct DriveKeys: Sendable {
         case typed = 37
         case guestAnswered = 38
         case guestRequests = 39
+        case checksum = 130
     }
 
     static let space: UInt8 = 1
@@ -174,6 +176,12 @@ package struct DriveKeys: Sendable {
     func kept(of file: UInt64) -> [UInt8] { key(.kept, file) }
 
     func manifest(_ number: UInt64) -> [UInt8] { key(.manifest, number) }
+
+    func checksum(_ checksum: FixedBytes<32>, _ file: UInt64, _ number: UInt64) -> [UInt8] {
+        table(.checksum) + [UInt8](checksum) + version(file, number)[Self.prefixByteCount...]
+    }
+
+    func pages(of manifest: UInt64) -> [UInt8] { key(.page, manifest) }
 
     func page(_ manifest: UInt64, _ page: UInt32) -> [UInt8] {
         key(.page, manifest, UInt64(page))

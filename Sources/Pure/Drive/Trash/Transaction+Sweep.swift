@@ -18,6 +18,7 @@ extension Transaction {
                 countMax: limits.trashBatchCount, before: time - limits.trashTime)
             for number in old where hasSweepBudget { _ = try doom(walk(from: number)) }
         }
+        try sweepRevokedUploads()
         try sweepItems()
         try sweepManifests()
         sweepWanted = nil
@@ -32,7 +33,11 @@ extension Transaction {
             guard let mark = manifest.upload else {
                 throw damaged("an upload", keys.manifest(upload))
             }
-            try self.end(upload, manifest, mark, versionCount: 0)
+            if mark.expires < end {
+                try self.end(upload, manifest, mark, versionCount: 0)
+            } else {
+                try lapse(upload, manifest, mark)
+            }
         }
     }
 
@@ -64,7 +69,7 @@ extension Transaction {
             }
         }
         // The sweep is due now, which queues it behind drives that have waited longer.
-        guard !isAnyDoomed else { return time }
+        guard !isAnyDoomed, drive.uploadCheck == nil else { return time }
         var due: UInt64?
         try scan(keys.entries(of: WellKnownItem.trash)) { (rest, _) throws(Failure) in
             var reader = KeyReader(rest)

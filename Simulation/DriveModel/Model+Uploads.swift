@@ -1,0 +1,198 @@
+internal import Drive
+internal import Schema
+
+// The model's uploads, their reservations and the upload limits of links.
+extension Model {
+    private var uploadTime: UInt64 { limits.uploadTime / (actor.user == 0 ? 24 : 1) }
+
+    mutating func begin(_ begin: BeginUpload) throws(Refusal) -> DriveResult {
+        let item = try extendable(begin.item)
+        if let draft = begin.draft {
+            let found = try occupant(of: begin.item, draft.name)
+            if !holds(draft.conditions, for: found),
+                draft.copiesOnConflict != true || !isVisibleFile(found)
+            {
+                throw Refusal(code: .changed)
+            }
+            if found != nil, !isVisibleFile(found) { throw Refusal(code: .nameTaken) }
+        }
+        let kept = actor.user == owner ? 0 : limits.uploadCountMax / 4
+        let ofLink = limitingLink.flatMap { links[$0]?.uploadCount } ?? 0
+        if uploads.count >= Int(limits.uploadCountMax - kept) || ofLink >= limits.linkUploadCountMax
+        {
+            throw Refusal(code: .tooManyUploads)
+        }
+        try requireAllowance(in: limitingLink, byteCount: begin.byteCount ?? 0, isFile: true)
+        try requireRoom(begin.byteCount ?? 0)
+        try requireFewAbandoned()
+        let number = takeNumber()
+        var upload = Upload(
+            user: actor.user, link: actor.user == 0 ? actor.link?.token : nil, item: item,
+            expires: time + uploadTime, size: begin.byteCount, label: begin.label,
+            limitingLink: limitingLink, actor: actor)
+        if let token = limitingLink { links[token]?.uploadCount = ofLink + 1 }
+        try store(begin.byteCountStored ?? 0, in: &upload)
+        return progress(number, upload)
+    }
+
+    private func extendable(_ place: ItemReference) throws(Refusal) -> UInt64 {
+        if hasUploadLink(to: place) { return place.number ?? 0 }
+        let item = try visible(place)
+        if way(up: item).contains(2) { throw Refusal(code: .noItem) }
+        try require(.editor, at: item)
+        return item
+    }
+
+    func upload(_ number: UInt64) throws(Refusal) -> Upload {
+        guard let upload = uploads[number], upload.user == actor.user,
+            upload.link == (actor.user == 0 ? actor.link?.token : nil)
+        else { throw Refusal(code: .noUpload) }
+        return upload
+    }
+
+    private func extendableUpload(_ number: UInt64) throws(Refusal) -> Upload {
+        let upload = try upload(number)
+        if actor.user != owner { _ = try extendable(.item(upload.item)) }
+        return upload
+    }
+
+    mutating func reserve(_ request: ReserveSpace) throws(Refusal) -> DriveResult {
+        var upload = try extendableUpload(request.upload)
+        try store(request.byteCount, in: &upload)
+        return progress(request.upload, upload)
+    }
+
+    mutating func add(_ add: AddChunks) throws(Refusal) -> DriveResult {
+        var upload = try extendableUpload(add.upload)
+        if add.page != upload.pages.count { throw Refusal(code: .uploadPage) }
+        upload.pages.append(add.chunks)
+        let missing = add.missing ?? []
+        upload.missing.append(Set(missing.indices.filter { missing[$0] == 1 }))
+        if upload.byteCount > upload.size ?? .max { throw Refusal(code: .uploadTooLong) }
+        if upload.size == nil, upload.byteCount > upload.stored {
+            try store(upload.byteCount - upload.stored, in: &upload)
+        }
+        return progress(add.upload, upload)
+    }
+
+    mutating func receive(_ receive: ReceiveChunk) throws(Refusal) -> DriveResult {
+        var upload = try extendableUpload(receive.upload)
+        let page = Int(receive.page)
+        if page >= upload.pages.count { throw Refusal(code: .uploadPage) }
+        guard upload.missing[page].remove(Int(receive.place)) != nil else {
+            return DriveResult(upload: receive.upload)
+        }
+        return progress(receive.upload, upload)
+    }
+
+    private mutating func store(_ byteCount: UInt64, in upload: inout Upload) throws(Refusal) {
+        let stored = min(UInt128(upload.stored) + UInt128(byteCount), UInt128(upload.size ?? .max))
+        if stored > 16 << 40 { throw Refusal(code: .fileTooLarge) }
+        let added = UInt64(stored) - upload.stored
+        try charge(upload.limitingLink, byteCount: added, isFile: false)
+        upload.stored += added
+        let wanted = max(upload.stored, actor.user == owner ? upload.size ?? 0 : 0)
+        try requireRoom(wanted - upload.reserved)
+        upload.reserved = wanted
+        if added > 0 { try requireFewAbandoned() }
+    }
+
+    private mutating func progress(_ number: UInt64, _ upload: Upload) -> DriveResult {
+        var upload = upload
+        if time + uploadTime > upload.expires + uploadTime / 24 {
+            upload.expires = time + uploadTime
+        }
+        upload.lapses = upload.reserved > upload.stored ? time + limits.reservationTime : nil
+        upload.actor = actor
+        uploads[number] = upload
+        return DriveResult(upload: number)
+    }
+
+    mutating func endUpload(_ number: UInt64, isSaved: Bool) {
+        guard let upload = uploads.removeValue(forKey: number) else { return }
+        if let token = upload.limitingLink, var link = links[token] {
+            link.uploadCount = max(link.uploadCount ?? 0, 1) - 1
+            let uploaded = link.uploadedByteCount ?? 0
+            if isSaved { link.uploadedByteCount = uploaded - min(upload.stored, uploaded) }
+            links[token] = link
+        }
+        guard !isSaved, upload.stored > 0 else { return }
+        let byOwner = upload.user == owner
+        if abandoned[byOwner]?.expires ?? 0 <= time {
+            abandoned[byOwner] = AbandonedBytes(byteCount: 0, expires: time + limits.abandonedTime)
+        }
+        abandoned[byOwner]?.byteCount += upload.stored
+    }
+
+    private func requireFewAbandoned() throws(Refusal) {
+        if let count = abandoned[actor.user == owner], count.expires > time,
+            count.byteCount / 2 >= byteCountMax, count.byteCount >= limits.abandonedByteCountMin
+        {
+            throw Refusal(code: .tooManyAbandoned)
+        }
+    }
+
+    // MARK: Sweeping
+
+    mutating func sweepIdleUploads() {
+        for (number, upload) in uploads {
+            if upload.expires < time {
+                endUpload(number, isSaved: false)
+            } else if upload.lapses ?? .max < time {
+                uploads[number]?.reserved = upload.stored
+                uploads[number]?.lapses = nil
+            }
+        }
+    }
+
+    mutating func sweepRevokedUploads() {
+        guard isUploadCheckDue else { return }
+        isUploadCheckDue = false
+        let sweeper = actor
+        for (number, upload) in uploads {
+            actor = upload.actor
+            let isPermitted =
+                items[upload.item] != nil
+                && (upload.user == owner || (try? extendable(.item(upload.item))) != nil)
+            if !isPermitted { endUpload(number, isSaved: false) }
+        }
+        actor = sweeper
+    }
+
+    // MARK: Links
+
+    var limitingLink: FixedBytes<32>? {
+        guard actor.user != owner, let token = actor.link?.token, let link = links[token],
+            link.isUploadOnly == true || link.role == .editor
+        else { return nil }
+        return token
+    }
+
+    func requireAllowance(in token: FixedBytes<32>?, byteCount: UInt64, isFile: Bool)
+        throws(Refusal)
+    {
+        guard let token, let link = links[token] else { return }
+        if isFile,
+            link.uploadedFileCount ?? 0 >= link.uploadFileCountMax ?? limits.linkFileCountDefault
+        {
+            throw Refusal(code: .linkFileLimit)
+        }
+        let limit = link.uploadByteCountMax ?? min(byteCountMax / 2, limits.linkByteCountDefault)
+        if byteCount > 0, UInt128(link.uploadedByteCount ?? 0) + UInt128(byteCount) > limit {
+            throw Refusal(code: .linkByteLimit)
+        }
+    }
+
+    mutating func charge(_ token: FixedBytes<32>?, byteCount: UInt64, isFile: Bool) throws(Refusal) {
+        try requireAllowance(in: token, byteCount: byteCount, isFile: isFile)
+        guard let token, var link = links[token] else { return }
+        link.uploadedByteCount = (link.uploadedByteCount ?? 0) + byteCount
+        link.uploadedFileCount = (link.uploadedFileCount ?? 0) + (isFile ? 1 : 0)
+        links[token] = link
+    }
+}
+
+extension Model.Upload {
+    /// The total size of the chunks that the upload has named.
+    var byteCount: UInt64 { pages.reduce(0) { $0 + Model.byteCount(of: $1) } }
+}

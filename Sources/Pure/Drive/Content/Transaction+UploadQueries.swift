@@ -1,0 +1,132 @@
+internal import KeyValue
+internal import Schema
+
+// Queries about uploads, and about the content that a drive has already.
+extension Transaction {
+    func mayUpload(_ begin: BeginUpload) throws(Failure) -> UploadsAnswer {
+        try checkMayBegin(begin)
+        return UploadsAnswer()
+    }
+
+    func uploads(_ query: UploadsQuery) throws(Failure) -> UploadsAnswer {
+        let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
+        var answer = UploadsAnswer()
+        var last: [UInt8] = []
+        var examinedCount = 0
+        try scan(keys.table(.expiring), after: query.cursor?[...]) { (rest, _) throws(Failure) in
+            guard answer.uploads.count < countMax, examinedCount < Limits.examinedUploadCountMax
+            else {
+                answer.cursor = last
+                return false
+            }
+            examinedCount += 1
+            last = Array(rest)
+            var (number, manifest, mark) = try upload(expiringAt: rest)
+            let isListed =
+                query.label == nil
+                ? isOwner || isActors(mark) : isActors(mark) && mark.label == query.label
+            guard isListed else { return true }
+            mark.actor = nil
+            manifest.upload = mark
+            var info = UploadInfo(number: number, upload: manifest)
+            if mark.draft?.name == nil, let target = try item(mark.item), try isVisible(mark.item) {
+                info.name = target.name
+            }
+            answer.uploads.append(info)
+            return true
+        }
+        return answer
+    }
+
+    func upload(_ query: UploadQuery) throws(Failure) -> UploadAnswer {
+        // A gateway looks for a chunk before it accepts the chunk's bytes.
+        let manifest =
+            try query.chunk == nil ? upload(query.upload).0 : extendableUpload(query.upload).0
+        var answer = UploadAnswer(upload: manifest)
+        if let page = query.page, page < manifest.pageCount {
+            let row = try pageRow(page, of: query.upload)
+            answer.chunks = row.chunks
+            answer.missing = row.missing
+            answer.start = row.start
+        }
+        if let id = query.chunk.map({ [UInt8]($0)[...] }),
+            let page = try firstPage(with: id, of: query.upload)
+        {
+            let row = try pageRow(page, of: query.upload)
+            guard let found = ChunkList(row.chunks)?.first(id) else {
+                throw damaged("a page", keys.page(query.upload, page))
+            }
+            answer.found = ChunkPlace(
+                page: page, place: UInt32(found.place), byteCount: found.byteCount,
+                isMissing: row.missing?.dropFirst(found.place).first == 1)
+        }
+        return answer
+    }
+
+    /// Finds a chunk by its references, so the cost doesn't grow with the upload.
+    private func firstPage(
+        with chunk: ArraySlice<UInt8>, of upload: UInt64
+    ) throws(Failure) -> UInt32? {
+        var page: UInt32?
+        let prefix = DriveKeys.reference(to: chunk, from: keys.pages(of: upload))
+        try scan(prefix) { (rest, _) throws(Failure) in
+            var reader = KeyReader(rest)
+            page = reader.ordered().flatMap { UInt32(exactly: $0) }
+            return false
+        }
+        return page
+    }
+
+    func knownChunks(_ query: KnownChunksQuery) throws(Failure) -> KnownChunksAnswer {
+        guard query.chunks.count % ChunkList.idByteCount == 0 else {
+            throw refusal(.chunksMalformed)
+        }
+        if let number = query.upload { _ = try upload(number) }
+        var known: [UInt8] = []
+        var rowCountLeft = limits.searchedRowCountMax
+        for start in stride(from: 0, to: query.chunks.count, by: ChunkList.idByteCount) {
+            let id = query.chunks[start..<(start + ChunkList.idByteCount)]
+            if let upload = query.upload, try firstPage(with: id, of: upload) != nil {
+                known.append(2)
+            } else if isOwner, query.includesFiles == true, try hasVersion(withChecksum: id) {
+                known.append(1)
+            } else {
+                known.append(isOwner ? try isSaved(id, &rowCountLeft) ? 1 : 0 : 0)
+            }
+        }
+        return KnownChunksAnswer(areKnown: known)
+    }
+
+    private func hasVersion(withChecksum checksum: ArraySlice<UInt8>) throws(Failure) -> Bool {
+        var isFound = false
+        try scan(keys.table(.checksum) + checksum) { (_, _) throws(Failure) in
+            isFound = true
+            return false
+        }
+        return isFound
+    }
+
+    /// Whether a saved file has the chunk. Incomplete uploads don't count, because a client can
+    /// name any chunk in one. Past the budget of rows a chunk may count as unknown, and the client
+    /// sends it again.
+    private func isSaved(
+        _ chunk: ArraySlice<UInt8>, _ rowCountLeft: inout Int
+    ) throws(Failure) -> Bool {
+        var prefix = DriveKeys.references(to: chunk)
+        prefix.append(fixed: keys.id)
+        var isSaved = false
+        try scan(prefix) { (rest, _) throws(Failure) in
+            var reader = KeyReader(rest)
+            switch reader.byte().flatMap({ DriveKeys.Table(rawValue: $0) }) {
+            case .version: isSaved = true
+            case .page:
+                guard let number = reader.ordered() else { throw damaged("a reference", prefix) }
+                isSaved = try manifest(number).versionCount > 0
+            default: break
+            }
+            rowCountLeft -= 1
+            return !isSaved && rowCountLeft > 0
+        }
+        return isSaved
+    }
+}
