@@ -314,7 +314,7 @@ extension Model {
 
     /// The earliest expiry or deletion that no sweep has handled yet.
     package var sweepDue: UInt64? {
-        var times = uploads.values.map { min($0.expires, $0.lapses ?? .max) }
+        var times = uploads.values.map(\.due)
         times += children(of: 2).compactMap { $0.item.trashed.map { $0.time + limits.trashTime } }
         for item in items.values {
             times += item.versions.filter { !$0.isKept }.compactMap { end(of: $0, of: item) }

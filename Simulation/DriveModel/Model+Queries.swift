@@ -94,7 +94,7 @@ extension Model {
             do throws(Refusal) { _ = try upload(number) } catch { return false }
             return true
         }
-        .sorted { ($0.value.expires, $0.key) < ($1.value.expires, $1.key) }.map(\.key)
+        .sorted { ($0.value.due, $0.key) < ($1.value.due, $1.key) }.map(\.key)
     }
 
     private var sharedItems: [SharedItem] {

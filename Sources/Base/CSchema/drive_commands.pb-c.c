@@ -187,6 +187,12 @@ void   cairn__add_chunks__init
   static const Cairn__AddChunks init_value = CAIRN__ADD_CHUNKS__INIT;
   *message = init_value;
 }
+void   cairn__reserve_space__init
+                     (Cairn__ReserveSpace         *message)
+{
+  static const Cairn__ReserveSpace init_value = CAIRN__RESERVE_SPACE__INIT;
+  *message = init_value;
+}
 void   cairn__receive_chunk__init
                      (Cairn__ReceiveChunk         *message)
 {
@@ -1373,7 +1379,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[35] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[36] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1761,6 +1767,18 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, reserve_space),
+    &cairn__reserve_space__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     150,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1796,25 +1814,26 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[6 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[7 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
   { 40, 30 },
   { 60, 31 },
-  { 150, 32 },
-  { 160, 34 },
-  { 0, 35 }
+  { 130, 32 },
+  { 150, 33 },
+  { 160, 35 },
+  { 0, 36 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  35,
+  36,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  6,  cairn__drive_operation__number_ranges,
+  7,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2613,7 +2632,7 @@ const ProtobufCMessageDescriptor cairn__set_star__descriptor =
   (ProtobufCMessageInit) cairn__set_star__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2663,21 +2682,34 @@ static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[4] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__BeginUpload, has_byte_count_stored),
+    offsetof(Cairn__BeginUpload, byte_count_stored),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__begin_upload__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__begin_upload__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 130, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__begin_upload__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__BeginUpload),
-  4,
+  5,
   cairn__begin_upload__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__begin_upload__number_ranges,
+  2,  cairn__begin_upload__number_ranges,
   (ProtobufCMessageInit) cairn__begin_upload__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2749,6 +2781,50 @@ const ProtobufCMessageDescriptor cairn__add_chunks__descriptor =
   (ProtobufCMessageInit) cairn__add_chunks__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor cairn__reserve_space__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ReserveSpace, upload),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ReserveSpace, byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__reserve_space__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__reserve_space__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ReserveSpace),
+  2,
+  cairn__reserve_space__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__reserve_space__number_ranges,
+  (ProtobufCMessageInit) cairn__reserve_space__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor cairn__receive_chunk__field_descriptors[3] =
 {
   {
@@ -2805,7 +2881,7 @@ const ProtobufCMessageDescriptor cairn__receive_chunk__descriptor =
   (ProtobufCMessageInit) cairn__receive_chunk__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__cancel_upload__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__cancel_upload__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2819,21 +2895,34 @@ static const ProtobufCFieldDescriptor cairn__cancel_upload__field_descriptors[1]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__CancelUpload, has_is_saved),
+    offsetof(Cairn__CancelUpload, is_saved),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__cancel_upload__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__cancel_upload__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 130, 1 },
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor cairn__cancel_upload__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CancelUpload),
-  1,
+  2,
   cairn__cancel_upload__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__cancel_upload__number_ranges,
+  2,  cairn__cancel_upload__number_ranges,
   (ProtobufCMessageInit) cairn__cancel_upload__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3437,7 +3526,7 @@ const ProtobufCMessageDescriptor cairn__revoke_access__descriptor =
   (ProtobufCMessageInit) cairn__revoke_access__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__put_link__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__put_link__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3535,21 +3624,46 @@ static const ProtobufCFieldDescriptor cairn__put_link__field_descriptors[8] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__PutLink, has_upload_byte_count_max),
+    offsetof(Cairn__PutLink, upload_byte_count_max),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    131,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__PutLink, has_upload_file_count_max),
+    offsetof(Cairn__PutLink, upload_file_count_max),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__put_link__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__put_link__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 130, 8 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__put_link__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__PutLink),
-  8,
+  10,
   cairn__put_link__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__put_link__number_ranges,
+  2,  cairn__put_link__number_ranges,
   (ProtobufCMessageInit) cairn__put_link__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4499,7 +4613,7 @@ const ProtobufCMessageDescriptor cairn__written_file__descriptor =
   (ProtobufCMessageInit) cairn__written_file__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_error__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__drive_error__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4573,21 +4687,34 @@ static const ProtobufCFieldDescriptor cairn__drive_error__field_descriptors[6] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__DriveError, has_reserved),
+    offsetof(Cairn__DriveError, reserved),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_error__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__drive_error__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 130, 6 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__drive_error__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveError),
-  6,
+  7,
   cairn__drive_error__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__drive_error__number_ranges,
+  2,  cairn__drive_error__number_ranges,
   (ProtobufCMessageInit) cairn__drive_error__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4635,7 +4762,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[62] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[65] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4699,18 +4826,21 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[6
   { NULL, NULL, 81 }, /* CODE_SIZE */
   { NULL, NULL, 82 }, /* CODE_SIZE */
   { NULL, NULL, 110 }, /* CODE_SIZE */
+  { NULL, NULL, 130 }, /* CODE_SIZE */
+  { NULL, NULL, 131 }, /* CODE_SIZE */
+  { NULL, NULL, 132 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{0, 62}
+{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{0, 65}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  62,
+  65,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  5,
+  6,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -235,6 +235,12 @@ void   cairn__upload_answer__init
   static const Cairn__UploadAnswer init_value = CAIRN__UPLOAD_ANSWER__INIT;
   *message = init_value;
 }
+void   cairn__chunk_place__init
+                     (Cairn__ChunkPlace         *message)
+{
+  static const Cairn__ChunkPlace init_value = CAIRN__CHUNK_PLACE__INIT;
+  *message = init_value;
+}
 void   cairn__known_chunks_query__init
                      (Cairn__KnownChunksQuery         *message)
 {
@@ -1128,7 +1134,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[25] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[26] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1430,24 +1436,37 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[25] 
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, may_upload),
+    &cairn__begin_upload__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
   { 30, 23 },
   { 110, 24 },
-  { 0, 25 }
+  { 130, 25 },
+  { 0, 26 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  25,
+  26,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__drive_query__number_ranges,
+  5,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3058,7 +3077,7 @@ const ProtobufCMessageDescriptor cairn__manifest_answer__descriptor =
   (ProtobufCMessageInit) cairn__manifest_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__upload_query__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__upload_query__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3084,25 +3103,38 @@ static const ProtobufCFieldDescriptor cairn__upload_query__field_descriptors[2] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__UploadQuery, has_chunk),
+    offsetof(Cairn__UploadQuery, chunk),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__upload_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__upload_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 130, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__upload_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__UploadQuery),
-  2,
+  3,
   cairn__upload_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__upload_query__number_ranges,
+  2,  cairn__upload_query__number_ranges,
   (ProtobufCMessageInit) cairn__upload_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__upload_answer__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__upload_answer__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3140,25 +3172,118 @@ static const ProtobufCFieldDescriptor cairn__upload_answer__field_descriptors[3]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__UploadAnswer, has_start),
+    offsetof(Cairn__UploadAnswer, start),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    131,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__UploadAnswer, found),
+    &cairn__chunk_place__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__upload_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__upload_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 130, 3 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__upload_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__UploadAnswer),
-  3,
+  5,
   cairn__upload_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__upload_answer__number_ranges,
+  2,  cairn__upload_answer__number_ranges,
   (ProtobufCMessageInit) cairn__upload_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__known_chunks_query__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__chunk_place__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ChunkPlace, page),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ChunkPlace, place),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ChunkPlace, byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ChunkPlace, is_missing),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__chunk_place__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__chunk_place__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ChunkPlace),
+  4,
+  cairn__chunk_place__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__chunk_place__number_ranges,
+  (ProtobufCMessageInit) cairn__chunk_place__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__known_chunks_query__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3172,21 +3297,46 @@ static const ProtobufCFieldDescriptor cairn__known_chunks_query__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__KnownChunksQuery, has_upload),
+    offsetof(Cairn__KnownChunksQuery, upload),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    131,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__KnownChunksQuery, has_includes_files),
+    offsetof(Cairn__KnownChunksQuery, includes_files),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__known_chunks_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__known_chunks_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 130, 1 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__known_chunks_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__KnownChunksQuery),
-  1,
+  3,
   cairn__known_chunks_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__known_chunks_query__number_ranges,
+  2,  cairn__known_chunks_query__number_ranges,
   (ProtobufCMessageInit) cairn__known_chunks_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3222,7 +3372,7 @@ const ProtobufCMessageDescriptor cairn__known_chunks_answer__descriptor =
   (ProtobufCMessageInit) cairn__known_chunks_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__uploads_query__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__uploads_query__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3248,21 +3398,34 @@ static const ProtobufCFieldDescriptor cairn__uploads_query__field_descriptors[2]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__UploadsQuery, label),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__uploads_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__uploads_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 130, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__uploads_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__UploadsQuery),
-  2,
+  3,
   cairn__uploads_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__uploads_query__number_ranges,
+  2,  cairn__uploads_query__number_ranges,
   (ProtobufCMessageInit) cairn__uploads_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3310,7 +3473,7 @@ const ProtobufCMessageDescriptor cairn__uploads_answer__descriptor =
   (ProtobufCMessageInit) cairn__uploads_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__upload_info__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__upload_info__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3336,21 +3499,34 @@ static const ProtobufCFieldDescriptor cairn__upload_info__field_descriptors[2] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__UploadInfo, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__upload_info__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__upload_info__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 130, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__upload_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__UploadInfo),
-  2,
+  3,
   cairn__upload_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__upload_info__number_ranges,
+  2,  cairn__upload_info__number_ranges,
   (ProtobufCMessageInit) cairn__upload_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -13,6 +13,12 @@ void   cairn__drive_row__init
   static const Cairn__DriveRow init_value = CAIRN__DRIVE_ROW__INIT;
   *message = init_value;
 }
+void   cairn__abandoned_bytes__init
+                     (Cairn__AbandonedBytes         *message)
+{
+  static const Cairn__AbandonedBytes init_value = CAIRN__ABANDONED_BYTES__INIT;
+  *message = init_value;
+}
 void   cairn__item_row__init
                      (Cairn__ItemRow         *message)
 {
@@ -181,7 +187,7 @@ void   cairn__notice_row__init
   static const Cairn__NoticeRow init_value = CAIRN__NOTICE_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[25] =
+static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[28] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -483,24 +489,105 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[25] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveRow, abandoned_by_owner),
+    &cairn__abandoned_bytes__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    131,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveRow, abandoned_by_others),
+    &cairn__abandoned_bytes__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    132,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__DriveRow, has_upload_check),
+    offsetof(Cairn__DriveRow, upload_check),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_row__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__drive_row__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 20, 14 },
   { 120, 24 },
-  { 0, 25 }
+  { 130, 25 },
+  { 0, 28 }
 };
 const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRow),
-  25,
+  28,
   cairn__drive_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__drive_row__number_ranges,
+  4,  cairn__drive_row__number_ranges,
   (ProtobufCMessageInit) cairn__drive_row__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__abandoned_bytes__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AbandonedBytes, byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AbandonedBytes, expires),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__abandoned_bytes__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__abandoned_bytes__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__AbandonedBytes),
+  2,
+  cairn__abandoned_bytes__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__abandoned_bytes__number_ranges,
+  (ProtobufCMessageInit) cairn__abandoned_bytes__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__item_row__field_descriptors[5] =
@@ -1417,7 +1504,7 @@ const ProtobufCMessageDescriptor cairn__manifest_row__descriptor =
   (ProtobufCMessageInit) cairn__manifest_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[11] =
+static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[17] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1551,22 +1638,95 @@ static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[11] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__UploadMark, has_byte_count),
+    offsetof(Cairn__UploadMark, byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    131,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__UploadMark, has_byte_count_stored),
+    offsetof(Cairn__UploadMark, byte_count_stored),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    132,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__UploadMark, has_lapses),
+    offsetof(Cairn__UploadMark, lapses),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    133,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__UploadMark, has_actor),
+    offsetof(Cairn__UploadMark, actor),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    134,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__UploadMark, has_limiting_link),
+    offsetof(Cairn__UploadMark, limiting_link),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    135,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__UploadMark, has_created),
+    offsetof(Cairn__UploadMark, created),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__upload_mark__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__upload_mark__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 120, 9 },
-  { 0, 11 }
+  { 130, 11 },
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor cairn__upload_mark__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__UploadMark),
-  11,
+  17,
   cairn__upload_mark__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__upload_mark__number_ranges,
+  3,  cairn__upload_mark__number_ranges,
   (ProtobufCMessageInit) cairn__upload_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2206,7 +2366,7 @@ const ProtobufCMessageDescriptor cairn__delivery_row__descriptor =
   (ProtobufCMessageInit) cairn__delivery_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__link_row__field_descriptors[12] =
+static const ProtobufCFieldDescriptor cairn__link_row__field_descriptors[17] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2352,22 +2512,83 @@ static const ProtobufCFieldDescriptor cairn__link_row__field_descriptors[12] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__LinkRow, has_upload_byte_count_max),
+    offsetof(Cairn__LinkRow, upload_byte_count_max),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    131,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__LinkRow, has_upload_file_count_max),
+    offsetof(Cairn__LinkRow, upload_file_count_max),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    132,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__LinkRow, has_uploaded_byte_count),
+    offsetof(Cairn__LinkRow, uploaded_byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    133,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__LinkRow, has_uploaded_file_count),
+    offsetof(Cairn__LinkRow, uploaded_file_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    134,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__LinkRow, has_upload_count),
+    offsetof(Cairn__LinkRow, upload_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__link_row__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__link_row__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 120, 11 },
-  { 0, 12 }
+  { 130, 12 },
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor cairn__link_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__LinkRow),
-  12,
+  17,
   cairn__link_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__link_row__number_ranges,
+  3,  cairn__link_row__number_ranges,
   (ProtobufCMessageInit) cairn__link_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -15,6 +15,8 @@ package final class ChunkBuffer: @unchecked Sendable {
     private let buffer: AlignedBuffer
     /// The size of the chunk, without header and padding.
     package private(set) var byteCount = 0
+    /// Accounts for the buffer's memory, and is released together with the buffer.
+    package var lease: (any AnyObject & Sendable)?
 
     /// Creates an empty chunk without a hash. Call `computeHash` after the last byte.
     package convenience init(in buffer: AlignedBuffer) {

@@ -4,9 +4,6 @@ package import Schema
 package import Storage
 
 extension ServiceError {
-    static let noMemory = ServiceError(
-        .unavailable, "too_many_uploads",
-        "too many uploads are in progress on this gateway; try again soon")
     /// A shard gave an answer that doesn't belong to the question.
     static let unexpectedAnswer = ServiceError(
         .failed, "internal", "a shard gave an unexpected answer; check the versions of the nodes")

@@ -46,6 +46,7 @@ typedef struct Cairn__SetBlurHash Cairn__SetBlurHash;
 typedef struct Cairn__SetStar Cairn__SetStar;
 typedef struct Cairn__BeginUpload Cairn__BeginUpload;
 typedef struct Cairn__AddChunks Cairn__AddChunks;
+typedef struct Cairn__ReserveSpace Cairn__ReserveSpace;
 typedef struct Cairn__ReceiveChunk Cairn__ReceiveChunk;
 typedef struct Cairn__CancelUpload Cairn__CancelUpload;
 typedef struct Cairn__SaveFile Cairn__SaveFile;
@@ -182,7 +183,10 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_REWOUND = 70,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_REQUEST_REUSED = 80,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_EXPIRY_IN_PAST = 81,
-  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_ANSWER_TOO_LARGE = 82
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_ANSWER_TOO_LARGE = 82,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_LINK_BYTE_LIMIT = 130,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_LINK_FILE_LIMIT = 131,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_ABANDONED = 132
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DRIVE_ERROR_CODE)
 } Cairn__DriveErrorCode;
 
@@ -569,7 +573,8 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_RECEIVE_CHUNK = 31,
   CAIRN__DRIVE_OPERATION__ACTION_SET_BLUR_HASH = 32,
   CAIRN__DRIVE_OPERATION__ACTION_REQUEST_ACCESS = 33,
-  CAIRN__DRIVE_OPERATION__ACTION_WRITE = 40
+  CAIRN__DRIVE_OPERATION__ACTION_WRITE = 40,
+  CAIRN__DRIVE_OPERATION__ACTION_RESERVE_SPACE = 130
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DRIVE_OPERATION__ACTION__CASE)
 } Cairn__DriveOperation__ActionCase;
 
@@ -621,6 +626,7 @@ struct  Cairn__DriveOperation
     Cairn__SetBlurHash *set_blur_hash;
     Cairn__RequestAccess *request_access;
     Cairn__WriteFile *write;
+    Cairn__ReserveSpace *reserve_space;
   };
 };
 #define CAIRN__DRIVE_OPERATION__INIT \
@@ -919,7 +925,7 @@ struct  Cairn__SetStar
 
 
 /*
- * Begins an upload, and reserves space so that the upload can finish.
+ * Begins an upload. The owner's upload reserves its whole size, so that it can finish.
  */
 struct  Cairn__BeginUpload
 {
@@ -941,10 +947,15 @@ struct  Cairn__BeginUpload
    * The file's metadata, stored until the upload is completed.
    */
   Cairn__FileDraft *draft;
+  /*
+   * The bytes that the gateway has received and is about to store.
+   */
+  protobuf_c_boolean has_byte_count_stored;
+  uint64_t byte_count_stored;
 };
 #define CAIRN__BEGIN_UPLOAD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__begin_upload__descriptor) \
-    , 0, 0, NULL, NULL, NULL }
+    , 0, 0, NULL, NULL, NULL, 0, 0 }
 
 
 /*
@@ -976,6 +987,21 @@ struct  Cairn__AddChunks
 
 
 /*
+ * Reserves space for more bytes of an upload, before they are stored. It also renews a reservation
+ * that has lapsed.
+ */
+struct  Cairn__ReserveSpace
+{
+  ProtobufCMessage base;
+  uint64_t upload;
+  uint64_t byte_count;
+};
+#define CAIRN__RESERVE_SPACE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__reserve_space__descriptor) \
+    , 0, 0 }
+
+
+/*
  * Reports that a missing chunk of an upload is now stored. To complete an upload, a user must send
  * the bytes or have them in the same drive; knowing their hashes isn't enough.
  */
@@ -1001,10 +1027,15 @@ struct  Cairn__CancelUpload
 {
   ProtobufCMessage base;
   uint64_t upload;
+  /*
+   * A saved file has the upload's chunks, so they don't count as abandoned.
+   */
+  protobuf_c_boolean has_is_saved;
+  protobuf_c_boolean is_saved;
 };
 #define CAIRN__CANCEL_UPLOAD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__cancel_upload__descriptor) \
-    , 0 }
+    , 0, 0, 0 }
 
 
 /*
@@ -1235,10 +1266,17 @@ struct  Cairn__PutLink
    */
   protobuf_c_boolean has_is_upload_only;
   protobuf_c_boolean is_upload_only;
+  /*
+   * The bytes and files that may be uploaded through the link. If absent, the defaults apply.
+   */
+  protobuf_c_boolean has_upload_byte_count_max;
+  uint64_t upload_byte_count_max;
+  protobuf_c_boolean has_upload_file_count_max;
+  uint64_t upload_file_count_max;
 };
 #define CAIRN__PUT_LINK__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__put_link__descriptor) \
-    , NULL, {0,NULL}, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0, 0, 0, {0,NULL}, 0, 0, 0, 0, 0 }
+    , NULL, {0,NULL}, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0, 0, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -1581,10 +1619,15 @@ struct  Cairn__DriveError
    * A name that was refused. At most 1 KiB.
    */
   char *name;
+  /*
+   * For `quota_exceeded`: the bytes that uploads in progress have reserved.
+   */
+  protobuf_c_boolean has_reserved;
+  uint64_t reserved;
 };
 #define CAIRN__DRIVE_ERROR__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_error__descriptor) \
-    , CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_MALFORMED, 0, 0, 0, 0, 0, 0, 0, 0, NULL }
+    , CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_MALFORMED, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0 }
 
 
 /* Cairn__DriveCommand methods */
@@ -1677,6 +1720,9 @@ void   cairn__begin_upload__init
 /* Cairn__AddChunks methods */
 void   cairn__add_chunks__init
                      (Cairn__AddChunks         *message);
+/* Cairn__ReserveSpace methods */
+void   cairn__reserve_space__init
+                     (Cairn__ReserveSpace         *message);
 /* Cairn__ReceiveChunk methods */
 void   cairn__receive_chunk__init
                      (Cairn__ReceiveChunk         *message);
@@ -1859,6 +1905,9 @@ typedef void (*Cairn__BeginUpload_Closure)
 typedef void (*Cairn__AddChunks_Closure)
                  (const Cairn__AddChunks *message,
                   void *closure_data);
+typedef void (*Cairn__ReserveSpace_Closure)
+                 (const Cairn__ReserveSpace *message,
+                  void *closure_data);
 typedef void (*Cairn__ReceiveChunk_Closure)
                  (const Cairn__ReceiveChunk *message,
                   void *closure_data);
@@ -1988,6 +2037,7 @@ extern const ProtobufCMessageDescriptor cairn__set_blur_hash__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_star__descriptor;
 extern const ProtobufCMessageDescriptor cairn__begin_upload__descriptor;
 extern const ProtobufCMessageDescriptor cairn__add_chunks__descriptor;
+extern const ProtobufCMessageDescriptor cairn__reserve_space__descriptor;
 extern const ProtobufCMessageDescriptor cairn__receive_chunk__descriptor;
 extern const ProtobufCMessageDescriptor cairn__cancel_upload__descriptor;
 extern const ProtobufCMessageDescriptor cairn__save_file__descriptor;

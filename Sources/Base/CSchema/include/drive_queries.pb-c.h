@@ -55,6 +55,7 @@ typedef struct Cairn__ManifestQuery Cairn__ManifestQuery;
 typedef struct Cairn__ManifestAnswer Cairn__ManifestAnswer;
 typedef struct Cairn__UploadQuery Cairn__UploadQuery;
 typedef struct Cairn__UploadAnswer Cairn__UploadAnswer;
+typedef struct Cairn__ChunkPlace Cairn__ChunkPlace;
 typedef struct Cairn__KnownChunksQuery Cairn__KnownChunksQuery;
 typedef struct Cairn__KnownChunksAnswer Cairn__KnownChunksAnswer;
 typedef struct Cairn__UploadsQuery Cairn__UploadsQuery;
@@ -374,6 +375,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_VERSIONS = 8,
   CAIRN__DRIVE_QUERY__QUESTION_MANIFEST = 9,
   CAIRN__DRIVE_QUERY__QUESTION_UPLOAD = 10,
+  CAIRN__DRIVE_QUERY__QUESTION_MAY_UPLOAD = 130,
   CAIRN__DRIVE_QUERY__QUESTION_ACCESS = 11,
   CAIRN__DRIVE_QUERY__QUESTION_LINK = 12,
   CAIRN__DRIVE_QUERY__QUESTION_COMMENTS = 13,
@@ -414,6 +416,10 @@ struct  Cairn__DriveQuery
     Cairn__VersionsQuery *versions;
     Cairn__ManifestQuery *manifest;
     Cairn__UploadQuery *upload;
+    /*
+     * Asks whether the upload could begin. The answer is an empty list of uploads, or a refusal.
+     */
+    Cairn__BeginUpload *may_upload;
     Cairn__AccessQuery *access;
     Cairn__LinkQuery *link;
     Cairn__CommentsQuery *comments;
@@ -965,10 +971,15 @@ struct  Cairn__UploadQuery
    */
   protobuf_c_boolean has_page;
   uint32_t page;
+  /*
+   * A chunk to look for. Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_chunk;
+  ProtobufCBinaryData chunk;
 };
 #define CAIRN__UPLOAD_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__upload_query__descriptor) \
-    , 0, 0, 0 }
+    , 0, 0, 0, 0, {0,NULL} }
 
 
 struct  Cairn__UploadAnswer
@@ -985,15 +996,37 @@ struct  Cairn__UploadAnswer
    */
   protobuf_c_boolean has_missing;
   ProtobufCBinaryData missing;
+  /*
+   * Where the requested page begins in the file.
+   */
+  protobuf_c_boolean has_start;
+  uint64_t start;
+  /*
+   * The first place of the requested chunk; absent if the upload doesn't have the chunk.
+   */
+  Cairn__ChunkPlace *found;
 };
 #define CAIRN__UPLOAD_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__upload_answer__descriptor) \
-    , NULL, 0, {0,NULL}, 0, {0,NULL} }
+    , NULL, 0, {0,NULL}, 0, {0,NULL}, 0, 0, NULL }
+
+
+struct  Cairn__ChunkPlace
+{
+  ProtobufCMessage base;
+  uint32_t page;
+  uint32_t place;
+  uint32_t byte_count;
+  protobuf_c_boolean is_missing;
+};
+#define CAIRN__CHUNK_PLACE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__chunk_place__descriptor) \
+    , 0, 0, 0, 0 }
 
 
 /*
  * Asks which chunks the drive's saved files already contain, so that the owner needn't upload them
- * again. Other actors get false forevery chunk, because they may not read all files.
+ * again. Other actors get false for every chunk, because they may not read all files.
  */
 struct  Cairn__KnownChunksQuery
 {
@@ -1002,10 +1035,20 @@ struct  Cairn__KnownChunksQuery
    * 32 bytes for each id. At most 32768 bytes.
    */
   ProtobufCBinaryData chunks;
+  /*
+   * An upload of the actor. A chunk that one of its pages has gets 2, for any actor.
+   */
+  protobuf_c_boolean has_upload;
+  uint64_t upload;
+  /*
+   * The checksum of a whole file counts as known too.
+   */
+  protobuf_c_boolean has_includes_files;
+  protobuf_c_boolean includes_files;
 };
 #define CAIRN__KNOWN_CHUNKS_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__known_chunks_query__descriptor) \
-    , {0,NULL} }
+    , {0,NULL}, 0, 0, 0, 0 }
 
 
 struct  Cairn__KnownChunksAnswer
@@ -1033,10 +1076,14 @@ struct  Cairn__UploadsQuery
    */
   protobuf_c_boolean has_cursor;
   ProtobufCBinaryData cursor;
+  /*
+   * Lists only the actor's own uploads with this label. At most 255 bytes.
+   */
+  char *label;
 };
 #define CAIRN__UPLOADS_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__uploads_query__descriptor) \
-    , 0, 0, {0,NULL} }
+    , 0, 0, {0,NULL}, NULL }
 
 
 struct  Cairn__UploadsAnswer
@@ -1063,10 +1110,14 @@ struct  Cairn__UploadInfo
   ProtobufCMessage base;
   uint64_t number;
   Cairn__ManifestRow *upload;
+  /*
+   * The name of the file that gets a new version, if the actor can see it. At most 255 bytes.
+   */
+  char *name;
 };
 #define CAIRN__UPLOAD_INFO__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__upload_info__descriptor) \
-    , 0, NULL }
+    , 0, NULL, NULL }
 
 
 /*
@@ -1747,6 +1798,9 @@ void   cairn__upload_query__init
 /* Cairn__UploadAnswer methods */
 void   cairn__upload_answer__init
                      (Cairn__UploadAnswer         *message);
+/* Cairn__ChunkPlace methods */
+void   cairn__chunk_place__init
+                     (Cairn__ChunkPlace         *message);
 /* Cairn__KnownChunksQuery methods */
 void   cairn__known_chunks_query__init
                      (Cairn__KnownChunksQuery         *message);
@@ -1965,6 +2019,9 @@ typedef void (*Cairn__UploadQuery_Closure)
 typedef void (*Cairn__UploadAnswer_Closure)
                  (const Cairn__UploadAnswer *message,
                   void *closure_data);
+typedef void (*Cairn__ChunkPlace_Closure)
+                 (const Cairn__ChunkPlace *message,
+                  void *closure_data);
 typedef void (*Cairn__KnownChunksQuery_Closure)
                  (const Cairn__KnownChunksQuery *message,
                   void *closure_data);
@@ -2112,6 +2169,7 @@ extern const ProtobufCMessageDescriptor cairn__manifest_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__manifest_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__upload_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__upload_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__chunk_place__descriptor;
 extern const ProtobufCMessageDescriptor cairn__known_chunks_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__known_chunks_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__uploads_query__descriptor;

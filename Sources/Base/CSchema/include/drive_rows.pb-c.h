@@ -16,6 +16,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 
 typedef struct Cairn__DriveRow Cairn__DriveRow;
+typedef struct Cairn__AbandonedBytes Cairn__AbandonedBytes;
 typedef struct Cairn__ItemRow Cairn__ItemRow;
 typedef struct Cairn__TrashMark Cairn__TrashMark;
 typedef struct Cairn__EntryRow Cairn__EntryRow;
@@ -278,10 +279,38 @@ struct  Cairn__DriveRow
    */
   protobuf_c_boolean has_fees;
   uint64_t fees;
+  /*
+   * The bytes that the owner's and other users' uploads have stored without saving a file.
+   */
+  Cairn__AbandonedBytes *abandoned_by_owner;
+  Cairn__AbandonedBytes *abandoned_by_others;
+  /*
+   * Set while sweeps check the uploaders' rights: the key of the last upload that was checked, or
+   * no bytes before the first. At most 32 bytes.
+   */
+  protobuf_c_boolean has_upload_check;
+  ProtobufCBinaryData upload_check;
 };
 #define CAIRN__DRIVE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL} }
+
+
+/*
+ * Bytes that wait for garbage collection, counted over a period.
+ */
+struct  Cairn__AbandonedBytes
+{
+  ProtobufCMessage base;
+  uint64_t byte_count;
+  /*
+   * When the period ends, and the count with it.
+   */
+  uint64_t expires;
+};
+#define CAIRN__ABANDONED_BYTES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__abandoned_bytes__descriptor) \
+    , 0, 0 }
 
 
 /*
@@ -644,10 +673,37 @@ struct  Cairn__UploadMark
    */
   protobuf_c_boolean has_byte_count_waived;
   uint64_t byte_count_waived;
+  /*
+   * The file's size. If absent, an upload of known size has reserved exactly that size.
+   */
+  protobuf_c_boolean has_byte_count;
+  uint64_t byte_count;
+  /*
+   * The bytes that may have reached storage. They stay reserved until the upload ends.
+   */
+  protobuf_c_boolean has_byte_count_stored;
+  uint64_t byte_count_stored;
+  /*
+   * When the rest of the reservation is released, unless the upload makes progress.
+   */
+  protobuf_c_boolean has_lapses;
+  uint64_t lapses;
+  /*
+   * The uploader as an `Actor`, unless that is the owner. Sweeps check its rights. At most 16 KiB.
+   */
+  protobuf_c_boolean has_actor;
+  ProtobufCBinaryData actor;
+  /*
+   * The link whose upload limits apply. Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_limiting_link;
+  ProtobufCBinaryData limiting_link;
+  protobuf_c_boolean has_created;
+  uint64_t created;
 };
 #define CAIRN__UPLOAD_MARK__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__upload_mark__descriptor) \
-    , 0, 0, 0, 0, {0,NULL}, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, {0,NULL}, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0 }
 
 
 /*
@@ -897,10 +953,29 @@ struct  Cairn__LinkRow
    */
   protobuf_c_boolean has_fee;
   uint64_t fee;
+  /*
+   * The bytes and files that may be uploaded through the link. If absent, the defaults apply.
+   */
+  protobuf_c_boolean has_upload_byte_count_max;
+  uint64_t upload_byte_count_max;
+  protobuf_c_boolean has_upload_file_count_max;
+  uint64_t upload_file_count_max;
+  /*
+   * The bytes of saved files, and the stored bytes of unfinished and abandoned uploads.
+   */
+  protobuf_c_boolean has_uploaded_byte_count;
+  uint64_t uploaded_byte_count;
+  protobuf_c_boolean has_uploaded_file_count;
+  uint64_t uploaded_file_count;
+  /*
+   * The number of uploads in progress.
+   */
+  protobuf_c_boolean has_upload_count;
+  uint32_t upload_count;
 };
 #define CAIRN__LINK_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__link_row__descriptor) \
-    , 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0, 0, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+    , 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0, 0, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__CommentRow
@@ -1131,6 +1206,9 @@ struct  Cairn__NoticeRow
 /* Cairn__DriveRow methods */
 void   cairn__drive_row__init
                      (Cairn__DriveRow         *message);
+/* Cairn__AbandonedBytes methods */
+void   cairn__abandoned_bytes__init
+                     (Cairn__AbandonedBytes         *message);
 /* Cairn__ItemRow methods */
 void   cairn__item_row__init
                      (Cairn__ItemRow         *message);
@@ -1219,6 +1297,9 @@ void   cairn__notice_row__init
 
 typedef void (*Cairn__DriveRow_Closure)
                  (const Cairn__DriveRow *message,
+                  void *closure_data);
+typedef void (*Cairn__AbandonedBytes_Closure)
+                 (const Cairn__AbandonedBytes *message,
                   void *closure_data);
 typedef void (*Cairn__ItemRow_Closure)
                  (const Cairn__ItemRow *message,
@@ -1318,6 +1399,7 @@ extern const ProtobufCEnumDescriptor    cairn__slot_state__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__drive_audit_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__notice_kind__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__abandoned_bytes__descriptor;
 extern const ProtobufCMessageDescriptor cairn__item_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__trash_mark__descriptor;
 extern const ProtobufCMessageDescriptor cairn__entry_row__descriptor;

@@ -90,6 +90,9 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case requestReused = 80
     case expiryInPast = 81
     case answerTooLarge = 82
+    case linkByteLimit = 130
+    case linkFileLimit = 131
+    case tooManyAbandoned = 132
 }
 
 package enum DriveCommandBody: Equatable, Sendable {
@@ -789,6 +792,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case setBlurHash(SetBlurHash)
     case requestAccess(RequestAccess)
     case write(WriteFile)
+    case reserveSpace(ReserveSpace)
 }
 
 package struct DriveOperation: Message {
@@ -882,6 +886,8 @@ package struct DriveOperation: Message {
             action = unsafe try .requestAccess(RequestAccess(Native(c.pointee.request_access)))
         case 40:
             action = unsafe try .write(WriteFile(Native(c.pointee.write)))
+        case 130:
+            action = unsafe try .reserveSpace(ReserveSpace(Native(c.pointee.reserve_space)))
         default: throw .missing(field: "DriveOperation.action")
         }
     }
@@ -1007,6 +1013,10 @@ package struct DriveOperation: Message {
         case .write(let value):
             unsafe c.pointee.action_case = .init(rawValue: 40)
             unsafe c.pointee.write = try value.fill(arena).bound(to: Cairn__WriteFile.self)
+        case .reserveSpace(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 130)
+            unsafe c.pointee.reserve_space = try value.fill(arena).bound(
+                to: Cairn__ReserveSpace.self)
         }
         return unsafe Native(c)
     }
@@ -1565,7 +1575,7 @@ package struct SetStar: Message {
     }
 }
 
-/// Begins an upload, and reserves space so that the upload can finish.
+/// Begins an upload. The owner's upload reserves its whole size, so that it can finish.
 package struct BeginUpload: Message {
     /// Absent if the size is unknown. Each page of chunks then reserves its own space.
     package var byteCount: UInt64?
@@ -1575,14 +1585,18 @@ package struct BeginUpload: Message {
     package var label: String?
     /// The file's metadata, stored until the upload is completed.
     package var draft: FileDraft?
+    /// The bytes that the gateway has received and is about to store.
+    package var byteCountStored: UInt64?
 
     package init(
-        byteCount: UInt64? = nil, item: ItemReference, label: String? = nil, draft: FileDraft? = nil
+        byteCount: UInt64? = nil, item: ItemReference, label: String? = nil,
+        draft: FileDraft? = nil, byteCountStored: UInt64? = nil
     ) {
         self.byteCount = byteCount
         self.item = item
         self.label = label
         self.draft = draft
+        self.byteCountStored = byteCountStored
     }
 
     package static let layout = unsafe Layout(cairn__begin_upload__init)
@@ -1595,6 +1609,8 @@ package struct BeginUpload: Message {
             unsafe try c.pointee.label != nil
             ? readText(c.pointee.label, max: 255, "BeginUpload.label") : nil
         draft = unsafe try c.pointee.draft != nil ? FileDraft(Native(c.pointee.draft)) : nil
+        byteCountStored =
+            unsafe c.pointee.has_byte_count_stored != 0 ? c.pointee.byte_count_stored : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1609,6 +1625,10 @@ package struct BeginUpload: Message {
         }
         if let draft {
             unsafe c.pointee.draft = try draft.fill(arena).bound(to: Cairn__FileDraft.self)
+        }
+        if let byteCountStored {
+            unsafe c.pointee.has_byte_count_stored = 1
+            unsafe c.pointee.byte_count_stored = byteCountStored
         }
         return unsafe Native(c)
     }
@@ -1658,6 +1678,33 @@ package struct AddChunks: Message {
     }
 }
 
+/// Reserves space for more bytes of an upload, before they are stored. It also renews a reservation
+/// that has lapsed.
+package struct ReserveSpace: Message {
+    package var upload: UInt64
+    package var byteCount: UInt64
+
+    package init(upload: UInt64, byteCount: UInt64) {
+        self.upload = upload
+        self.byteCount = byteCount
+    }
+
+    package static let layout = unsafe Layout(cairn__reserve_space__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ReserveSpace.self)
+        upload = unsafe c.pointee.upload
+        byteCount = unsafe c.pointee.byte_count
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__reserve_space__init, for: "ReserveSpace")
+        unsafe c.pointee.upload = upload
+        unsafe c.pointee.byte_count = byteCount
+        return unsafe Native(c)
+    }
+}
+
 /// Reports that a missing chunk of an upload is now stored. To complete an upload, a user must send
 /// the bytes or have them in the same drive; knowing their hashes isn't enough.
 package struct ReceiveChunk: Message {
@@ -1693,9 +1740,12 @@ package struct ReceiveChunk: Message {
 /// Cancels one of the actor's uploads. The drive's owner may cancel any upload.
 package struct CancelUpload: Message {
     package var upload: UInt64
+    /// A saved file has the upload's chunks, so they don't count as abandoned.
+    package var isSaved: Bool?
 
-    package init(upload: UInt64) {
+    package init(upload: UInt64, isSaved: Bool? = nil) {
         self.upload = upload
+        self.isSaved = isSaved
     }
 
     package static let layout = unsafe Layout(cairn__cancel_upload__init)
@@ -1703,11 +1753,16 @@ package struct CancelUpload: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__CancelUpload.self)
         upload = unsafe c.pointee.upload
+        isSaved = unsafe c.pointee.has_is_saved != 0 ? c.pointee.is_saved != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__cancel_upload__init, for: "CancelUpload")
         unsafe c.pointee.upload = upload
+        if let isSaved {
+            unsafe c.pointee.has_is_saved = 1
+            unsafe c.pointee.is_saved = isSaved ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }
@@ -2116,11 +2171,15 @@ package struct PutLink: Message {
     package var isDisabled: Bool
     /// For a folder link: guests can upload files, but can't see any.
     package var isUploadOnly: Bool?
+    /// The bytes and files that may be uploaded through the link. If absent, the defaults apply.
+    package var uploadByteCountMax: UInt64?
+    package var uploadFileCountMax: UInt64?
 
     package init(
         item: ItemReference, token: FixedBytes<32>, role: AccessRole, expires: UInt64? = nil,
         password: [UInt8]? = nil, downloadCountMax: UInt64? = nil, isDisabled: Bool,
-        isUploadOnly: Bool? = nil
+        isUploadOnly: Bool? = nil, uploadByteCountMax: UInt64? = nil,
+        uploadFileCountMax: UInt64? = nil
     ) {
         self.item = item
         self.token = token
@@ -2130,6 +2189,8 @@ package struct PutLink: Message {
         self.downloadCountMax = downloadCountMax
         self.isDisabled = isDisabled
         self.isUploadOnly = isUploadOnly
+        self.uploadByteCountMax = uploadByteCountMax
+        self.uploadFileCountMax = uploadFileCountMax
     }
 
     package static let layout = unsafe Layout(cairn__put_link__init)
@@ -2148,6 +2209,10 @@ package struct PutLink: Message {
         isDisabled = unsafe c.pointee.is_disabled != 0
         isUploadOnly =
             unsafe c.pointee.has_is_upload_only != 0 ? c.pointee.is_upload_only != 0 : nil
+        uploadByteCountMax =
+            unsafe c.pointee.has_upload_byte_count_max != 0 ? c.pointee.upload_byte_count_max : nil
+        uploadFileCountMax =
+            unsafe c.pointee.has_upload_file_count_max != 0 ? c.pointee.upload_file_count_max : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2171,6 +2236,14 @@ package struct PutLink: Message {
         if let isUploadOnly {
             unsafe c.pointee.has_is_upload_only = 1
             unsafe c.pointee.is_upload_only = isUploadOnly ? 1 : 0
+        }
+        if let uploadByteCountMax {
+            unsafe c.pointee.has_upload_byte_count_max = 1
+            unsafe c.pointee.upload_byte_count_max = uploadByteCountMax
+        }
+        if let uploadFileCountMax {
+            unsafe c.pointee.has_upload_file_count_max = 1
+            unsafe c.pointee.upload_file_count_max = uploadFileCountMax
         }
         return unsafe Native(c)
     }
@@ -2825,10 +2898,12 @@ package struct DriveError: Message {
     package var limit: UInt64?
     /// A name that was refused. At most 1 KiB.
     package var name: String?
+    /// For `quota_exceeded`: the bytes that uploads in progress have reserved.
+    package var reserved: UInt64?
 
     package init(
         code: DriveErrorCode, operation: UInt32? = nil, item: UInt64? = nil, value: UInt64? = nil,
-        limit: UInt64? = nil, name: String? = nil
+        limit: UInt64? = nil, name: String? = nil, reserved: UInt64? = nil
     ) {
         self.code = code
         self.operation = operation
@@ -2836,6 +2911,7 @@ package struct DriveError: Message {
         self.value = value
         self.limit = limit
         self.name = name
+        self.reserved = reserved
     }
 
     package static let layout = unsafe Layout(cairn__drive_error__init)
@@ -2850,6 +2926,7 @@ package struct DriveError: Message {
         name =
             unsafe try c.pointee.name != nil
             ? readText(c.pointee.name, max: 1024, "DriveError.name") : nil
+        reserved = unsafe c.pointee.has_reserved != 0 ? c.pointee.reserved : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2873,6 +2950,10 @@ package struct DriveError: Message {
         }
         if let name {
             unsafe c.pointee.name = try arena.text(name, max: 1024, "DriveError.name")
+        }
+        if let reserved {
+            unsafe c.pointee.has_reserved = 1
+            unsafe c.pointee.reserved = reserved
         }
         return unsafe Native(c)
     }

@@ -502,6 +502,8 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case versions(VersionsQuery)
     case manifest(ManifestQuery)
     case upload(UploadQuery)
+    /// Asks whether the upload could begin. The answer is an empty list of uploads, or a refusal.
+    case mayUpload(BeginUpload)
     case access(AccessQuery)
     case link(LinkQuery)
     case comments(CommentsQuery)
@@ -558,6 +560,8 @@ package struct DriveQuery: Message {
             question = unsafe try .manifest(ManifestQuery(Native(c.pointee.manifest)))
         case 10:
             question = unsafe try .upload(UploadQuery(Native(c.pointee.upload)))
+        case 130:
+            question = unsafe try .mayUpload(BeginUpload(Native(c.pointee.may_upload)))
         case 11:
             question = unsafe try .access(AccessQuery(Native(c.pointee.access)))
         case 12:
@@ -621,6 +625,9 @@ package struct DriveQuery: Message {
         case .upload(let value):
             unsafe c.pointee.question_case = .init(rawValue: 10)
             unsafe c.pointee.upload = try value.fill(arena).bound(to: Cairn__UploadQuery.self)
+        case .mayUpload(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 130)
+            unsafe c.pointee.may_upload = try value.fill(arena).bound(to: Cairn__BeginUpload.self)
         case .access(let value):
             unsafe c.pointee.question_case = .init(rawValue: 11)
             unsafe c.pointee.access = try value.fill(arena).bound(to: Cairn__AccessQuery.self)
@@ -1708,10 +1715,13 @@ package struct UploadQuery: Message {
     package var upload: UInt64
     /// The page of chunks to return, counted from 0.
     package var page: UInt32?
+    /// A chunk to look for. Exactly 32 bytes.
+    package var chunk: FixedBytes<32>?
 
-    package init(upload: UInt64, page: UInt32? = nil) {
+    package init(upload: UInt64, page: UInt32? = nil, chunk: FixedBytes<32>? = nil) {
         self.upload = upload
         self.page = page
+        self.chunk = chunk
     }
 
     package static let layout = unsafe Layout(cairn__upload_query__init)
@@ -1720,6 +1730,9 @@ package struct UploadQuery: Message {
         let c = unsafe native.bound(to: Cairn__UploadQuery.self)
         upload = unsafe c.pointee.upload
         page = unsafe c.pointee.has_page != 0 ? c.pointee.page : nil
+        chunk =
+            unsafe try c.pointee.has_chunk != 0
+            ? readFixedBytes(c.pointee.chunk, "UploadQuery.chunk") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1728,6 +1741,10 @@ package struct UploadQuery: Message {
         if let page {
             unsafe c.pointee.has_page = 1
             unsafe c.pointee.page = page
+        }
+        if let chunk {
+            unsafe c.pointee.has_chunk = 1
+            unsafe c.pointee.chunk = try arena.bytes(chunk, "UploadQuery.chunk")
         }
         return unsafe Native(c)
     }
@@ -1739,11 +1756,20 @@ package struct UploadAnswer: Message {
     package var chunks: [UInt8]?
     /// A byte for each chunk, 1 if its bytes are still to come; absent if none is. At most 1024 bytes.
     package var missing: [UInt8]?
+    /// Where the requested page begins in the file.
+    package var start: UInt64?
+    /// The first place of the requested chunk; absent if the upload doesn't have the chunk.
+    package var found: ChunkPlace?
 
-    package init(upload: ManifestRow, chunks: [UInt8]? = nil, missing: [UInt8]? = nil) {
+    package init(
+        upload: ManifestRow, chunks: [UInt8]? = nil, missing: [UInt8]? = nil, start: UInt64? = nil,
+        found: ChunkPlace? = nil
+    ) {
         self.upload = upload
         self.chunks = chunks
         self.missing = missing
+        self.start = start
+        self.found = found
     }
 
     package static let layout = unsafe Layout(cairn__upload_answer__init)
@@ -1757,6 +1783,8 @@ package struct UploadAnswer: Message {
         missing =
             unsafe try c.pointee.has_missing != 0
             ? readBytes(c.pointee.missing, max: 1024, "UploadAnswer.missing") : nil
+        start = unsafe c.pointee.has_start != 0 ? c.pointee.start : nil
+        found = unsafe try c.pointee.found != nil ? ChunkPlace(Native(c.pointee.found)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1770,18 +1798,64 @@ package struct UploadAnswer: Message {
             unsafe c.pointee.has_missing = 1
             unsafe c.pointee.missing = try arena.bytes(missing, max: 1024, "UploadAnswer.missing")
         }
+        if let start {
+            unsafe c.pointee.has_start = 1
+            unsafe c.pointee.start = start
+        }
+        if let found {
+            unsafe c.pointee.found = try found.fill(arena).bound(to: Cairn__ChunkPlace.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct ChunkPlace: Message {
+    package var page: UInt32
+    package var place: UInt32
+    package var byteCount: UInt32
+    package var isMissing: Bool
+
+    package init(page: UInt32, place: UInt32, byteCount: UInt32, isMissing: Bool) {
+        self.page = page
+        self.place = place
+        self.byteCount = byteCount
+        self.isMissing = isMissing
+    }
+
+    package static let layout = unsafe Layout(cairn__chunk_place__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ChunkPlace.self)
+        page = unsafe c.pointee.page
+        place = unsafe c.pointee.place
+        byteCount = unsafe c.pointee.byte_count
+        isMissing = unsafe c.pointee.is_missing != 0
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__chunk_place__init, for: "ChunkPlace")
+        unsafe c.pointee.page = page
+        unsafe c.pointee.place = place
+        unsafe c.pointee.byte_count = byteCount
+        unsafe c.pointee.is_missing = isMissing ? 1 : 0
         return unsafe Native(c)
     }
 }
 
 /// Asks which chunks the drive's saved files already contain, so that the owner needn't upload them
-/// again. Other actors get false forevery chunk, because they may not read all files.
+/// again. Other actors get false for every chunk, because they may not read all files.
 package struct KnownChunksQuery: Message {
     /// 32 bytes for each id. At most 32768 bytes.
     package var chunks: [UInt8]
+    /// An upload of the actor. A chunk that one of its pages has gets 2, for any actor.
+    package var upload: UInt64?
+    /// The checksum of a whole file counts as known too.
+    package var includesFiles: Bool?
 
-    package init(chunks: [UInt8]) {
+    package init(chunks: [UInt8], upload: UInt64? = nil, includesFiles: Bool? = nil) {
         self.chunks = chunks
+        self.upload = upload
+        self.includesFiles = includesFiles
     }
 
     package static let layout = unsafe Layout(cairn__known_chunks_query__init)
@@ -1789,11 +1863,22 @@ package struct KnownChunksQuery: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__KnownChunksQuery.self)
         chunks = unsafe try readBytes(c.pointee.chunks, max: 32768, "KnownChunksQuery.chunks")
+        upload = unsafe c.pointee.has_upload != 0 ? c.pointee.upload : nil
+        includesFiles =
+            unsafe c.pointee.has_includes_files != 0 ? c.pointee.includes_files != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__known_chunks_query__init, for: "KnownChunksQuery")
         unsafe c.pointee.chunks = try arena.bytes(chunks, max: 32768, "KnownChunksQuery.chunks")
+        if let upload {
+            unsafe c.pointee.has_upload = 1
+            unsafe c.pointee.upload = upload
+        }
+        if let includesFiles {
+            unsafe c.pointee.has_includes_files = 1
+            unsafe c.pointee.includes_files = includesFiles ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }
@@ -1827,10 +1912,13 @@ package struct UploadsQuery: Message {
     package var countMax: UInt32
     /// The cursor from the previous page. At most 32 bytes.
     package var cursor: [UInt8]?
+    /// Lists only the actor's own uploads with this label. At most 255 bytes.
+    package var label: String?
 
-    package init(countMax: UInt32, cursor: [UInt8]? = nil) {
+    package init(countMax: UInt32, cursor: [UInt8]? = nil, label: String? = nil) {
         self.countMax = countMax
         self.cursor = cursor
+        self.label = label
     }
 
     package static let layout = unsafe Layout(cairn__uploads_query__init)
@@ -1841,6 +1929,9 @@ package struct UploadsQuery: Message {
         cursor =
             unsafe try c.pointee.has_cursor != 0
             ? readBytes(c.pointee.cursor, max: 32, "UploadsQuery.cursor") : nil
+        label =
+            unsafe try c.pointee.label != nil
+            ? readText(c.pointee.label, max: 255, "UploadsQuery.label") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1849,6 +1940,9 @@ package struct UploadsQuery: Message {
         if let cursor {
             unsafe c.pointee.has_cursor = 1
             unsafe c.pointee.cursor = try arena.bytes(cursor, max: 32, "UploadsQuery.cursor")
+        }
+        if let label {
+            unsafe c.pointee.label = try arena.text(label, max: 255, "UploadsQuery.label")
         }
         return unsafe Native(c)
     }
@@ -1895,10 +1989,13 @@ package struct UploadsAnswer: Message {
 package struct UploadInfo: Message {
     package var number: UInt64
     package var upload: ManifestRow
+    /// The name of the file that gets a new version, if the actor can see it. At most 255 bytes.
+    package var name: String?
 
-    package init(number: UInt64, upload: ManifestRow) {
+    package init(number: UInt64, upload: ManifestRow, name: String? = nil) {
         self.number = number
         self.upload = upload
+        self.name = name
     }
 
     package static let layout = unsafe Layout(cairn__upload_info__init)
@@ -1907,12 +2004,18 @@ package struct UploadInfo: Message {
         let c = unsafe native.bound(to: Cairn__UploadInfo.self)
         number = unsafe c.pointee.number
         upload = unsafe try ManifestRow(Native(c.pointee.upload))
+        name =
+            unsafe try c.pointee.name != nil
+            ? readText(c.pointee.name, max: 255, "UploadInfo.name") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__upload_info__init, for: "UploadInfo")
         unsafe c.pointee.number = number
         unsafe c.pointee.upload = try upload.fill(arena).bound(to: Cairn__ManifestRow.self)
+        if let name {
+            unsafe c.pointee.name = try arena.text(name, max: 255, "UploadInfo.name")
+        }
         return unsafe Native(c)
     }
 }

@@ -133,6 +133,12 @@ package struct DriveRow: Message {
     /// The sum of the fees that versions, comments, details and links state. The fees of items, grants
     /// and uploads follow from their counts.
     package var fees: UInt64?
+    /// The bytes that the owner's and other users' uploads have stored without saving a file.
+    package var abandonedByOwner: AbandonedBytes?
+    package var abandonedByOthers: AbandonedBytes?
+    /// Set while sweeps check the uploaders' rights: the key of the last upload that was checked, or
+    /// no bytes before the first. At most 32 bytes.
+    package var uploadCheck: [UInt8]?
 
     package init(
         owner: UInt64, created: UInt64, numberNext: UInt64, changeNext: UInt64, changeFirst: UInt64,
@@ -142,7 +148,8 @@ package struct DriveRow: Message {
         auditFirst: UInt64? = nil, noticeNext: UInt64? = nil, noticeFirst: UInt64? = nil,
         noticeSeen: UInt64? = nil, downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil,
         requestCount: UInt64? = nil, changeRaised: UInt64? = nil, deleted: UInt64? = nil,
-        fees: UInt64? = nil
+        fees: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
+        abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil
     ) {
         self.owner = owner
         self.created = created
@@ -169,6 +176,9 @@ package struct DriveRow: Message {
         self.changeRaised = changeRaised
         self.deleted = deleted
         self.fees = fees
+        self.abandonedByOwner = abandonedByOwner
+        self.abandonedByOthers = abandonedByOthers
+        self.uploadCheck = uploadCheck
     }
 
     package static let layout = unsafe Layout(cairn__drive_row__init)
@@ -200,6 +210,15 @@ package struct DriveRow: Message {
         changeRaised = unsafe c.pointee.has_change_raised != 0 ? c.pointee.change_raised : nil
         deleted = unsafe c.pointee.has_deleted != 0 ? c.pointee.deleted : nil
         fees = unsafe c.pointee.has_fees != 0 ? c.pointee.fees : nil
+        abandonedByOwner =
+            unsafe try c.pointee.abandoned_by_owner != nil
+            ? AbandonedBytes(Native(c.pointee.abandoned_by_owner)) : nil
+        abandonedByOthers =
+            unsafe try c.pointee.abandoned_by_others != nil
+            ? AbandonedBytes(Native(c.pointee.abandoned_by_others)) : nil
+        uploadCheck =
+            unsafe try c.pointee.has_upload_check != 0
+            ? readBytes(c.pointee.upload_check, max: 32, "DriveRow.upload_check") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -274,6 +293,46 @@ package struct DriveRow: Message {
             unsafe c.pointee.has_fees = 1
             unsafe c.pointee.fees = fees
         }
+        if let abandonedByOwner {
+            unsafe c.pointee.abandoned_by_owner = try abandonedByOwner.fill(arena).bound(
+                to: Cairn__AbandonedBytes.self)
+        }
+        if let abandonedByOthers {
+            unsafe c.pointee.abandoned_by_others = try abandonedByOthers.fill(arena).bound(
+                to: Cairn__AbandonedBytes.self)
+        }
+        if let uploadCheck {
+            unsafe c.pointee.has_upload_check = 1
+            unsafe c.pointee.upload_check = try arena.bytes(
+                uploadCheck, max: 32, "DriveRow.upload_check")
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Bytes that wait for garbage collection, counted over a period.
+package struct AbandonedBytes: Message {
+    package var byteCount: UInt64
+    /// When the period ends, and the count with it.
+    package var expires: UInt64
+
+    package init(byteCount: UInt64, expires: UInt64) {
+        self.byteCount = byteCount
+        self.expires = expires
+    }
+
+    package static let layout = unsafe Layout(cairn__abandoned_bytes__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__AbandonedBytes.self)
+        byteCount = unsafe c.pointee.byte_count
+        expires = unsafe c.pointee.expires
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__abandoned_bytes__init, for: "AbandonedBytes")
+        unsafe c.pointee.byte_count = byteCount
+        unsafe c.pointee.expires = expires
         return unsafe Native(c)
     }
 }
@@ -878,11 +937,24 @@ package struct UploadMark: Message {
     /// The part of `byte_count_reserved` that isn't taken from the quota, because `base_file` holds
     /// these chunks or they aren't declared yet.
     package var byteCountWaived: UInt64?
+    /// The file's size. If absent, an upload of known size has reserved exactly that size.
+    package var byteCount: UInt64?
+    /// The bytes that may have reached storage. They stay reserved until the upload ends.
+    package var byteCountStored: UInt64?
+    /// When the rest of the reservation is released, unless the upload makes progress.
+    package var lapses: UInt64?
+    /// The uploader as an `Actor`, unless that is the owner. Sweeps check its rights. At most 16 KiB.
+    package var actor: [UInt8]?
+    /// The link whose upload limits apply. Exactly 32 bytes.
+    package var limitingLink: FixedBytes<32>?
+    package var created: UInt64?
 
     package init(
         user: UInt64, expires: UInt64, byteCountReserved: UInt64, link: FixedBytes<32>? = nil,
         item: UInt64, label: String? = nil, isOpen: Bool? = nil, missingCount: UInt32? = nil,
-        draft: FileDraft? = nil, baseFile: UInt64? = nil, byteCountWaived: UInt64? = nil
+        draft: FileDraft? = nil, baseFile: UInt64? = nil, byteCountWaived: UInt64? = nil,
+        byteCount: UInt64? = nil, byteCountStored: UInt64? = nil, lapses: UInt64? = nil,
+        actor: [UInt8]? = nil, limitingLink: FixedBytes<32>? = nil, created: UInt64? = nil
     ) {
         self.user = user
         self.expires = expires
@@ -895,6 +967,12 @@ package struct UploadMark: Message {
         self.draft = draft
         self.baseFile = baseFile
         self.byteCountWaived = byteCountWaived
+        self.byteCount = byteCount
+        self.byteCountStored = byteCountStored
+        self.lapses = lapses
+        self.actor = actor
+        self.limitingLink = limitingLink
+        self.created = created
     }
 
     package static let layout = unsafe Layout(cairn__upload_mark__init)
@@ -917,6 +995,17 @@ package struct UploadMark: Message {
         baseFile = unsafe c.pointee.has_base_file != 0 ? c.pointee.base_file : nil
         byteCountWaived =
             unsafe c.pointee.has_byte_count_waived != 0 ? c.pointee.byte_count_waived : nil
+        byteCount = unsafe c.pointee.has_byte_count != 0 ? c.pointee.byte_count : nil
+        byteCountStored =
+            unsafe c.pointee.has_byte_count_stored != 0 ? c.pointee.byte_count_stored : nil
+        lapses = unsafe c.pointee.has_lapses != 0 ? c.pointee.lapses : nil
+        actor =
+            unsafe try c.pointee.has_actor != 0
+            ? readBytes(c.pointee.actor, max: 16384, "UploadMark.actor") : nil
+        limitingLink =
+            unsafe try c.pointee.has_limiting_link != 0
+            ? readFixedBytes(c.pointee.limiting_link, "UploadMark.limiting_link") : nil
+        created = unsafe c.pointee.has_created != 0 ? c.pointee.created : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -950,6 +1039,31 @@ package struct UploadMark: Message {
         if let byteCountWaived {
             unsafe c.pointee.has_byte_count_waived = 1
             unsafe c.pointee.byte_count_waived = byteCountWaived
+        }
+        if let byteCount {
+            unsafe c.pointee.has_byte_count = 1
+            unsafe c.pointee.byte_count = byteCount
+        }
+        if let byteCountStored {
+            unsafe c.pointee.has_byte_count_stored = 1
+            unsafe c.pointee.byte_count_stored = byteCountStored
+        }
+        if let lapses {
+            unsafe c.pointee.has_lapses = 1
+            unsafe c.pointee.lapses = lapses
+        }
+        if let actor {
+            unsafe c.pointee.has_actor = 1
+            unsafe c.pointee.actor = try arena.bytes(actor, max: 16384, "UploadMark.actor")
+        }
+        if let limitingLink {
+            unsafe c.pointee.has_limiting_link = 1
+            unsafe c.pointee.limiting_link = try arena.bytes(
+                limitingLink, "UploadMark.limiting_link")
+        }
+        if let created {
+            unsafe c.pointee.has_created = 1
+            unsafe c.pointee.created = created
         }
         return unsafe Native(c)
     }
@@ -1382,11 +1496,22 @@ package struct LinkRow: Message {
     package var isUploadOnly: Bool?
     /// The quota that this row costs, in bytes.
     package var fee: UInt64?
+    /// The bytes and files that may be uploaded through the link. If absent, the defaults apply.
+    package var uploadByteCountMax: UInt64?
+    package var uploadFileCountMax: UInt64?
+    /// The bytes of saved files, and the stored bytes of unfinished and abandoned uploads.
+    package var uploadedByteCount: UInt64?
+    package var uploadedFileCount: UInt64?
+    /// The number of uploads in progress.
+    package var uploadCount: UInt32?
 
     package init(
         item: UInt64, role: AccessRole, expires: UInt64? = nil, password: [UInt8]? = nil,
         downloadCountMax: UInt64? = nil, downloadCount: UInt64, isDisabled: Bool, grantedBy: UInt64,
-        granted: UInt64, isFirm: Bool? = nil, isUploadOnly: Bool? = nil, fee: UInt64? = nil
+        granted: UInt64, isFirm: Bool? = nil, isUploadOnly: Bool? = nil, fee: UInt64? = nil,
+        uploadByteCountMax: UInt64? = nil, uploadFileCountMax: UInt64? = nil,
+        uploadedByteCount: UInt64? = nil, uploadedFileCount: UInt64? = nil,
+        uploadCount: UInt32? = nil
     ) {
         self.item = item
         self.role = role
@@ -1400,6 +1525,11 @@ package struct LinkRow: Message {
         self.isFirm = isFirm
         self.isUploadOnly = isUploadOnly
         self.fee = fee
+        self.uploadByteCountMax = uploadByteCountMax
+        self.uploadFileCountMax = uploadFileCountMax
+        self.uploadedByteCount = uploadedByteCount
+        self.uploadedFileCount = uploadedFileCount
+        self.uploadCount = uploadCount
     }
 
     package static let layout = unsafe Layout(cairn__link_row__init)
@@ -1422,6 +1552,15 @@ package struct LinkRow: Message {
         isUploadOnly =
             unsafe c.pointee.has_is_upload_only != 0 ? c.pointee.is_upload_only != 0 : nil
         fee = unsafe c.pointee.has_fee != 0 ? c.pointee.fee : nil
+        uploadByteCountMax =
+            unsafe c.pointee.has_upload_byte_count_max != 0 ? c.pointee.upload_byte_count_max : nil
+        uploadFileCountMax =
+            unsafe c.pointee.has_upload_file_count_max != 0 ? c.pointee.upload_file_count_max : nil
+        uploadedByteCount =
+            unsafe c.pointee.has_uploaded_byte_count != 0 ? c.pointee.uploaded_byte_count : nil
+        uploadedFileCount =
+            unsafe c.pointee.has_uploaded_file_count != 0 ? c.pointee.uploaded_file_count : nil
+        uploadCount = unsafe c.pointee.has_upload_count != 0 ? c.pointee.upload_count : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1455,6 +1594,26 @@ package struct LinkRow: Message {
         if let fee {
             unsafe c.pointee.has_fee = 1
             unsafe c.pointee.fee = fee
+        }
+        if let uploadByteCountMax {
+            unsafe c.pointee.has_upload_byte_count_max = 1
+            unsafe c.pointee.upload_byte_count_max = uploadByteCountMax
+        }
+        if let uploadFileCountMax {
+            unsafe c.pointee.has_upload_file_count_max = 1
+            unsafe c.pointee.upload_file_count_max = uploadFileCountMax
+        }
+        if let uploadedByteCount {
+            unsafe c.pointee.has_uploaded_byte_count = 1
+            unsafe c.pointee.uploaded_byte_count = uploadedByteCount
+        }
+        if let uploadedFileCount {
+            unsafe c.pointee.has_uploaded_file_count = 1
+            unsafe c.pointee.uploaded_file_count = uploadedFileCount
+        }
+        if let uploadCount {
+            unsafe c.pointee.has_upload_count = 1
+            unsafe c.pointee.upload_count = uploadCount
         }
         return unsafe Native(c)
     }

@@ -1,3 +1,4 @@
+internal import KeyValue
 internal import Schema
 
 // The quota. Used bytes are the sum of all stored versions, and reserved bytes are promised to

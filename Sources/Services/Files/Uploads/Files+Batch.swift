@@ -1,13 +1,15 @@
+internal import Crypto
 package import Identity
-package import Schema
+internal import KeyValue
+internal import Schema
 
 /// A whole file, for saving many at once.
-package struct BatchUploadFile: Sendable {
-    package let order: UploadRequest
-    package let data: [UInt8]
+package struct BatchFile: Sendable {
+    let file: UploadRequest
+    let data: ArraySlice<UInt8>
 
-    package init(_ order: UploadRequest, _ data: [UInt8]) {
-        self.order = order
+    package init(_ file: UploadRequest, _ data: ArraySlice<UInt8>) {
+        self.file = file
         self.data = data
     }
 }
@@ -15,76 +17,91 @@ package struct BatchUploadFile: Sendable {
 // Batch uploads.
 //
 // 1. Each file succeeds or fails alone, and files are saved in their order.
-// 2. Neighbouring small files of one drive share a command. Every other file has its own.
+// 2. Neighbouring small files of one drive share a command. Every other file is an upload of its own.
 // 3. The commands follow from the batch alone, never from the answers. Each has an id that follows
 //    from the batch's id. So a repeated batch sends the same commands, and none is applied twice.
 // 4. A batch ends at a command whose id belongs to another request.
 extension Files {
-    /// Limits on one command: its number of files, and the size of its log entry.
+    /// Limits on one command: its number of files, and the size of their operations.
     private static let fileCountOfCommand = 128
     private static let byteCountOfCommand = 256 << 10
 
-    /// Returns a result for each file, in the same order.
-    package func save(
-        _ files: [BatchUploadFile], _ caller: Caller, request: IdempotencyKey?
-    ) async -> [Result<DriveResult, any Error>] {
-        var results: [Result<DriveResult, any Error>] = []
+    /// Returns a result for each file, in the same order. The caller has charged the files' memory.
+    package func upload(
+        batch files: [BatchFile], for caller: Caller
+    ) async throws -> [Result<SavedFile, any Error>] {
+        let mayCopy = files.contains(where: \.file.copiesOnConflict)
+        var part = mayCopy ? try await namingDevice(of: caller) : caller
+        var results: [Result<SavedFile, any Error>] = []
         var commandCount = 0
         while results.count < files.count {
-            if results.suffix(Self.fileCountOfCommand).contains(where: \.isKeyReused) {
-                // Invariant 4: the batch ends at a command whose id belongs to another request.
-                let refusal: Result<DriveResult, any Error> = .failure(
-                    DriveError(code: .requestReused))
-                return results + Array(repeating: refusal, count: files.count - results.count)
-            }
-            let id = request?.part(commandCount)
+            part.request = caller.request?.part(commandCount)
             commandCount += 1
-            let group = smallFiles(from: files[results.count...])
-            guard group.isEmpty else {
-                results += await saveTogether(group, caller, request: id)
-                continue
-            }
-            let file = files[results.count]
-            var order = file.order
-            order.byteCount = file.data.count
-            order.request = id
-            do {
-                results.append(
-                    .success(try await upload(order, from: InMemoryByteSource(file.data), caller)))
-            } catch { results.append(.failure(error)) }
+            let next = files[results.count]
+            let writes = smallWrites(from: files[results.count...])
+            let added =
+                writes.isEmpty
+                ? [await saveAlone(next, part)] : await save(writes, in: next.file.drive, part)
+            results += added
+            guard added.contains(where: \.isKeyReused) else { continue }
+            // Invariant 4: the batch ends at a command whose id belongs to another request.
+            let refusal = DriveError(code: .requestReused)
+            if results.allSatisfy({ (try? $0.get()) == nil }) { throw refusal }
+            results += Array(repeating: .failure(refusal), count: files.count - results.count)
         }
         return results
     }
 
-    /// Returns the leading files that can share a command (invariant 2).
-    private func smallFiles(from files: ArraySlice<BatchUploadFile>) -> [BatchUploadFile] {
-        var group: [BatchUploadFile] = []
+    /// Returns the operations of the leading files that can share a command (invariant 2).
+    private func smallWrites(
+        from files: ArraySlice<BatchFile>
+    ) -> [Result<DriveOperation, any Error>] {
+        var writes: [Result<DriveOperation, any Error>] = []
         var byteCount = 0
-        for file in files.prefix(Self.fileCountOfCommand) {
-            byteCount += file.data.count
-            guard file.data.count <= settings.smallByteCountMax,
-                byteCount <= Self.byteCountOfCommand, file.order.drive == files.first?.order.drive
+        for entry in files.prefix(Self.fileCountOfCommand) {
+            guard entry.data.count <= settings.smallByteCountMax,
+                entry.file.drive == files.first?.file.drive
             else { break }
-            group.append(file)
+            let write = Result<DriveOperation, any Error> {
+                try entry.file.checkName()
+                let data = Array(entry.data)
+                let checksum = unsafe SHA256.digest(of: data.span.bytes)
+                let write = entry.file.write(try smallContent(data, checksum, of: entry.file))
+                guard let bytes = try? write.encoded() else { throw DriveError(code: .malformed) }
+                byteCount += bytes.count
+                return write
+            }
+            guard byteCount <= Self.byteCountOfCommand else { break }
+            writes.append(write)
         }
-        return group
+        return writes
     }
 
-    private func saveTogether(
-        _ files: [BatchUploadFile], _ caller: Caller, request: IdempotencyKey?
-    ) async -> [Result<DriveResult, any Error>] {
-        let writes = files.map { file in
-            Result { try file.order.write(smallContent(file.data, file.order)) }
-        }
+    private func saveAlone(_ entry: BatchFile, _ caller: Caller) async -> Result<
+        SavedFile, any Error
+    > {
+        var file = entry.file
+        file.byteCount = entry.data.count
+        do {
+            try file.checkName()
+            let stream = try StreamedUpload(
+                self, file.beginning, in: file.drive, caller, chargingMemoryTo: nil)
+            let source = InMemoryByteSource(Array(entry.data))
+            return .success(try await stream.save(from: source) { file })
+        } catch { return .failure(error) }
+    }
+
+    private func save(
+        _ writes: [Result<DriveOperation, any Error>], in drive: DriveID, _ caller: Caller
+    ) async -> [Result<SavedFile, any Error>] {
         let operations = writes.compactMap { try? $0.get() }
         var answered: Result<[DriveResult], any Error> = .success([])
         if !operations.isEmpty {
             do {
                 let answer = try await change(
-                    operations, in: files[0].order.drive, caller, request: request,
-                    isIndependent: true)
+                    operations, in: drive, caller, request: caller.request, isIndependent: true)
                 guard answer.results.count == operations.count else {
-                    throw DriveError(code: .malformed)
+                    throw ServiceError.unexpectedAnswer
                 }
                 answered = .success(answer.results)
             } catch { answered = .failure(error) }
@@ -96,15 +113,15 @@ extension Files {
                 let result = try answered.get()[place]
                 place += 1
                 if let refused = result.refused { throw refused }
-                return result
+                return try SavedFile([result], in: drive, for: caller)
             }
         }
     }
 }
 
-extension Result where Success == DriveResult, Failure == any Error {
+extension Result where Success == SavedFile, Failure == any Error {
     /// Whether the file's command was refused because its key belongs to another request.
-    package var isKeyReused: Bool {
+    fileprivate var isKeyReused: Bool {
         guard case .failure(let error) = self else { return false }
         return (error as? DriveError)?.code == .requestReused
     }

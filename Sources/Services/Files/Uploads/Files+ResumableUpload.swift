@@ -1,290 +1,241 @@
 internal import Chunks
 package import Crypto
+internal import Drive
 package import Identity
 internal import KeyValue
-package import Schema
+internal import Schema
 internal import Storage
 internal import World
 
-/// An upload whose chunk hashes were declared first, so that only the missing chunks have to be
-/// sent.
-package struct ResumableUpload: Sendable {
-    package let number: UInt64
-    /// The chunks that the client has to send, in file order.
-    package let missing: [Digest]
+/// Consecutive chunks of a file, as a client declares them.
+package struct DeclaredChunks: Sendable {
+    package static let defaultByteCount = 4 << 20
+
+    let hashes: [Digest]
+    let byteCounts: [Int]?
+
+    /// Without `byteCounts`, all chunks but the file's last have the default size.
+    package init(_ hashes: [Digest], byteCounts: [Int]? = nil) {
+        self.hashes = hashes
+        self.byteCounts = byteCounts
+    }
+
+    /// Pairs hashes and lengths. They must cover the `rest` of the file, or fill one page.
+    fileprivate func list(rest: Int, hasMore: Bool?) throws -> [(id: Digest, byteCount: Int)] {
+        let size = Self.defaultByteCount
+        let lengths = byteCounts ?? hashes.indices.map { min(size, rest - $0 * size) }
+        guard lengths.count == hashes.count,
+            lengths.allSatisfy({ (1...ChunkBuffer.byteCountMax).contains($0) }),
+            case let sum = lengths.reduce(0, +),
+            sum == rest
+                ? hasMore != true : sum < rest && hasMore != false && hashes.count == Files.pageCount
+        else {
+            throw ServiceError(
+                .invalid, "bad_chunks",
+                "the chunks don't add up to `size`; without `chunk_sizes`, all but the last have "
+                    + "\(size) bytes, and each page but the last has \(Files.pageCount) chunks")
+        }
+        return Array(zip(hashes, lengths))
+    }
 }
 
-/// The values that a client states when it completes an upload. They add to the values stated at
-/// its start.
-package struct UploadCompletion: Sendable {
-    /// The order of the chunks, as the client knows it.
-    package var chunks: [Digest]?
-    package var checksum: Digest?
-    package var conditions: [FileCondition] = []
-    package var copiesOnConflict = false
-
-    package init(chunks: [Digest]?) { self.chunks = chunks }
+/// An upload whose chunk hashes are declared first, so that only the missing chunks have to be sent.
+package struct ResumableUpload: Sendable {
+    package let id: UploadID
+    /// The chunks of this request that the client has to send, in file order.
+    package let missing: [Digest]
 }
 
 // Resumable uploads, which declare their chunks first.
 //
 // 1. A chunk is missing unless a saved file of the same drive has it, or it was received for this
 //    upload. Knowing the hash of a chunk is therefore not enough to read its bytes.
-// 2. The same order and chunks find the same upload again. So a client that crashed resumes by
-//    repeating its request, and has to remember nothing.
+// 2. The same file and first chunks find the same upload again. So a client that crashed resumes by
+//    repeating its requests, and has to remember nothing.
 // 3. Of equal chunks in a file, only the first is missing.
 // 4. A chunk that all nodes have lost is missing too, so saving a file again brings it back.
-// 5. Only the drive's owner is trusted to state the checksum of several chunks. With a false
-//    checksum, an editor could replace a file and have the owner's client report it as unchanged.
-//    So the gateway reads other users' uploads back, and stores no checksum if they are too large.
+// 5. A large file declares its chunks in pages. No request holds more chunks than its body lists, and
+//    none takes longer because the file is large.
+// 6. Only uploads with a label are resumable. Clients can't add to other uploads, or complete them.
 extension Files {
-    package func begin(
-        _ order: UploadRequest, _ chunks: [(id: Digest, byteCount: Int)], _ caller: Caller
+    /// Declared chunks cost rows before they cost quota. So after these first pages, a client has to
+    /// keep up with sending, and use chunks of a useful size.
+    private static let freePageCount = 16
+    private static let averageChunkByteCountMin = 64 << 10
+
+    /// Begins an upload, or finds it again. With `hasMore`, the chunks are only the first page.
+    package func beginUpload(
+        of file: UploadRequest, chunks declared: DeclaredChunks, hasMore: Bool = false,
+        for caller: Caller
     ) async throws -> ResumableUpload {
-        let draft = FileDraft(
-            name: order.target.name, modified: order.modified, type: order.type,
-            checksum: try checksum(of: chunks, stated: order.checksum)?.fixed,
-            conditions: order.conditions, copiesOnConflict: order.copiesOnConflict ? true : nil,
-            mode: order.mode)
-        let (number, pageCount) = try await upload(draft, order, chunks, caller)
+        try file.checkName()
+        var file = file
+        file.byteCount = file.byteCount ?? 0
+        let chunks = try declared.list(rest: file.byteCount ?? 0, hasMore: hasMore)
+        if chunks.count <= 1 {
+            let checksum = chunks.first?.id ?? FileHasher().finish()
+            try check(checksum, file.checksum)
+            file.checksum = checksum
+        }
+        var begin = file.beginning
+        guard let details = try? begin.encoded() else { throw DriveError(code: .malformed) }
+        let identity = Array("\(details.count) ".utf8) + details + ChunkList.encoded(chunks)
+        begin.label = unsafe SHA256.digest(of: identity.span.bytes).hex
+        let (number, pageCount) = try await findOrBegin(begin, in: file.drive, caller)
+        let id = UploadID(drive: file.drive, number: number)
         var missing: [Digest] = []
-        var seen: Set<Digest> = []
-        for page in 0..<(chunks.count + Self.pageCount - 1) / Self.pageCount {
-            let start = page * Self.pageCount
-            let part = chunks[start..<min(start + Self.pageCount, chunks.count)]
-            var areMissing: [UInt8]
-            if page < pageCount {
-                let answer = try await self.upload(number, page: page, in: order.drive, caller)
-                areMissing = answer.missing ?? []
-                seen.formUnion(part.map(\.id))
-            } else {
-                let question = KnownChunksQuery(
-                    chunks: part.flatMap { $0.id.array })
-                let answer = try await query(.knownChunks(question), in: order.drive, caller)
-                guard case .knownChunks(let known) = answer else {
-                    throw DriveError(code: .malformed)
-                }
-                let lost = await lost(
-                    among: zip(part, known.areKnown).filter { $1 != 0 }.map(\.0.id))
-                areMissing = zip(part, known.areKnown).map { chunk, isKnown in
-                    let isMissing = isKnown == 0 || lost.contains(chunk.id)
-                    // Invariant 3: only the first of equal chunks is missing.
-                    return isMissing && seen.insert(chunk.id).inserted ? 1 : 0
-                }
-                let add = AddChunks(
-                    upload: number, page: UInt32(page), chunks: ChunkList.encoded(part),
-                    missing: areMissing.contains(1) ? areMissing : nil)
-                _ = try await change(.addChunks(add), in: order.drive, caller)
-            }
-            missing += zip(part, areMissing).filter { $1 == 1 }.map(\.0.id)
+        for (page, start) in stride(from: 0, to: chunks.count, by: Self.pageCount).enumerated() {
+            let part = Array(chunks[start...].prefix(Self.pageCount))
+            missing += try await declare(part, page: page, of: id, isNew: page >= pageCount, caller)
         }
-        return ResumableUpload(number: number, missing: missing)
+        return ResumableUpload(id: id, missing: missing)
     }
 
-    /// Returns the chunks that all nodes have lost (invariant 4). If storage nodes don't answer,
-    /// the result is empty, and completing the upload checks again.
-    private func lost(among chunks: [Digest]) async -> Set<Digest> {
-        guard !chunks.isEmpty,
-            let byteCounts = try? await storage.storedByteCounts(of: chunks, until: deadline)
-        else { return [] }
-        return Set(zip(chunks, byteCounts).filter { $1 == nil }.map(\.0))
-    }
-
-    /// Invariant 5: returns the checksum that may be stored with the file.
-    private func checksum(
-        of chunks: [(id: Digest, byteCount: Int)], stated: Digest?
-    ) throws -> Digest? {
-        guard chunks.count <= 1 else { return stated }
-        let checksum = chunks.first?.id ?? FileHasher().finish()
-        try check(checksum, stated)
-        return checksum
-    }
-
-    /// Reading back a file of this size delays the completion of its upload by a few seconds.
-    private static let readBackByteCountMax = 1 << 30
-
-    /// Reads stored chunks and returns their checksum. Nil if they are too many or too large.
-    private func readChecksum(of chunks: [(id: Digest, byteCount: Int)]) async throws -> Digest? {
-        guard chunks.count <= 4_096,
-            chunks.reduce(0, { $0 + $1.byteCount }) <= Self.readBackByteCountMax
-        else { return nil }
-        let whole = FileHasher()
-        for (turn, chunk) in chunks.enumerated() {
-            let reading = await storage.reading(
-                chunk.id, 0..<chunk.byteCount, until: clock.now() + settings.chunkTime)
-            await hashing.add(try await reading.value, turn, to: whole)
-        }
-        return whole.finish()
-    }
-
-    /// Invariant 2: the label by which the same request finds its upload again.
-    private func label(
-        of draft: FileDraft, at item: UInt64, _ chunks: [(id: Digest, byteCount: Int)]
-    ) throws -> String {
-        guard let details = try? draft.encoded() else { throw DriveError(code: .malformed) }
-        let bytes = Array("\(item) \(details.count) ".utf8) + details + ChunkList.encoded(chunks)
-        return unsafe SHA256.digest(of: bytes.span.bytes).hex
-    }
-
-    /// Returns the upload's number, and how many of its manifest pages are already declared.
-    private func upload(
-        _ draft: FileDraft, _ order: UploadRequest, _ chunks: [(id: Digest, byteCount: Int)],
-        _ caller: Caller
+    /// Returns the upload's number, and how many of its pages are already declared (invariant 2).
+    private func findOrBegin(
+        _ begin: BeginUpload, in drive: DriveID, _ caller: Caller
     ) async throws -> (UInt64, pageCount: Int) {
-        let label = try label(of: draft, at: order.target.item, chunks)
-        var cursor: [UInt8]?
+        var question = UploadsQuery(countMax: 1, label: begin.label)
         repeat {
-            let question = UploadsQuery(countMax: 1_000, cursor: cursor)
             guard
-                case .uploads(let answer) = try await query(
-                    .uploads(question), in: order.drive, caller)
-            else { throw DriveError(code: .malformed) }
-            let found = answer.uploads.first { item in
-                item.upload.upload?.label == label
-                    && item.upload.upload?.user == caller.account.rawValue
+                case .uploads(let answer) = try await query(.uploads(question), in: drive, caller)
+            else { throw ServiceError.unexpectedAnswer }
+            if let found = answer.uploads.first {
+                let renewal = ReserveSpace(upload: found.number, byteCount: 0)
+                _ = try await change(.reserveSpace(renewal), in: drive, caller)
+                return (found.number, Int(found.upload.pageCount))
             }
-            if let found { return (found.number, Int(found.upload.pageCount)) }
-            cursor = answer.cursor
-        } while cursor != nil
-        let begin = BeginUpload(
-            byteCount: chunks.reduce(0) { $0 + UInt64($1.byteCount) },
-            item: ItemReference(number: order.target.item), label: label, draft: draft)
-        let begun = try await change(.beginUpload(begin), in: order.drive, caller)
-        return (begun.upload ?? 0, 0)
+            question.cursor = answer.cursor
+        } while question.cursor != nil
+        return (try await change(.beginUpload(begin), in: drive, caller).upload ?? 0, 0)
     }
 
-    private func upload(
-        _ number: UInt64, page: Int, in drive: DriveID, _ caller: Caller
-    ) async throws -> UploadAnswer {
-        let question = UploadQuery(upload: number, page: UInt32(page))
-        guard case .upload(let answer) = try await query(.upload(question), in: drive, caller)
-        else {
-            throw DriveError(code: .malformed)
+    /// Declares the next page of an upload's chunks, or repeats an earlier page.
+    package func declare(
+        _ declared: DeclaredChunks, page: Int, of id: UploadID, for caller: Caller
+    ) async throws -> ResumableUpload {
+        let question = UploadQuery(upload: id.number, page: UInt32(clamping: page))
+        let (found, mark) = try await resumable(question, in: id.drive, caller)
+        let manifest = found.upload
+        guard page <= manifest.pageCount else {
+            throw DriveError(
+                code: .uploadPage, value: UInt64(page), limit: UInt64(manifest.pageCount))
         }
-        return answer
+        guard (1...Self.pageCount).contains(declared.hashes.count) else {
+            throw ServiceError(.invalid, "bad_chunks", "a page has 1 to \(Self.pageCount) chunks")
+        }
+        let start = Int(clamping: found.start ?? manifest.byteCount)
+        let chunks = try declared.list(rest: Int(clamping: mark.size ?? 0) - start, hasMore: nil)
+        let isNew = page == manifest.pageCount
+        if isNew, page >= Self.freePageCount {
+            guard start >= page * Self.pageCount * Self.averageChunkByteCountMin else {
+                throw ServiceError(
+                    .invalid, "bad_chunks",
+                    "a file with this many chunks needs chunks of at least "
+                        + "\(Self.averageChunkByteCountMin) bytes on average; use larger chunks")
+            }
+            if let count = mark.missingCount, count >= Self.freePageCount * Self.pageCount {
+                throw DriveError(code: .chunksMissing, value: UInt64(count))
+            }
+        }
+        return ResumableUpload(
+            id: id, missing: try await declare(chunks, page: page, of: id, isNew: isNew, caller))
+    }
+
+    /// Returns the page's missing chunks.
+    private func declare(
+        _ chunks: [(id: Digest, byteCount: Int)], page: Int, of id: UploadID, isNew: Bool,
+        _ caller: Caller
+    ) async throws -> [Digest] {
+        let encoded = ChunkList.encoded(chunks)
+        if isNew {
+            let flags = try await missingFlags(of: chunks.map(\.id), in: id, caller)
+            let add = AddChunks(
+                upload: id.number, page: UInt32(page), chunks: encoded,
+                missing: flags.contains(1) ? flags : nil)
+            do {
+                _ = try await change(.addChunks(add), in: id.drive, caller)
+                return zip(chunks, flags).filter { $1 == 1 }.map(\.0.id)
+            } catch let error as DriveError
+                where error.code == .uploadPage && error.limit ?? 0 > page
+            {
+                // Another attempt of this request has declared the page in the meantime.
+            }
+        }
+        let found = try await ask(
+            UploadQuery(upload: id.number, page: UInt32(page)), in: id.drive, caller)
+        guard found.chunks == encoded else {
+            throw ServiceError(
+                .conflict, "other_chunks",
+                "page \(page) was declared with other chunks; cancel the upload, and start again")
+        }
+        return zip(chunks, found.missing ?? []).filter { $1 == 1 }.map(\.0.id)
+    }
+
+    /// Returns 1 for each chunk of a new page that has to be sent (invariants 1, 3 and 4).
+    private func missingFlags(
+        of chunks: [Digest], in id: UploadID, _ caller: Caller
+    ) async throws -> [UInt8] {
+        var seen: Set<Digest> = []
+        let distinct = chunks.filter { seen.insert($0).inserted }
+        let question = KnownChunksQuery(chunks: distinct.flatMap(\.array), upload: id.number)
+        var missing = try await unknown(distinct, question, in: id.drive, caller)
+        return chunks.map { missing.remove($0) == nil ? 0 : 1 }
+    }
+
+    /// Returns the chunks that the drive doesn't have, or that all nodes have lost. If storage nodes
+    /// don't answer, no chunk counts as lost, and completing the upload checks again.
+    func unknown(
+        _ chunks: [Digest], _ question: KnownChunksQuery, in drive: DriveID, _ caller: Caller
+    ) async throws -> Set<Digest> {
+        guard case .knownChunks(let known) = try await query(.knownChunks(question), in: drive, caller),
+            known.areKnown.count == chunks.count
+        else { throw ServiceError.unexpectedAnswer }
+        let saved = zip(chunks, known.areKnown).filter { $1 == 1 }.map(\.0)
+        let byteCounts = (try? await storage.storedByteCounts(of: saved, until: deadline)) ?? []
+        return Set(zip(chunks, known.areKnown).filter { $1 == 0 }.map(\.0))
+            .union(zip(saved, byteCounts).filter { $1 == nil }.map(\.0))
+    }
+
+    /// Enforces invariant 6.
+    func resumable(
+        _ question: UploadQuery, in drive: DriveID, _ caller: Caller
+    ) async throws -> (UploadAnswer, UploadMark) {
+        if caller.isReadOnly { throw ServiceError.readOnly }
+        let found = try await ask(question, in: drive, caller)
+        guard let mark = found.upload.upload, mark.label != nil else {
+            throw DriveError(code: .noUpload, value: question.upload)
+        }
+        return (found, mark)
     }
 
     /// Stores a chunk of an upload. A chunk may be sent more than once.
     package func receive(
-        _ id: Digest, for upload: UInt64, from source: some ByteSource, in drive: DriveID,
-        _ caller: Caller
+        chunk hash: Digest, of id: UploadID, from source: some ByteSource, for caller: Caller
     ) async throws {
-        if caller.isReadOnly { throw ServiceError.readOnly }
-        let (page, place, byteCount) = try await find(id, in: upload, drive, caller)
-        // One extra byte detects a body that is too long.
-        let capacity = ChunkBuffer.capacity(for: byteCount + 1)
-        let pool = storage.pool
-        guard let buffer = pool.buffer(capacity: capacity, sparing: pool.byteCountMax / 4) else {
-            throw ServiceError.noMemory
+        let question = UploadQuery(upload: id.number, chunk: hash.fixed)
+        guard let place = try await resumable(question, in: id.drive, caller).0.found else {
+            throw ServiceError(
+                .notFound, "no_chunk", "the upload has no chunk \(hash); declare it first")
         }
-        let chunk = ChunkBuffer(in: buffer)
-        try await chunk.fill { try await source.read(into: $0) }
-        await hashing.computeHash(chunk, page + place, of: nil)
+        let byteCount = Int(place.byteCount)
+        // One extra byte detects a body that is too long.
+        let chunk = try await fillBuffer(upTo: byteCount + 1, from: source, for: caller.client)
         guard chunk.byteCount == byteCount else {
             throw ServiceError(
                 .invalid, "checksum_mismatch",
                 "the chunk was declared with \(byteCount) bytes; send exactly that many")
         }
-        try check(chunk.id, id)
+        await hashing.computeHash(chunk, Int(place.place), of: nil)
+        try check(chunk.id, hash)
+        // The upload may have ended while the bytes arrived. A chunk that isn't missing takes no
+        // more space, and storing it again replaces lost replicas.
+        let space = ReserveSpace(
+            upload: id.number, byteCount: place.isMissing ? UInt64(byteCount) : 0)
+        _ = try await change(.reserveSpace(space), in: id.drive, caller)
         try await storage.store(chunk, until: clock.now() + settings.chunkTime)
-        let receive = ReceiveChunk(upload: upload, page: UInt32(page), place: UInt32(place))
-        _ = try await change(.receiveChunk(receive), in: drive, caller)
-    }
-
-    private func find(
-        _ id: Digest, in upload: UInt64, _ drive: DriveID, _ caller: Caller
-    ) async throws -> (page: Int, place: Int, byteCount: Int) {
-        var page = 0
-        while true {
-            let answer = try await self.upload(upload, page: page, in: drive, caller)
-            let chunks = ChunkList.decoded(answer.chunks ?? [])
-            if let place = chunks.firstIndex(where: { $0.id == id }) {
-                return (page, place, chunks[place].byteCount)
-            }
-            page += 1
-            guard page < answer.upload.pageCount else {
-                throw ServiceError(
-                    .notFound, "no_chunk", "the upload has no chunk \(id); begin one that names it")
-            }
-        }
-    }
-
-    /// Completes an upload. The file exists when this returns.
-    package func complete(
-        _ upload: UInt64, _ completion: UploadCompletion, in drive: DriveID, _ caller: Caller,
-        request: IdempotencyKey?
-    ) async throws -> DriveResult {
-        let mark: UploadMark
-        let chunks: [(id: Digest, byteCount: Int)]
-        do {
-            (mark, chunks) = try await receivedChunks(of: upload, in: drive, caller)
-        } catch let error as DriveError where error.code == .noUpload {
-            guard let known = try await firstAnswer(to: request, in: drive, caller) else {
-                throw error
-            }
-            return known.saved
-        }
-        guard completion.chunks == nil || completion.chunks == chunks.map(\.id) else {
-            throw ServiceError(
-                .invalid, "checksum_mismatch",
-                "the chunk order differs from the one declared at the start")
-        }
-        let draft = mark.draft ?? FileDraft()
-        let stated = draft.checksum.map { Digest(bytes: $0.bytes) }
-        if let stated { try check(stated, completion.checksum) }
-        var checksum = try self.checksum(of: chunks, stated: stated ?? completion.checksum)
-        do throws(any Error) { try await checkStored(chunks) } catch let error as StorageError
-            where error.kind == .refused(.missing)
-        {
-            // No node has the chunk, so the client has to start again and send it.
-            await cancel(upload, in: drive, caller)
-            throw error
-        }
-        if checksum != nil, chunks.count > 1, drive != caller.drive {
-            let found = try await readChecksum(of: chunks)  // Invariant 5: not the owner.
-            if let found, found != checksum {
-                await cancel(upload, in: drive, caller)
-                try check(found, checksum)
-            }
-            checksum = found
-        }
-        let content = Content(
-            checksum: checksum?.fixed, source: .upload(UploadReference(number: upload)))
-        var order = UploadRequest(
-            drive: drive, target: draft.name.map { .name($0, in: mark.item) } ?? .file(mark.item))
-        order.modified = draft.modified
-        order.type = draft.type
-        order.mode = draft.mode
-        order.conditions = draft.conditions + completion.conditions
-        order.copiesOnConflict = draft.copiesOnConflict == true || completion.copiesOnConflict
-        order.request = request
-        do { return try await save(content, order, caller, checked: nil) } catch let error
-            as DriveError where error.code == .changed && !draft.conditions.isEmpty
-        {
-            // The upload's preconditions can't change, so keeping it would only waste space until
-            // expiry.
-            await cancel(upload, in: drive, caller)
-            throw error
-        }
-    }
-
-    /// Returns all chunks of an upload. Throws if any chunk hasn't been received yet.
-    private func receivedChunks(
-        of upload: UInt64, in drive: DriveID, _ caller: Caller
-    ) async throws -> (UploadMark, [(id: Digest, byteCount: Int)]) {
-        let first = try await self.upload(upload, page: 0, in: drive, caller)
-        let manifest = first.upload
-        guard let mark = manifest.upload, mark.missingCount == nil,
-            manifest.byteCount == mark.byteCountReserved
-        else {
-            throw DriveError(
-                code: .chunksMissing, value: manifest.upload?.missingCount.map { UInt64($0) })
-        }
-        var chunks = ChunkList.decoded(first.chunks ?? [])
-        for page in 1..<max(1, Int(manifest.pageCount)) {
-            let answer = try await self.upload(upload, page: page, in: drive, caller)
-            chunks += ChunkList.decoded(answer.chunks ?? [])
-        }
-        return (mark, chunks)
+        guard place.isMissing else { return }
+        let receive = ReceiveChunk(upload: id.number, page: place.page, place: place.place)
+        _ = try await change(.receiveChunk(receive), in: id.drive, caller)
     }
 }

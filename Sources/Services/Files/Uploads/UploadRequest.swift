@@ -1,17 +1,20 @@
 package import Crypto
+internal import Drive
 package import Identity
-package import Schema
+internal import Schema
+internal import Storage
+package import World
 
 /// The target, metadata and conditions of an upload.
 package struct UploadRequest: Sendable {
     package enum Target: Sendable {
         /// A name in a folder. If a file has that name, it gets a new version.
-        case name(String, in: UInt64)
+        case name(String, in: ItemID)
         /// A new version of this file.
-        case file(UInt64)
+        case file(ItemID)
 
         /// The target folder, or the target file itself.
-        var item: UInt64 {
+        var item: ItemID {
             switch self {
             case .name(_, let folder): folder
             case .file(let item): item
@@ -23,46 +26,114 @@ package struct UploadRequest: Sendable {
         }
     }
 
-    package var drive: DriveID
     package var target: Target
     /// The file's size, or nil if the client doesn't know it.
     package var byteCount: Int?
-    package var modified: UInt64?
-    package var type: String?
+    package var modified: WallTime?
+    package var mediaType: String?
     /// POSIX permission bits.
     package var mode: UInt32?
     package var description: String?
     package var tags: [String] = []
     /// The SHA-256 of the whole file, as the client declared it.
     package var checksum: Digest?
-    /// The shard checks these in the transaction that saves the file.
-    package var conditions: [FileCondition] = []
-    /// If a condition fails for an existing file, the bytes become a conflicted copy of it.
+    /// The shard checks this before the first byte, and in the transaction that saves the file.
+    package var precondition = Precondition()
+    /// If the precondition fails for an existing file, the bytes become a conflicted copy of it.
     package var copiesOnConflict = false
-    package var request: IdempotencyKey?
+    /// The conditions that a resumable upload stated when it began.
+    var earlierConditions: [FileCondition] = []
 
-    package init(drive: DriveID, target: Target) {
-        self.drive = drive
-        self.target = target
+    package init(_ target: Target) { self.target = target }
+
+    var drive: DriveID { target.item.drive }
+
+    /// Refuses a name that is too long even for a command. The shard checks all other names.
+    func checkName() throws {
+        guard let length = target.name?.utf8.count, length > 1 << 10 else { return }
+        throw DriveError(
+            code: .nameTooLong, value: UInt64(length), limit: UInt64(Limits.nameByteCountMax))
+    }
+
+    /// The command that begins an upload of this file.
+    var beginning: BeginUpload {
+        let draft = FileDraft(
+            name: target.name, modified: modified?.stored, type: mediaType,
+            checksum: checksum?.fixed, conditions: precondition.conditions,
+            copiesOnConflict: copiesOnConflict ? true : nil, mode: mode)
+        return BeginUpload(
+            byteCount: byteCount.map { UInt64($0) }, item: target.item.reference, draft: draft)
     }
 
     /// Adds the content's checksum and a form's fields to the request's digest. They are known only
     /// after the body has been streamed.
-    mutating func completeRequest(with checksum: FixedBytes<32>?) {
-        guard let key = request else { return }
-        let content = Content(checksum: checksum, source: .small(SmallContent(data: [])))
+    func completing(_ key: IdempotencyKey?, with checksum: Digest) -> IdempotencyKey? {
+        guard let key else { return nil }
+        let content = Content(checksum: checksum.fixed, source: .small(SmallContent(data: [])))
         let details = SetDetails(item: ItemReference(), description: description, tags: tags)
         // Fields beyond their limits can't be encoded, and their command is refused later.
-        request = key.including(
+        return key.including(
             ((try? write(content).encoded()) ?? []) + ((try? details.encoded()) ?? []))
     }
 
     func write(_ content: Content) -> DriveOperation {
         let write = WriteFile(
-            item: ItemReference(number: target.item), name: target.name, content: content,
-            modified: modified, type: MediaType.specific(type),
-            defaultType: target.name.flatMap(MediaType.of), conditions: conditions,
+            item: target.item.reference, name: target.name, content: content,
+            modified: modified?.stored, type: MediaType.specific(mediaType),
+            defaultType: target.name.flatMap(MediaType.of),
+            conditions: earlierConditions + precondition.conditions,
             copiesOnConflict: copiesOnConflict ? true : nil, mode: mode)
         return DriveOperation(action: .write(write))
     }
+}
+
+/// The result of a save.
+package struct SavedFile: Sendable {
+    /// The file as the save left it. Protocols show nothing else. It is nil for an upload-only link,
+    /// because even the file's name would reveal whether that name was taken.
+    package let item: Item?
+    /// The file and its version, for checks that don't act for the caller.
+    package let id: ItemID
+    package let version: UInt64
+
+    init(_ results: [DriveResult], in drive: DriveID, for caller: Caller) throws {
+        guard let result = results.first(where: { $0.written != nil }), let file = result.written,
+            let number = result.item, let name = result.name
+        else { throw ServiceError.unexpectedAnswer }
+        id = ItemID(drive: drive, number: number)
+        version = result.version ?? 0
+        guard caller.link?.isUploadOnly != true else {
+            item = nil
+            return
+        }
+        let entry = EntryRow(
+            item: number, kind: .file, created: file.created, modified: file.modified,
+            user: caller.account.rawValue, revision: result.revision ?? 0,
+            byteCount: file.byteCount, version: result.version, type: file.type,
+            checksum: file.checksum, saved: file.saved, mode: file.mode)
+        // A batch asks for no outcomes, so that its answer stays small.
+        var saved =
+            results.last.flatMap { Item($0, in: drive) }
+            ?? Item(ItemInfo(parent: file.parent, name: name, entry: entry), in: drive)
+        saved.isConflict = result.isConflict == true
+        item = saved
+    }
+}
+
+/// Identifies an upload in progress. Its text has the same form as an item's id.
+package struct UploadID: Hashable, Sendable, CustomStringConvertible {
+    package let drive: DriveID
+    let number: UInt64
+
+    init(drive: DriveID, number: UInt64) {
+        self.drive = drive
+        self.number = number
+    }
+
+    package init?(_ text: String) {
+        guard let id = ItemID(text) else { return nil }
+        self.init(drive: id.drive, number: id.number)
+    }
+
+    package var description: String { "\(drive)-\(number)" }
 }

@@ -14,6 +14,9 @@ package struct Caller: Sendable {
 
     /// The public link that the caller has presented.
     package struct Link: Sendable {
+        /// The shared file or folder.
+        package let drive: DriveID
+        package let item: UInt64
         package let isUploadOnly: Bool
         package let hasDownloadLimit: Bool
         /// The link's download limit, if all of those downloads are used up.

@@ -83,6 +83,7 @@ extension Authenticator {
         caller.actor.link = link.actor
         caller.linkDrive = code.drive
         caller.link = Caller.Link(
+            drive: DriveID(rawValue: code.drive), item: row.item,
             isUploadOnly: row.isUploadOnly == true, hasDownloadLimit: row.downloadCountMax != nil)
         if let limit = row.downloadCountMax, row.downloadCount >= limit {
             caller.link?.reachedDownloadLimit = limit

@@ -85,7 +85,8 @@ extension StorageClient {
             // The buffer is still being sent to others, and its replica on disk gets another
             // header.
             let capacity = ChunkBuffer.capacity(for: chunk.byteCount)
-            guard let buffer = pool.buffer(capacity: capacity) else { throw Self.noMemory }
+            // The number of copies is bounded, because each original is charged to somebody.
+            let buffer = pool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity)
             let copy = ChunkBuffer(chunk.id, in: buffer)
             _ = chunk.withBytes { copy.append($0) }
             return try await local.store(copy, epoch)

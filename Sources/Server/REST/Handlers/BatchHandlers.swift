@@ -1,0 +1,108 @@
+internal import APIModel
+internal import Crypto
+internal import Files
+internal import HTTP
+internal import Identity
+internal import JSON
+
+// The handler for batches of small files.
+extension RESTService {
+    private static let batchByteCountMax = 8 << 20
+    /// Limits the size of the response, which describes each file.
+    private static let batchFileCountMax = 10_000
+    /// Bytes of the line of JSON before a file. The longest valid fields fit, even with escapes.
+    private static let lineByteCountMax = 16 << 10
+    /// The memory that one file's parsed fields and its result take.
+    private static let byteCountPerFile = 3 << 10
+
+    private struct BatchEntry {
+        let name: String?
+        let file: Result<BatchFile, any Error>
+    }
+
+    func uploadBatch(_ input: API.UploadBatch, _ call: Call) async throws -> API.BatchResults {
+        let request = call.request
+        guard ["If-Match", "If-None-Match"].allSatisfy({ request.header($0) == nil }) else {
+            throw Precondition.invalid(
+                "in a batch, give each file its own `if_match` or `if_none_match`")
+        }
+        _ = try call.conditions(API.ConditionParameters())
+        let stated = try input.checksum.digest()
+        let body = try await files.read(
+            bodyOf: request.byteCountDeclared, atMost: Self.batchByteCountMax,
+            from: BodySource(request: request), for: call.caller)
+        defer { withExtendedLifetime(body) {} }
+        let bytes = body.bytes
+        if let stated, unsafe SHA256.digest(of: bytes.span.bytes) != stated {
+            throw HTTPError(
+                status: 400, code: "checksum_mismatch",
+                message: "the batch's SHA-256 differs from the declared one; send it again")
+        }
+        let parts = try Self.split(bytes)
+        call.bodyMemory = try await authenticator.admission.memory.acquire(
+            parts.count * Self.byteCountPerFile, for: call.caller.client)
+        let entries = parts.map { entry($0.line, $0.data, call) }
+        var caller = call.caller
+        caller.request = caller.request?.including(bytes)
+        var saved = try await files.upload(
+            batch: entries.compactMap { try? $0.file.get() }, for: caller)[...]
+        var answer = API.BatchResults()
+        for entry in entries {
+            var note = API.BatchNote { $0.name = entry.name }
+            do {
+                _ = try entry.file.get()
+                if let item = try saved.popFirst()?.get().item {
+                    answer.results.append(.saved(await describe(item)))
+                    continue
+                }
+            } catch {
+                let error = HTTPError.translating(error) as? HTTPError
+                note.error = API.BatchError {
+                    $0.status = error?.status ?? 500
+                    $0.code = error?.code ?? "failed"
+                    $0.message = error?.message ?? "the file could not be saved"
+                }
+            }
+            answer.results.append(.note(note))
+        }
+        return answer
+    }
+
+    /// Finds where each entry ends. Any other error fails only its own entry.
+    private static func split(
+        _ body: [UInt8]
+    ) throws -> [(line: ArraySlice<UInt8>, data: ArraySlice<UInt8>)] {
+        var parts: [(line: ArraySlice<UInt8>, data: ArraySlice<UInt8>)] = []
+        var start = 0
+        while start < body.count {
+            guard parts.count < batchFileCountMax else {
+                throw HTTPError(
+                    status: 400, code: "bad_batch",
+                    message: "a batch has at most \(batchFileCountMax) files; split it")
+            }
+            guard let end = body[start...].prefix(lineByteCountMax).firstIndex(of: 10),
+                let byteCount = (try? Call.json(Array(body[start..<end])))?["size"]?.integer,
+                byteCount >= 0, byteCount <= body.count - end - 1
+            else {
+                throw HTTPError(
+                    status: 400, code: "bad_batch",
+                    message: "file \(parts.count) of the batch needs a line of JSON of up to 16 KiB "
+                        + "with its `size`, and as many bytes behind it")
+            }
+            parts.append((body[start..<end], body[(end + 1)...].prefix(byteCount)))
+            start = end + 1 + byteCount
+        }
+        return parts
+    }
+
+    private func entry(_ line: ArraySlice<UInt8>, _ data: ArraySlice<UInt8>, _ call: Call)
+        -> BatchEntry
+    {
+        let json = (try? Call.json(Array(line))) ?? object([])
+        let file = Result<BatchFile, any Error> {
+            let entry = try API.BatchEntry { try $0.read(body: json, .reject) }
+            return BatchFile(try UploadRequest(entry.file, API.ConditionParameters(), call), data)
+        }
+        return BatchEntry(name: json["name"]?.string, file: file)
+    }
+}

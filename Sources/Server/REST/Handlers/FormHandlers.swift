@@ -1,0 +1,101 @@
+internal import APIModel
+internal import Files
+internal import HTTP
+internal import Identity
+internal import JSON
+internal import World
+
+// The handler for forms.
+extension RESTService {
+    /// Accepts a form with a file, or JSON that lists the file's chunks. The fields may come in any
+    /// order, because the file is saved only after the last field.
+    func uploadFromForm(_ input: API.UploadFromForm, _ call: Call) async throws -> Response {
+        let request = call.request
+        if request.header("Content-Type")?.hasPrefix("application/json") == true {
+            var start = API.StartUpload { $0.conditions = input.conditions }
+            let body = try await call.readBody(
+                isAnonymous: false, charging: authenticator.admission.memory)
+            try start.read(body: Call.json(body), .reject)
+            return .json(try await startUpload(start, call).json)
+        }
+        let form = try Form(request)
+        guard request.header("Repr-Digest") == nil, request.header("Content-Digest") == nil else {
+            throw Form.invalid("a form states its file's SHA-256 in the field `checksum`")
+        }
+        guard let part = try await form.nextFile() else {
+            throw Form.invalid("the form has no field `file`")
+        }
+        let known = try form.fields().file
+        let place = try (known.file ?? known.parent).map(call.item)
+        let saved = try await files.upload(from: form, reservingAt: place, for: call.caller) {
+            guard try await form.nextFile() == nil else {
+                throw Form.invalid("the form has several files; send one, or use `files/batch`")
+            }
+            var fields = try form.fields()
+            if fields.file.name == nil, fields.file.file == nil {
+                guard let name = part.fileName else {
+                    throw Form.invalid("the file in the form has no name")
+                }
+                fields.file.name = name
+            }
+            var file = try UploadRequest(fields.file, input.conditions, call)
+            if file.mediaType == nil { file.mediaType = try Self.mediaType(part.type) }
+            file.description = fields.description
+            file.tags = fields.tags ?? []
+            return file
+        }
+        let file = await describe(saved, call)
+        return .json(file.json, status: 201, call.responseHeaders)
+    }
+}
+
+/// A form that is being read. As a source, it gives the bytes of its file.
+private final class Form: ByteSource {
+    private static let names = API.UploadForm.fields.map(\.description.name)
+
+    private let reader: FormReader
+    /// The fields so far. A later value replaces an earlier one.
+    private var members: [JSONMember] = []
+
+    init(_ request: Request) throws { reader = try FormReader(request) }
+
+    nonisolated(nonsending) func read(into buffer: AlignedBuffer) async throws {
+        try await reader.read(into: buffer)
+    }
+
+    /// Reads fields up to the next file, and returns that file. Returns nil at the end of the form.
+    func nextFile() async throws -> FormReader.Part? {
+        for _ in 0..<32 {
+            guard let part = try await reader.next() else { return nil }
+            switch part.name {
+            case "file": return part
+            case "metadata":
+                let json = try Call.json(await reader.readAll(byteCountMax: 64 << 10))
+                // This check also bounds the number of members that are kept.
+                _ = try API.FormMetadata { try $0.read(body: json, .reject) }
+                if case .object(let added) = json.content { added.forEach(set) }
+            case let name where Self.names.contains(name):
+                let bytes = try await reader.readAll(byteCountMax: 8 << 10)
+                set(JSONMember(name, String(decoding: bytes, as: UTF8.self).json))
+            default:
+                throw Self.invalid(
+                    "the field `\(part.name)` is unknown; a form has "
+                        + Self.names.map { "`\($0)`" }.joined(separator: ", "))
+            }
+        }
+        throw Self.invalid("the form has too many fields; send each one once")
+    }
+
+    private func set(_ member: JSONMember) {
+        members.removeAll { $0.name == member.name }
+        members.append(member)
+    }
+
+    func fields() throws -> API.FormMetadata {
+        try API.FormMetadata { try $0.read(body: JSONValue(.object(members)), .reject) }
+    }
+
+    static func invalid(_ message: String) -> HTTPError {
+        HTTPError(status: 400, code: "bad_form", message: message)
+    }
+}

@@ -1,0 +1,170 @@
+package import Crypto
+internal import Drive
+package import Identity
+internal import Schema
+internal import Storage
+internal import World
+
+/// The values that a client states when it completes an upload. They add to the values stated at
+/// its start.
+package struct UploadCompletion: Sendable {
+    package enum Outcome: Sendable {
+        case saved(SavedFile)
+        /// Some chunks aren't checked yet. The client repeats its request with this cursor.
+        case unfinished(cursor: String)
+    }
+
+    /// The order of the chunks, as the client knows it.
+    package var chunks: [Digest]?
+    package var checksum: Digest?
+    package var precondition = Precondition()
+    package var copiesOnConflict = false
+    /// The cursor from an unfinished completion.
+    package var cursor: String?
+
+    package init(chunks: [Digest]? = nil) { self.chunks = chunks }
+}
+
+// The completion of resumable uploads.
+//
+// 1. Each page's chunks are confirmed with their lengths before the file is saved. The check begins
+//    only when the pages add up to the file's size. The shard accepts no page after that, so none
+//    escapes the check.
+// 2. One request checks a bounded number of pages. Its cursor is sealed, so a client can't skip any.
+// 3. Only the drive's owner is trusted to state the checksum of several chunks. With a false
+//    checksum, an editor could replace a file and have the owner's client report it as unchanged.
+//    So the gateway reads other users' uploads back, and stores no checksum if they are too large.
+extension Files {
+    /// A request checks pages until it reaches one of the upper limits. It never stops within the
+    /// first pages, so a file whose chunks fit in one body is completed by one request.
+    private static let checkedPageCounts: ClosedRange<UInt32> = 16...32
+    private static let checkTime = Duration.seconds(10)
+    /// Reading back a file of this size delays the completion of its upload by a few seconds.
+    private static let readBackByteCountMax = 1 << 30
+    private static let readBackPageCountMax = 4
+
+    /// Completes an upload. The file exists when this returns `saved`.
+    package func completeUpload(
+        _ id: UploadID, _ completion: UploadCompletion = UploadCompletion(), for caller: Caller
+    ) async throws -> UploadCompletion.Outcome {
+        do { return try await complete(id, completion, caller) } catch let error as DriveError
+            where error.code == .noUpload
+        {
+            guard let first = try await firstAnswer(to: caller.request, in: id.drive, caller) else {
+                throw error
+            }
+            return .saved(try SavedFile(first.results, in: id.drive, for: caller))
+        }
+    }
+
+    private func complete(
+        _ id: UploadID, _ completion: UploadCompletion, _ caller: Caller
+    ) async throws -> UploadCompletion.Outcome {
+        let (found, mark) = try await resumable(UploadQuery(upload: id.number), in: id.drive, caller)
+        let manifest = found.upload
+        guard manifest.byteCount == mark.size else {
+            throw ServiceError(
+                .invalid, "chunks_missing",
+                "the declared chunks end before the file does; declare page \(manifest.pageCount)")
+        }
+        if let count = mark.missingCount {
+            throw DriveError(code: .chunksMissing, value: UInt64(count))
+        }
+        let draft = mark.draft ?? FileDraft()
+        let stated = draft.checksum.map { Digest(bytes: $0.bytes) }
+        if let stated { try check(stated, completion.checksum) }
+        if let cursor = try await checkPages(of: id, manifest.pageCount, completion, caller) {
+            return .unfinished(cursor: cursor)
+        }
+        var checksum = stated ?? completion.checksum
+        if let stated = checksum, id.drive != caller.drive {
+            checksum = try await verified(stated, of: id, manifest, caller)
+        }
+        let item = ItemID(drive: id.drive, number: mark.item)
+        var file = UploadRequest(draft.name.map { .name($0, in: item) } ?? .file(item))
+        file.modified = draft.modified.map { WallTime(stored: $0) }
+        file.mediaType = draft.type
+        file.mode = draft.mode
+        file.earlierConditions = draft.conditions
+        file.precondition = completion.precondition
+        file.copiesOnConflict = draft.copiesOnConflict == true || completion.copiesOnConflict
+        let content = Content(
+            checksum: checksum?.fixed, source: .upload(UploadReference(number: id.number)))
+        do {
+            let answer = try await save(content, as: file, caller, request: caller.request)
+            return .saved(try SavedFile(answer.results, in: id.drive, for: caller))
+        } catch let error as DriveError where error.code == .changed && !draft.conditions.isEmpty {
+            // The upload's preconditions can't change, so keeping it would only waste space until
+            // expiry.
+            await cancel(id.number, in: id.drive, caller)
+            throw error
+        }
+    }
+
+    /// Returns a cursor if pages remain (invariant 2).
+    private func checkPages(
+        of id: UploadID, _ pageCount: UInt32, _ completion: UploadCompletion, _ caller: Caller
+    ) async throws -> String? {
+        let scope = CursorScope("upload", [id, epoch], for: caller)
+        let first = UInt32(clamping: try await number(of: completion.cursor, in: scope) ?? 0)
+        let end = clock.now() + Self.checkTime
+        let otherOrder = ServiceError(
+            .invalid, "checksum_mismatch",
+            "the chunk order differs from the one declared at the start")
+        // All pages but the last are full.
+        var order = completion.chunks?.dropFirst(Int(first) * Self.pageCount)
+        for page in min(first, pageCount)..<pageCount {
+            let limits = Self.checkedPageCounts
+            if page - first >= (clock.now() < end ? limits.upperBound : limits.lowerBound) {
+                return try await cursor(atNumber: UInt64(page), in: scope)
+            }
+            let chunks = try await self.chunks(onPage: page, of: id, caller)
+            guard order?.starts(with: chunks.map(\.id)) != false else { throw otherOrder }
+            order = order?.dropFirst(chunks.count)
+            do { try await checkStored(chunks) } catch {
+                // The client has to start again, with the lost chunk or with the right lengths.
+                if (error as? StorageError)?.kind == .refused(.missing)
+                    || error as? ServiceError == .wrongChunkLength
+                {
+                    await cancel(id.number, in: id.drive, caller)
+                }
+                throw error
+            }
+        }
+        guard order?.isEmpty != false else { throw otherOrder }
+        return nil
+    }
+
+    private func chunks(
+        onPage page: UInt32, of id: UploadID, _ caller: Caller
+    ) async throws -> [(id: Digest, byteCount: Int)] {
+        let question = UploadQuery(upload: id.number, page: page)
+        return ChunkList.decoded(try await ask(question, in: id.drive, caller).chunks ?? [])
+    }
+
+    /// Invariant 3: returns the checksum if the chunks have it, and nil if they are too many or too
+    /// large to read.
+    private func verified(
+        _ checksum: Digest, of id: UploadID, _ manifest: ManifestRow, _ caller: Caller
+    ) async throws -> Digest? {
+        guard manifest.pageCount <= Self.readBackPageCountMax,
+            manifest.byteCount <= Self.readBackByteCountMax
+        else { return nil }
+        let whole = FileHasher()
+        for page in 0..<manifest.pageCount {
+            let chunks = try await chunks(onPage: page, of: id, caller)
+            if manifest.pageCount == 1, chunks.map(\.id) == [checksum] { return checksum }
+            for (turn, chunk) in chunks.enumerated() {
+                let lease = try await admission.memory.acquire(chunk.byteCount, for: caller.client)
+                defer { lease.release() }
+                let reading = await storage.reading(
+                    chunk.id, 0..<chunk.byteCount, until: clock.now() + settings.chunkTime)
+                await hashing.add(try await reading.value, turn, to: whole)
+            }
+        }
+        let found = whole.finish()
+        if found != checksum { await cancel(id.number, in: id.drive, caller) }
+        try check(found, checksum)
+        return found
+    }
+}

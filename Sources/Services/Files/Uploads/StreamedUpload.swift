@@ -1,0 +1,248 @@
+internal import Chunks
+internal import Cluster
+internal import Crypto
+internal import Identity
+internal import KeyValue
+internal import Schema
+internal import Storage
+internal import World
+
+/// A file whose bytes come in one stream, on their way to storage nodes.
+///
+/// 1. A small file is stored inline, in the one command that saves it.
+/// 2. A larger file is split into chunks. An upload on the shard reserves space for each chunk
+///    before the chunk is stored. It reserves in growing steps, but never more than twice the bytes
+///    that have arrived.
+/// 3. Each chunk has enough replicas before a file refers to it.
+/// 4. The save lists up to eight chunks itself. More chunks are declared page by page, which protects
+///    them from garbage collection. Only the current page is kept in memory.
+/// 5. A retry gets its first answer, although the first attempt may have changed the file or filled
+///    the quota. If the shard refuses a request whose key it knows, the rest of the body is only
+///    hashed. Its checksum distinguishes a retry from another request.
+final class StreamedUpload {
+    private static let listedChunkCountMax = 8
+    private static let stepByteCountMax = 64 << 20
+    /// A slow upload reports its progress this often, so that it keeps its reservation.
+    private static let progressInterval = Duration.seconds(60)
+    /// The shard refuses a command whose chunks were stored much longer ago.
+    private static let undeclaredTimeMax = Duration.seconds(900)
+
+    private let files: Files
+    private let beginning: BeginUpload
+    private let drive: DriveID
+    private let caller: Caller
+    private let client: ClientID?
+    private var upload: UInt64?
+    private var (byteCount, chunkCount) = (0, 0)
+    private var reservedByteCount = 0
+    private var reservedAt: Instant
+    /// The chunks that are stored or in flight, and in no page yet.
+    private var undeclared: [(id: Digest, byteCount: Int)] = []
+    private var declaredAt: Instant
+    private var pageCount: UInt32 = 0
+    private var tasks: [Task<Void, any Error>] = []
+    private let whole = FileHasher()
+    private var firstChunk: Digest?
+    /// Invariant 5: why the shard refused a request that may be a retry.
+    private var refusal: DriveError?
+
+    init(
+        _ files: Files, _ beginning: BeginUpload, in drive: DriveID, _ caller: Caller,
+        chargingMemoryTo client: ClientID?
+    ) throws {
+        if caller.isReadOnly { throw ServiceError.readOnly }
+        self.files = files
+        self.beginning = beginning
+        self.drive = drive
+        self.caller = caller
+        self.client = client
+        reservedAt = files.clock.now()
+        declaredAt = reservedAt
+    }
+
+    func checkMayBegin() async throws {
+        do { _ = try await files.query(.mayUpload(beginning), in: drive, caller) } catch {
+            try await deferRefusal(error)
+        }
+    }
+
+    /// Throws the error, unless the request may be a retry (invariant 5).
+    private func deferRefusal(_ error: any Error) async throws {
+        guard let refused = error as? DriveError,
+            try await files.isUsed(caller.request, in: drive, caller)
+        else { throw error }
+        refusal = refused
+    }
+
+    /// `describe` runs after the last byte.
+    func save(
+        from source: some ByteSource, as describe: () async throws -> UploadRequest
+    ) async throws -> SavedFile {
+        // Use the cluster time, since this machine's clock may be wrong.
+        let begun = await files.groups.timeAgreed()
+        do {
+            let data = try await receive(from: source)
+            let file = try await describe()
+            try file.checkName()
+            let answer: DriveAnswer
+            if let data {
+                let checksum = unsafe SHA256.digest(of: data.span.bytes)
+                answer = try await files.save(
+                    files.smallContent(data, checksum, of: file), as: file, caller,
+                    request: file.completing(caller.request, with: checksum))
+            } else {
+                answer = try await saveChunks(as: file, checked: begun)
+            }
+            return try SavedFile(answer.results, in: file.drive, for: caller)
+        } catch let error as Schema.Failure {
+            throw error  // the shard doesn't answer, so the upload has to expire
+        } catch {
+            if let upload { await files.cancel(upload, in: drive, caller) }
+            throw error
+        }
+    }
+
+    // MARK: Receiving
+
+    /// Returns the bytes of a small file. A larger file is stored in chunks.
+    private func receive(from source: some ByteSource) async throws -> [UInt8]? {
+        let settings = files.settings
+        while true {
+            // One byte more than the rest of the file shows its end.
+            let rest = beginning.byteCount.map { Int(clamping: $0) - byteCount } ?? .max
+            let wanted = max(min(rest, settings.chunkByteCount) + 1, Files.firstBufferByteCount)
+            let chunk = try await files.fillBuffer(
+                upTo: min(wanted, settings.chunkByteCount), expecting: 8 * byteCount,
+                mayStopEarly: true, from: source, for: client)
+            let isLast = chunk.byteCountFree > 0
+            if isLast, byteCount == 0, chunk.byteCount <= settings.smallByteCountMax {
+                return chunk.withBytes { [UInt8](copying: $0) }
+            }
+            if chunk.byteCount > 0 { try await store(chunk, isLast: isLast) }
+            if isLast { return nil }
+        }
+    }
+
+    private func store(_ chunk: ChunkBuffer, isLast: Bool) async throws {
+        // If the file has a single chunk, that chunk's id is the file's checksum, so the bytes are
+        // hashed only once.
+        await files.hashing.computeHash(
+            chunk, chunkCount, of: isLast && chunkCount == 0 ? nil : whole)
+        firstChunk = firstChunk ?? chunk.id
+        chunkCount += 1
+        byteCount += chunk.byteCount
+        guard refusal == nil else { return }
+        do {
+            try await reserve(isLast: isLast)
+            undeclared.append((chunk.id, chunk.byteCount))
+            let deadline = files.clock.now() + files.settings.chunkTime
+            tasks.append(await files.storage.storing(chunk, until: deadline))
+            if tasks.count >= files.settings.chunkCountAtOnce {
+                try await tasks.removeFirst().value
+            }
+            if undeclared.count == Files.pageCount || isSlow { try await declarePage() }
+        } catch { try await deferRefusal(error) }
+    }
+
+    private var isSlow: Bool { files.clock.now() - declaredAt > Self.undeclaredTimeMax }
+
+    /// Reserves space for all bytes that have arrived (invariant 2).
+    private func reserve(isLast: Bool) async throws {
+        let needed = max(0, byteCount - reservedByteCount)
+        guard needed > 0 || files.clock.now() - reservedAt > Self.progressInterval else { return }
+        let ahead = isLast || needed == 0 ? 0 : min(byteCount, Self.stepByteCountMax)
+        do { try await reserve(needed + ahead) } catch is DriveError where ahead > 0 {
+            // The file may end before the space does.
+            try await reserve(needed)
+        }
+    }
+
+    private func reserve(_ byteCount: Int) async throws {
+        if let upload {
+            let request = ReserveSpace(upload: upload, byteCount: UInt64(byteCount))
+            _ = try await files.change(.reserveSpace(request), in: drive, caller)
+        } else {
+            var begin = beginning
+            begin.byteCountStored = UInt64(byteCount)
+            upload = try await files.change(.beginUpload(begin), in: drive, caller).upload
+        }
+        reservedByteCount += byteCount
+        reservedAt = files.clock.now()
+    }
+
+    private func waitUntilStored() async throws {
+        while !tasks.isEmpty { try await tasks.removeFirst().value }
+    }
+
+    private func declarePage() async throws {
+        guard let upload, !undeclared.isEmpty else { return }
+        let add = AddChunks(upload: upload, page: pageCount, chunks: ChunkList.encoded(undeclared))
+        _ = try await files.change(.addChunks(add), in: drive, caller)
+        try await waitUntilStored()
+        try await files.checkStored(undeclared)
+        pageCount += 1
+        undeclared = []
+        declaredAt = files.clock.now()
+    }
+
+    // MARK: Saving
+
+    private func saveChunks(as file: UploadRequest, checked: UInt64) async throws -> DriveAnswer {
+        let checksum = (chunkCount == 1 ? firstChunk : nil) ?? whole.finish()
+        let request = file.completing(caller.request, with: checksum)
+        var answer: DriveAnswer
+        do {
+            if let refusal { throw refusal }
+            try files.check(checksum, file.checksum)
+            answer = try await saveChunks(checksum, as: file, request, checked)
+        } catch let error as DriveError {
+            guard let first = try await files.firstAnswer(to: request, in: file.drive, caller)
+            else { throw error }
+            answer = first
+        }
+        // The upload remains if the request was a retry, or if the file went to another drive.
+        if let upload, file.drive != drive || answer.results.first?.upload != upload {
+            await files.cancel(upload, in: drive, caller, isSaved: file.drive != drive)
+        }
+        return answer
+    }
+
+    private func saveChunks(
+        _ checksum: Digest, as file: UploadRequest, _ request: IdempotencyKey?, _ checked: UInt64
+    ) async throws -> DriveAnswer {
+        guard let upload else { throw ServiceError.unexpectedAnswer }
+        guard pageCount > 0 || chunkCount > Self.listedChunkCountMax || isSlow else {
+            try await waitUntilStored()
+            let chunks = ShortContent(chunks: ChunkList.encoded(undeclared))
+            return try await files.save(
+                Content(checksum: checksum.fixed, source: .inlineChunks(chunks)), as: file, caller,
+                request: request, reserved: file.drive == drive ? upload : nil, checked: checked)
+        }
+        try await declarePage()
+        func save(_ upload: UInt64) async throws -> DriveAnswer {
+            let content = Content(
+                checksum: checksum.fixed, source: .upload(UploadReference(number: upload)))
+            return try await files.save(content, as: file, caller, request: request)
+        }
+        if file.drive == drive { return try await save(upload) }
+        // An upload belongs to one drive, so its pages are declared again in the file's drive.
+        var begin = file.beginning
+        begin.byteCount = UInt64(byteCount)
+        let copy = try await files.change(.beginUpload(begin), in: file.drive, caller).upload ?? 0
+        do {
+            for page in 0..<pageCount {
+                let found = try await files.ask(
+                    UploadQuery(upload: upload, page: page), in: drive, caller)
+                let add = AddChunks(upload: copy, page: page, chunks: found.chunks ?? [])
+                _ = try await files.change(.addChunks(add), in: file.drive, caller)
+                try await files.checkStored(ChunkList.decoded(add.chunks))
+            }
+            let answer = try await save(copy)
+            if answer.results.first?.upload != copy { await files.cancel(copy, in: file.drive, caller) }
+            return answer
+        } catch {
+            await files.cancel(copy, in: file.drive, caller)
+            throw error
+        }
+    }
+}
