@@ -38,8 +38,6 @@ package struct Caller: Sendable {
     package var actor: Schema.Actor
     /// The token, or the code of a guest's link. The cluster stores neither.
     var credential = ""
-    /// The drive that the caller's link leads into.
-    var linkDrive: UInt64 = 0
     /// Whether the session can only be used to set up two-factor authentication.
     var needsTwoFactorSetup = false
 
@@ -93,7 +91,7 @@ package struct Caller: Sendable {
     /// Whose share of the gateway's resources the request uses.
     package var client: ClientID {
         if account != .guest { return .account(account) }
-        return actor.link.map { .link([UInt8]($0.token), drive: linkDrive) }
+        return actor.link.map { .link([UInt8]($0.token), drive: link?.drive.rawValue ?? 0) }
             ?? .address(network(of: address))
     }
 }

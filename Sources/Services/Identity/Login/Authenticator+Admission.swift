@@ -81,7 +81,6 @@ extension Authenticator {
             caller.credential = code.text
         }
         caller.actor.link = link.actor
-        caller.linkDrive = code.drive
         caller.link = Caller.Link(
             drive: DriveID(rawValue: code.drive), item: row.item,
             isUploadOnly: row.isUploadOnly == true, hasDownloadLimit: row.downloadCountMax != nil)
