@@ -358,7 +358,7 @@ extension Model {
             item: number, role: put.role, expires: put.expires, password: put.password,
             downloadCountMax: put.downloadCountMax, downloadCount: before?.downloadCount ?? 0,
             isDisabled: put.isDisabled, grantedBy: actor.user, granted: before?.granted ?? time,
-            isFirm: isFirm ? true : nil, isUploadOnly: put.isUploadOnly,
+            isFirm: isFirm ? true : nil, isUploadOnly: put.isUploadOnly, fee: 128,
             uploadByteCountMax: put.uploadByteCountMax, uploadFileCountMax: put.uploadFileCountMax,
             uploadedByteCount: before?.uploadedByteCount,
             uploadedFileCount: before?.uploadedFileCount, uploadCount: before?.uploadCount)

@@ -8,12 +8,6 @@ extension Model {
         return numberNext - 1
     }
 
-    /// The total size of all versions.
-    package var byteCountUsed: UInt64 {
-        (items.values.map { $0 } + deleted.values).flatMap(\.versions)
-            .reduce(0) { $0 + $1.byteCount }
-    }
-
     package var byteCountReserved: UInt64 { uploads.values.reduce(0) { $0 + $1.reserved } }
 
     /// All referenced chunks.
@@ -22,13 +16,6 @@ extension Model {
         for item in items.values { chunks.formUnion(item.versions.flatMap(\.chunks)) }
         for upload in uploads.values { chunks.formUnion(upload.pages.flatMap { Self.ids(of: $0) }) }
         return chunks
-    }
-
-    func requireRoom(_ byteCount: UInt64) throws(Refusal) {
-        if byteCount > 16 << 40 { throw Refusal(code: .fileTooLarge) }
-        if byteCount > 0, byteCountUsed + byteCountReserved + byteCount > byteCountMax {
-            throw Refusal(code: .quotaExceeded)
-        }
     }
 
     static func ids(of chunks: [UInt8]) -> [[UInt8]] {
@@ -41,48 +28,48 @@ extension Model {
         }
     }
 
+    /// `earlier` are the versions of the file that gets the content.
     mutating func take(
-        _ content: Content, modified: UInt64
+        _ content: Content, modified: UInt64, after earlier: [ModelVersion] = []
     ) throws(Refusal) -> ModelVersion {
-        var version = try takeBytes(content, modified: modified)
-        version.checksum = content.checksum
-        return version
-    }
-
-    private mutating func takeBytes(
-        _ content: Content, modified: UInt64
-    ) throws(Refusal) -> ModelVersion {
+        var version = ModelVersion(
+            number: 0, byteCount: 0, chunks: [], created: time, modified: modified,
+            checksum: content.checksum)
         switch content.source {
         case .small(let small):
-            let data = small.data
-            try requireRoom(UInt64(data.count))
-            if !data.isEmpty { _ = takeNumber() }
-            return ModelVersion(
-                number: 0, byteCount: UInt64(data.count), chunks: [],
-                data: data.isEmpty ? nil : data, created: time, modified: modified)
+            guard !small.data.isEmpty else { break }
+            (version.data, version.byteCount) = (small.data, UInt64(small.data.count))
+            let equal = earlier.suffix(limits.comparedVersionCount).last {
+                $0.data == small.data && $0.checksum == content.checksum
+            }
+            if let equal {
+                version.pieces = equal.pieces
+            } else {
+                try requireRoom(version.byteCount)
+                let manifest = takeNumber()
+                describe(&version, pages: [], manifest: manifest)
+            }
         case .inlineChunks(let inline):
             if !inline.chunks.isEmpty {
                 guard let checked, checked <= time + limits.clockSkewMax,
                     time <= checked + limits.checkTimeMax
                 else { throw Refusal(code: .checkTooOld) }
             }
-            let byteCount = Self.byteCount(of: inline.chunks)
-            try requireRoom(byteCount)
-            return ModelVersion(
-                number: 0, byteCount: byteCount, chunks: Self.ids(of: inline.chunks),
-                created: time, modified: modified)
+            version.byteCount = Self.byteCount(of: inline.chunks)
+            version.chunks = Self.ids(of: inline.chunks)
+            describe(&version, pages: [inline.chunks], manifest: 0)
+            try requireRoom(charge(of: version, after: earlier[...]))
         case .upload(let reference):
             let upload = try upload(reference.number)
             guard upload.missing.allSatisfy(\.isEmpty) else { throw Refusal(code: .chunksMissing) }
-            if upload.byteCount > upload.reserved {
-                try requireRoom(upload.byteCount - upload.reserved)
-            }
+            version.byteCount = upload.byteCount
+            version.chunks = upload.pages.flatMap { Self.ids(of: $0) }
+            describe(&version, pages: upload.pages, manifest: reference.number)
+            let charged = charge(of: version, after: earlier[...])
+            if charged > upload.reserved { try requireRoom(charged - upload.reserved) }
             endUpload(reference.number, isSaved: true)
-            return ModelVersion(
-                number: 0, byteCount: upload.pages.reduce(0) { $0 + Self.byteCount(of: $1) },
-                chunks: upload.pages.flatMap { Self.ids(of: $0) }, created: time,
-                modified: modified)
         }
+        return version
     }
 
     func append(_ version: ModelVersion, to item: inout Item) {
@@ -104,7 +91,9 @@ extension Model {
 
     mutating func save(_ save: SaveFile) throws(Refusal) -> DriveResult {
         var (number, item) = try file(save.item)
-        let version = try take(save.content, modified: save.modified ?? time)
+        let version = try take(
+            save.content, modified: save.modified ?? time,
+            after: save.baseVersion == item.versionLast ? item.versions : [])
         guard save.baseVersion == item.versionLast else {
             let device = actor.deviceName ?? "unknown device"
             let name = Self.marked(item.name, "conflicted copy, \(device), \(day)")
@@ -148,7 +137,7 @@ extension Model {
             throw Refusal(code: .noVersion)
         }
         if version.number == item.versionLast { return result(number) }
-        if actor.user != owner { try requireRoom(version.byteCount) }
+        if actor.user != owner { try requireRoom(charge(of: version, after: item.versions[...])) }
         version.isKept = false
         item.modified = version.modified
         return try set(number, item, version)

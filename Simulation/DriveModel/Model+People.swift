@@ -27,6 +27,7 @@ extension Model {
             comments[comment] = CommentRow(
                 user: actor.user, created: time, replyTo: put.replyTo, text: put.text)
         }
+        comments[comment]?.fee = UInt64(128 + put.text.utf8.count)
         return commented(number, comments, comment)
     }
 

@@ -72,6 +72,7 @@ extension Model {
         case (.notices, _), (.audit, _): try !ownersOnly()
         case (.driveStat, .driveStat(let told)):
             try ownersOnly() && told.drive.byteCountUsed == byteCountUsed
+                && told.drive.byteCountOfMetadata == byteCountOfMetadata
                 && told.drive.byteCountReserved == byteCountReserved
                 && told.drive.byteCountMax == byteCountMax
         case (.driveStat, _): try !ownersOnly()

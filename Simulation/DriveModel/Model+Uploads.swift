@@ -23,13 +23,20 @@ extension Model {
             throw Refusal(code: .tooManyUploads)
         }
         try requireAllowance(in: limitingLink, byteCount: begin.byteCount ?? 0, isFile: true)
-        try requireRoom(begin.byteCount ?? 0)
+        var isIncremental = false
+        if begin.declaresChunks == true, let draft = begin.draft, let size = begin.byteCount,
+            size > byteCountFree, let found = try occupant(of: begin.item, draft.name)
+        {
+            isIncremental = size - byteCountFree <= items[found]?.byteCount ?? 0
+        }
+        if !isIncremental { try requireRoom(begin.byteCount ?? 0) }
         try requireFewAbandoned()
         let number = takeNumber()
         var upload = Upload(
             user: actor.user, link: actor.user == 0 ? actor.link?.token : nil, item: item,
             expires: time + uploadTime, size: begin.byteCount, label: begin.label,
             limitingLink: limitingLink, actor: actor)
+        upload.isIncremental = isIncremental
         if let token = limitingLink { links[token]?.uploadCount = ofLink + 1 }
         try store(begin.byteCountStored ?? 0, in: &upload)
         return progress(number, upload)
@@ -91,7 +98,8 @@ extension Model {
         let added = UInt64(stored) - upload.stored
         try charge(upload.limitingLink, byteCount: added, isFile: false)
         upload.stored += added
-        let wanted = max(upload.stored, actor.user == owner ? upload.size ?? 0 : 0)
+        let isAhead = actor.user == owner && !upload.isIncremental
+        let wanted = max(upload.stored, isAhead ? upload.size ?? 0 : 0)
         try requireRoom(wanted - upload.reserved)
         upload.reserved = wanted
         if added > 0 { try requireFewAbandoned() }
@@ -183,7 +191,8 @@ extension Model {
         }
     }
 
-    mutating func charge(_ token: FixedBytes<32>?, byteCount: UInt64, isFile: Bool) throws(Refusal) {
+    mutating func charge(_ token: FixedBytes<32>?, byteCount: UInt64, isFile: Bool) throws(Refusal)
+    {
         try requireAllowance(in: token, byteCount: byteCount, isFile: isFile)
         guard let token, var link = links[token] else { return }
         link.uploadedByteCount = (link.uploadedByteCount ?? 0) + byteCount

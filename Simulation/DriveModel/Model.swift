@@ -44,6 +44,8 @@ package struct Model {
         package var modified: UInt64
         package var isKept = false
         package var checksum: FixedBytes<32>?
+        var pieces: [Piece] = []
+        var chargedChunkCount = 0
     }
 
     /// The deliveries that a drive received before it was created.
@@ -69,6 +71,7 @@ package struct Model {
         /// The uploader, as of the upload's last progress.
         package var actor: Actor
         package var pages: [[UInt8]] = []
+        var isIncremental = false
         /// For each page, which chunks are still to come.
         package var missing: [Set<Int>] = []
     }
@@ -171,6 +174,7 @@ package struct Model {
             let previous = self
             do throws(Refusal) {
                 var result = try carryOut(operation)
+                try checkMetadata(after: operation.action, since: previous)
                 // An outcome is the answer to a query, and queries are checked separately.
                 if operation.wantsOutcome == true, place < answered.results.count {
                     result.outcome = answered.results[place].outcome
@@ -504,6 +508,7 @@ package struct Model {
             var copy = Item(
                 parent: parent, name: name, kind: item.kind, created: 0, modified: item.modified,
                 user: 0, type: item.type, mode: item.mode)
+            try charge(limitingLink, byteCount: item.byteCount, isFile: true)
             if var version = item.versions.last {
                 try requireRoom(version.byteCount)
                 version.isKept = false

@@ -78,7 +78,8 @@ package struct Workload {
                     Expectation(
                         item: ItemReference(number: number),
                         revision: draws.chance(80) ? model.items[number]?.revision : 1,
-                        conditions: conditions(number, model))
+                        conditions: conditions(number, model),
+                        changeLast: draws.pick([nil, 0, model.items[number]?.changeLast]))
                 ]
             }
             operations.append(operation)
@@ -125,7 +126,8 @@ package struct Workload {
             return .copy(
                 CopyItem(
                     item: reference(model), parent: folder(model),
-                    name: draws.chance(50) ? name() : nil, onClash: onClash()))
+                    name: draws.chance(50) ? name() : nil, onClash: onClash(),
+                    isShallow: draws.chance(15) ? true : nil))
         case 75..<92:
             return .setDetails(setDetails(model))
         case 92..<94:
@@ -306,7 +308,7 @@ package struct Workload {
                 BeginUpload(
                     byteCount: draws.chance(70) ? uploadSize() : nil,
                     item: reference(model), label: draws.chance(30) ? "photo" : nil,
-                    draft: draws.chance(30) ? draft(model) : nil,
+                    draft: draws.chance(30) ? draft(model) : nil, declaresChunks: true,
                     byteCountStored: draws.chance(30) ? uploadSize() : nil))
         case 7..<14:
             let upload = upload(model)
@@ -379,7 +381,9 @@ package struct Workload {
         (0..<count).flatMap { _ -> [UInt8] in
             let isOwn = ownChunk != nil && draws.chance(30)
             let id = (isOwn ? ownChunk : nil) ?? draws.pick(Self.chunkIDs)
-            return id + [UInt8(1 + draws.below(250)), UInt8(draws.below(2)), 0, 0]
+            // Most chunks have one length, so that versions share them.
+            let length = draws.chance(70) ? 200 : 1 + draws.below(500)
+            return id + [UInt8(length % 256), UInt8(length / 256), 0, 0]
         }
     }
 
@@ -392,7 +396,7 @@ package struct Workload {
 
     private mutating func bytes(_ model: Model) -> Content {
         if draws.chance(30) {
-            let data = [UInt8](repeating: UInt8(draws.below(3)), count: draws.below(300))
+            let data = [UInt8](repeating: UInt8(draws.below(3)), count: 100 * draws.below(3))
             return Content(source: .small(SmallContent(data: data)))
         }
         return draws.chance(70)

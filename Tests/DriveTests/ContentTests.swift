@@ -69,13 +69,16 @@ import Testing
                 == .quotaExceeded)
         _ = try shard.done(.restoreVersion(RestoreVersion(item: .item(file), version: 1)))
         #expect(try shard.chunks(of: file) == Self.chunk(1))
-        #expect(try shard.row()?.byteCountUsed == 300)
+        #expect(try shard.row()?.byteCountUsed == 200)
         _ = try shard.done(.deleteVersion(DeleteVersion(item: .item(file), version: 2)))
         #expect(try shard.problems() == [])
     }
 
     @Test func `only the owner restores past the quota, and never the current version`() throws {
-        var shard = try Shard(byteCountMax: 200)
+        // The restored version is too old to be compared with.
+        var limits = Limits()
+        (limits.comparedVersionCount, limits.chargesMetadata) = (1, false)
+        var shard = try Shard(limits: limits, byteCountMax: 200)
         let file = try #require(
             try shard.done(Self.make("a", Self.content(Self.chunk(1)))).item)
         _ = try shard.done(Self.save(file, base: 1, Self.content(Self.chunk(2))))

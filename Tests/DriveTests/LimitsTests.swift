@@ -15,7 +15,7 @@ import Testing
         ("files and folders of a drive", limits.itemCountMax, code(.driveFull)),
         (
             "files and folders that one copy makes", UInt64(limits.copiedCountMax),
-            code(.copyTooLarge)
+            "the copy takes several steps"
         ),
         ("properties of an item", UInt64(limits.propertyCountMax), code(.detailsTooLarge)),
         (

@@ -33,6 +33,9 @@ import Testing
         limits.versionAge = 20 * Shard.second
         limits.versionAgeMax = 60 * Shard.second
         limits.keptVersionCountMax = 2
+        limits.comparedVersionCount = 2
+        limits.comparedPageCount = 1
+        limits.metadataGraceMax = 1_500
         limits.sweptItemCount = 3
         limits.sweptPageCount = 1
         limits.sweptFileCount = 1
@@ -45,7 +48,7 @@ import Testing
         return limits
     }
 
-    static let byteCountMax: UInt64 = 6_000
+    static let byteCountMax: UInt64 = 24_000
 
     /// Normalises with Foundation, which a drive does not use.
     static let normalised: @Sendable (String) -> String = {
@@ -174,6 +177,7 @@ import Testing
         let row = try #require(try shard.row())
         try #require(
             row.byteCountUsed == model.byteCountUsed && row.byteCountUsed <= row.byteCountMax
+                && row.byteCountOfMetadata == model.byteCountOfMetadata
                 && row.byteCountReserved == model.byteCountReserved, "\(place): the quota")
         let alive = model.chunks
         for (id, isReferenced) in zip(

@@ -156,8 +156,9 @@ import Testing
     @Test(arguments: 0..<50 as Range<UInt64>)
     func `no number is too large for a command`(_ seed: UInt64) throws {
         var draws = SeededRandom(seed: seed)
-        var shard = try Shard(limits: Self.limits, byteCountMax: draws.edge())
+        var shard = try Shard(limits: Self.limits, byteCountMax: 1 << 20)
         _ = try shard.file("file")
+        _ = try shard.apply(.setQuota(SetQuota(drive: Shard.drive, byteCountMax: draws.edge())))
         for _ in 0..<40 {
             let before = try shard.rows.pairs()
             let answer = try shard.apply(draws.extremeCommand())

@@ -84,6 +84,7 @@ import Testing
     @Test func `the owner is notified of shares, comments, conflicts and a full drive`() throws {
         var limits = Limits()
         limits.noticeCountMax = 3
+        limits.chargesMetadata = false
         var shard = try Shard(limits: limits, byteCountMax: 100)
         let file = try shard.file("file.txt")
         _ = try shard.done(

@@ -36,6 +36,13 @@ struct Shard {
         #expect(answer.refused == nil)
     }
 
+    /// A drive whose quota covers only its content, so that a test can count single bytes.
+    init(byteCountMax: UInt64) throws {
+        var limits = Limits()
+        limits.chargesMetadata = false
+        try self.init(limits: limits, byteCountMax: byteCountMax)
+    }
+
     mutating func create(_ create: CreateDrive) throws -> DriveAnswer {
         try apply(.createDrive(create))
     }

@@ -1,5 +1,7 @@
 import APIModel
 import Client
+import Crypto
+import Glibc
 import JSON
 import TestSupport
 import Testing
@@ -18,6 +20,7 @@ import Testing
             try checkVersions(users, in: folder)
             try checkSmallTransfers(users)
             try checkLargeTransfers(users)
+            try checkManyChunks(users)
             #expect(server.stop() == 0)
         }
     }
@@ -27,8 +30,14 @@ import Testing
         let bob: TestUser
         let server: RunningServer
 
-        func setQuota(of name: String, _ quota: String) throws {
-            try #require(try server.cairn("admin", "user", "set", name, "--quota", quota).code == 0)
+        /// Returns when the quota has reached the user's drive.
+        func setQuota(of user: TestUser, _ byteCount: Int) throws {
+            let set = try server.cairn(
+                "admin", "user", "set", user.name, "--quota", "\(byteCount)B")
+            try #require(set.code == 0, "\(set.talk)")
+            let client = try user.client()
+            for _ in 0..<200 where try client.usage("total") != byteCount { usleep(50_000) }
+            try #require(try client.usage("total") == byteCount)
         }
     }
 
@@ -40,13 +49,13 @@ import Testing
             #expect(run.code == 0, "\(script): \(run.talk)")
         }
         try run("head -c 40000000 /dev/urandom > big; echo text > small; cairn put big small /")
-        try users.setQuota(of: "anna", "40MB")
-        try run("touch -d tomorrow big small; cairn put big small /")
+        try users.setQuota(of: users.anna, 40_000_000)
+        try run("touch -d tomorrow big small; cairn put big small /; cairn put --force big /")
         #expect(try client.usage("used") == 40_000_005)
         #expect(try client.usage("metadata") > 0)
         let edit = "echo edit | dd of=big conv=notrunc; touch -d '2 days' big; cairn put big /"
         #expect(try shell.run(edit).talk.contains("quota"))
-        try users.setQuota(of: "anna", "45MB")
+        try users.setQuota(of: users.anna, 45_000_000)
         try run(edit)
         #expect(try client.usage("used") == 40_000_005 + (4 << 20))
 
@@ -62,7 +71,7 @@ import Testing
             try client.call(API.RestoreVersion { ($0.file, $0.version) = (file, "v1") })
         }
         #expect(wrong?.status == 404 && wrong?.description.contains("v1 is not a version") == true)
-        try users.setQuota(of: "anna", "1GB")
+        try users.setQuota(of: users.anna, 1_000_000_000)
     }
 
     private func checkSmallTransfers(_ users: Users) throws {
@@ -80,9 +89,9 @@ import Testing
         try anna.share(team, "write")
         try anna.share(secret, "none")
 
-        try users.setQuota(of: "bob", "1MB")
+        try users.setQuota(of: users.bob, 1_000_000)
         #expect(refusal { try bob.call(API.CopyItem { $0.item = docs }) }?.code == "quota_exceeded")
-        try users.setQuota(of: "bob", "1GB")
+        try users.setQuota(of: users.bob, 1_000_000_000)
         #expect(refusal { try bob.call(move(docs, to: "root")) }?.code == "hidden_items")
         #expect(try bob.names(in: "/").isEmpty)
         #expect(try bob.complete(API.CopyItem { $0.item = docs }) { _ in }?.name == "docs")
@@ -127,15 +136,50 @@ import Testing
 
         // The quota interrupts the move. It continues with the same key, and with an old token.
         token = try bob.interrupted(move(tree, to: "root"), key: "whole")
-        try users.setQuota(of: "bob", "1kB")
+        try users.setQuota(of: users.bob, 1_000)
         #expect(refusal { try bob.finish(token) }?.code == "quota_exceeded")
-        try users.setQuota(of: "bob", "1GB")
+        try users.setQuota(of: users.bob, 1_000_000_000)
         _ = try bob.interrupted(move(tree, to: "root"), key: "whole")
         let moved = try bob.finish(token)
         #expect(try bob.finish(token)?.id == moved?.id)
         #expect(try bob.names(in: "/") == ["note", "tree"] && bob.count(below: "tree") == count)
         #expect(try bob.content("tree/part/f0") == [9, 9])
         #expect(try anna.itemIfExists(at: "team/tree") == nil)
+    }
+
+    /// The chunks of three files take more than one request to declare.
+    private func checkManyChunks(_ users: Users) throws {
+        let (anna, bob) = (try users.anna.client(), try users.bob.client())
+        for user in [users.anna, users.bob] { try users.setQuota(of: user, 10_000_000_000) }
+        let folder = try anna.makeFolders(at: "team/disks").id
+        let (chunk, count) = ([UInt8](repeating: 3, count: 1 << 16), 9_000)
+        let hash = unsafe SHA256.digest(of: chunk.span.bytes).hex
+        func post(_ path: String, _ members: [(String, JSONValue.Content)]) throws -> JSONValue {
+            try APIClient.value(
+                of: anna.send("POST", path, .bytes(Array(object(members).text.utf8))))
+        }
+        let begun = try post(
+            "files/upload/init",
+            [
+                ("name", .string("disk")), ("parent_folder_id", .string(folder)),
+                ("size", number(count << 16)),
+                ("chunk_hashes", array(Array(repeating: hash.json, count: count))),
+                ("chunk_sizes", array(Array(repeating: chunk.count.json, count: count))),
+            ])
+        let upload = try #require(begun["upload_id"]?.string)
+        _ = try anna.send("PUT", "files/upload/\(upload)/chunks/\(hash)", .bytes(chunk))
+        let file = try post("files/upload/complete", [("upload_id", .string(upload))])["id"]?.string
+        for _ in 0..<2 {
+            try anna.call(API.CopyItem { ($0.item, $0.parent) = (file ?? "", folder) })
+        }
+
+        let used = try bob.usage("used")
+        var stepCount = 0
+        _ = try bob.complete(API.CopyItem { $0.item = folder }) { _ in stepCount += 1 }
+        #expect(try stepCount > 0 && bob.usage("reserved") == 0)
+        #expect(try bob.usage("used") == used + 3 * (count << 16))
+        let path = "files/\(try bob.item(at: "disks/disk").id)/download"
+        #expect(try bob.send("GET", path, .none, ["Range: bytes=-3"]).body == [3, 3, 3])
     }
 
     private func move(_ item: String, to folder: String) -> API.UpdateItem {

@@ -218,8 +218,9 @@ import World
             #expect(begin("first", 14_400, 1))
             let areBegun = [begin("one device", 500, 5_000), begin("another", 500, 9_000)]
             #expect(areBegun == [true, false])
-            #expect(!begin("too much", 110, 20_000))
-            #expect(begin("what is left", 100, 20_000))
+            // The metadata of the two uploads takes a little of the last 100 MB.
+            #expect(!begin("too much", 100, 20_000))
+            #expect(begin("what is left", 90, 20_000))
             #expect(server.stop() == 0)
         }
     }

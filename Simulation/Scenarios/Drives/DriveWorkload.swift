@@ -142,7 +142,7 @@ final class DriveWorkload: Caller, @unchecked Sendable {
             return command(
                 .createDrive(
                     CreateDrive(
-                        drive: drive, owner: shards.owner(of: drive), byteCountMax: 6_000)), drive)
+                        drive: drive, owner: shards.owner(of: drive), byteCountMax: 24_000)), drive)
         }
         switch Int.random(in: 0..<100, using: &random) {
         // Leaders propose sweeps, and so may a deposed leader.
@@ -152,7 +152,7 @@ final class DriveWorkload: Caller, @unchecked Sendable {
                 of: group, isOver: cluster.record.control.isOver(move:), &random)
             return command(late ?? .sweep(SweepDrives()), nil)
         case 6..<8:
-            let byteCountMax = UInt64.random(in: 3_000...8_000, using: &random)
+            let byteCountMax = UInt64.random(in: 12_000...32_000, using: &random)
             return command(
                 .setQuota(SetQuota(drive: drive, byteCountMax: byteCountMax)), drive)
         case 8..<14 where hasMoves: return beginSurvey()

@@ -2632,7 +2632,7 @@ const ProtobufCMessageDescriptor cairn__set_star__descriptor =
   (ProtobufCMessageInit) cairn__set_star__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2684,6 +2684,18 @@ static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[5] 
   },
   {
     NULL, /* CODE_SIZE */
+    120,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__BeginUpload, has_declares_chunks),
+    offsetof(Cairn__BeginUpload, declares_chunks),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     130,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
@@ -2695,21 +2707,22 @@ static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[5] 
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__begin_upload__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__begin_upload__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 130, 4 },
-  { 0, 5 }
+  { 120, 4 },
+  { 130, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__begin_upload__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__BeginUpload),
-  5,
+  6,
   cairn__begin_upload__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__begin_upload__number_ranges,
+  3,  cairn__begin_upload__number_ranges,
   (ProtobufCMessageInit) cairn__begin_upload__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

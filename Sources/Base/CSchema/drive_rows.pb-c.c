@@ -1504,7 +1504,7 @@ const ProtobufCMessageDescriptor cairn__manifest_row__descriptor =
   (ProtobufCMessageInit) cairn__manifest_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[17] =
+static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[16] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1618,21 +1618,9 @@ static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[17] 
     NULL, /* CODE_SIZE */
     120,
     PROTOBUF_C_LABEL_OPTIONAL,
-    PROTOBUF_C_TYPE_UINT64,
-    offsetof(Cairn__UploadMark, has_base_file),
-    offsetof(Cairn__UploadMark, base_file),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    NULL, /* CODE_SIZE */
-    121,
-    PROTOBUF_C_LABEL_OPTIONAL,
-    PROTOBUF_C_TYPE_UINT64,
-    offsetof(Cairn__UploadMark, has_byte_count_waived),
-    offsetof(Cairn__UploadMark, byte_count_waived),
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__UploadMark, has_is_incremental),
+    offsetof(Cairn__UploadMark, is_incremental),
     NULL,
     NULL,
     0,             /* flags */
@@ -1715,15 +1703,15 @@ static const ProtobufCIntRange cairn__upload_mark__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 120, 9 },
-  { 130, 11 },
-  { 0, 17 }
+  { 130, 10 },
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor cairn__upload_mark__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__UploadMark),
-  17,
+  16,
   cairn__upload_mark__field_descriptors,
   NULL, /* CODE_SIZE */
   3,  cairn__upload_mark__number_ranges,

@@ -373,7 +373,9 @@ extension Transaction {
 
     private func execute(_ operation: DriveOperation) throws(Failure) -> DriveResult {
         for expectation in operation.expectations { try check(expectation) }
+        let before = drive
         var result = try execute(operation.action)
+        try checkMetadata(after: operation.action, since: before)
         if operation.wantsOutcome == true {
             result.outcome = try outcome(of: operation.action, result)
         }

@@ -133,6 +133,18 @@ package struct Limits: Sendable {
     /// Versions of one file that are kept forever. `tooManyKept`.
     package var keptVersionCountMax = 50
 
+    // MARK: Quota
+
+    /// The earlier versions, and the pages of chunks of each, that a version is compared with. Bytes
+    /// that are found there cost no quota.
+    package var comparedVersionCount = 20
+    package var comparedPageCount: UInt32 = 16
+    /// Whether the fees of metadata count against the quota.
+    package var chargesMetadata = true
+    /// Bytes by which metadata may exceed the quota, so that a full drive stays usable. A smaller
+    /// quota is exceeded by at most its own size. `quotaExceeded`.
+    package var metadataGraceMax: UInt64 = 1 << 20
+
     // MARK: Trash and sweeping
 
     /// Nanoseconds after which trashed items are deleted.

@@ -40,7 +40,8 @@ struct TreeCommands {
         let (used, total) = (me.quota?.used ?? 0, me.quota?.total ?? 0)
         settings.say(
             "\(Terminal.escaped(me.name)): \(shortByteCount(used)) of \(shortByteCount(total)) "
-                + "used, in \(me.itemCount ?? 0) files and folders", me.json)
+                + "used, in \(me.itemCount ?? 0) files and folders, plus "
+                + "\(shortByteCount(me.quota?.metadata ?? 0)) of metadata", me.json)
     }
 
     func makeFolders() throws {

@@ -948,6 +948,11 @@ struct  Cairn__BeginUpload
    */
   Cairn__FileDraft *draft;
   /*
+   * Chunks are declared before their bytes are sent. Those that the drive has need no space.
+   */
+  protobuf_c_boolean has_declares_chunks;
+  protobuf_c_boolean declares_chunks;
+  /*
    * The bytes that the gateway has received and is about to store.
    */
   protobuf_c_boolean has_byte_count_stored;
@@ -955,7 +960,7 @@ struct  Cairn__BeginUpload
 };
 #define CAIRN__BEGIN_UPLOAD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__begin_upload__descriptor) \
-    , 0, 0, NULL, NULL, NULL, 0, 0 }
+    , 0, 0, NULL, NULL, NULL, 0, 0, 0, 0 }
 
 
 /*

@@ -663,16 +663,10 @@ struct  Cairn__UploadMark
   uint32_t missing_count;
   Cairn__FileDraft *draft;
   /*
-   * Set if the upload replaces this file in a drive that has no space for all of it.
+   * The drive has no space for the whole size, so the upload reserves only its stored bytes.
    */
-  protobuf_c_boolean has_base_file;
-  uint64_t base_file;
-  /*
-   * The part of `byte_count_reserved` that isn't taken from the quota, because `base_file` holds
-   * these chunks or they aren't declared yet.
-   */
-  protobuf_c_boolean has_byte_count_waived;
-  uint64_t byte_count_waived;
+  protobuf_c_boolean has_is_incremental;
+  protobuf_c_boolean is_incremental;
   /*
    * The file's size. If absent, an upload of known size has reserved exactly that size.
    */
@@ -703,7 +697,7 @@ struct  Cairn__UploadMark
 };
 #define CAIRN__UPLOAD_MARK__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__upload_mark__descriptor) \
-    , 0, 0, 0, 0, {0,NULL}, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0 }
+    , 0, 0, 0, 0, {0,NULL}, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0 }
 
 
 /*

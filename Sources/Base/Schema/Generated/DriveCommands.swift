@@ -1585,17 +1585,20 @@ package struct BeginUpload: Message {
     package var label: String?
     /// The file's metadata, stored until the upload is completed.
     package var draft: FileDraft?
+    /// Chunks are declared before their bytes are sent. Those that the drive has need no space.
+    package var declaresChunks: Bool?
     /// The bytes that the gateway has received and is about to store.
     package var byteCountStored: UInt64?
 
     package init(
         byteCount: UInt64? = nil, item: ItemReference, label: String? = nil,
-        draft: FileDraft? = nil, byteCountStored: UInt64? = nil
+        draft: FileDraft? = nil, declaresChunks: Bool? = nil, byteCountStored: UInt64? = nil
     ) {
         self.byteCount = byteCount
         self.item = item
         self.label = label
         self.draft = draft
+        self.declaresChunks = declaresChunks
         self.byteCountStored = byteCountStored
     }
 
@@ -1609,6 +1612,8 @@ package struct BeginUpload: Message {
             unsafe try c.pointee.label != nil
             ? readText(c.pointee.label, max: 255, "BeginUpload.label") : nil
         draft = unsafe try c.pointee.draft != nil ? FileDraft(Native(c.pointee.draft)) : nil
+        declaresChunks =
+            unsafe c.pointee.has_declares_chunks != 0 ? c.pointee.declares_chunks != 0 : nil
         byteCountStored =
             unsafe c.pointee.has_byte_count_stored != 0 ? c.pointee.byte_count_stored : nil
     }
@@ -1625,6 +1630,10 @@ package struct BeginUpload: Message {
         }
         if let draft {
             unsafe c.pointee.draft = try draft.fill(arena).bound(to: Cairn__FileDraft.self)
+        }
+        if let declaresChunks {
+            unsafe c.pointee.has_declares_chunks = 1
+            unsafe c.pointee.declares_chunks = declaresChunks ? 1 : 0
         }
         if let byteCountStored {
             unsafe c.pointee.has_byte_count_stored = 1

@@ -932,11 +932,8 @@ package struct UploadMark: Message {
     /// The number of chunks whose bytes haven't arrived, over all pages.
     package var missingCount: UInt32?
     package var draft: FileDraft?
-    /// Set if the upload replaces this file in a drive that has no space for all of it.
-    package var baseFile: UInt64?
-    /// The part of `byte_count_reserved` that isn't taken from the quota, because `base_file` holds
-    /// these chunks or they aren't declared yet.
-    package var byteCountWaived: UInt64?
+    /// The drive has no space for the whole size, so the upload reserves only its stored bytes.
+    package var isIncremental: Bool?
     /// The file's size. If absent, an upload of known size has reserved exactly that size.
     package var byteCount: UInt64?
     /// The bytes that may have reached storage. They stay reserved until the upload ends.
@@ -952,9 +949,9 @@ package struct UploadMark: Message {
     package init(
         user: UInt64, expires: UInt64, byteCountReserved: UInt64, link: FixedBytes<32>? = nil,
         item: UInt64, label: String? = nil, isOpen: Bool? = nil, missingCount: UInt32? = nil,
-        draft: FileDraft? = nil, baseFile: UInt64? = nil, byteCountWaived: UInt64? = nil,
-        byteCount: UInt64? = nil, byteCountStored: UInt64? = nil, lapses: UInt64? = nil,
-        actor: [UInt8]? = nil, limitingLink: FixedBytes<32>? = nil, created: UInt64? = nil
+        draft: FileDraft? = nil, isIncremental: Bool? = nil, byteCount: UInt64? = nil,
+        byteCountStored: UInt64? = nil, lapses: UInt64? = nil, actor: [UInt8]? = nil,
+        limitingLink: FixedBytes<32>? = nil, created: UInt64? = nil
     ) {
         self.user = user
         self.expires = expires
@@ -965,8 +962,7 @@ package struct UploadMark: Message {
         self.isOpen = isOpen
         self.missingCount = missingCount
         self.draft = draft
-        self.baseFile = baseFile
-        self.byteCountWaived = byteCountWaived
+        self.isIncremental = isIncremental
         self.byteCount = byteCount
         self.byteCountStored = byteCountStored
         self.lapses = lapses
@@ -992,9 +988,8 @@ package struct UploadMark: Message {
         isOpen = unsafe c.pointee.has_is_open != 0 ? c.pointee.is_open != 0 : nil
         missingCount = unsafe c.pointee.has_missing_count != 0 ? c.pointee.missing_count : nil
         draft = unsafe try c.pointee.draft != nil ? FileDraft(Native(c.pointee.draft)) : nil
-        baseFile = unsafe c.pointee.has_base_file != 0 ? c.pointee.base_file : nil
-        byteCountWaived =
-            unsafe c.pointee.has_byte_count_waived != 0 ? c.pointee.byte_count_waived : nil
+        isIncremental =
+            unsafe c.pointee.has_is_incremental != 0 ? c.pointee.is_incremental != 0 : nil
         byteCount = unsafe c.pointee.has_byte_count != 0 ? c.pointee.byte_count : nil
         byteCountStored =
             unsafe c.pointee.has_byte_count_stored != 0 ? c.pointee.byte_count_stored : nil
@@ -1032,13 +1027,9 @@ package struct UploadMark: Message {
         if let draft {
             unsafe c.pointee.draft = try draft.fill(arena).bound(to: Cairn__FileDraft.self)
         }
-        if let baseFile {
-            unsafe c.pointee.has_base_file = 1
-            unsafe c.pointee.base_file = baseFile
-        }
-        if let byteCountWaived {
-            unsafe c.pointee.has_byte_count_waived = 1
-            unsafe c.pointee.byte_count_waived = byteCountWaived
+        if let isIncremental {
+            unsafe c.pointee.has_is_incremental = 1
+            unsafe c.pointee.is_incremental = isIncremental ? 1 : 0
         }
         if let byteCount {
             unsafe c.pointee.has_byte_count = 1

@@ -31,12 +31,14 @@ extension API {
         package var total = 0
         package var used = 0
         package var reserved = 0
+        package var metadata = 0
 
         package init() {}
         package static let fields: [Field<Self>] = [
             .required("total", \.total),
-            .required("used", \.used),
+            .required("used", \.used, "Bytes of content, including old versions and the trash."),
             .required("reserved", \.reserved, "Bytes reserved by uploads."),
+            .required("metadata", \.metadata, "Bytes charged for metadata, in addition to `used`."),
         ]
     }
 

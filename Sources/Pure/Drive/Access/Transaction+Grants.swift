@@ -289,13 +289,15 @@ extension Transaction {
         guard isFirm || before?.isFirm != true else {
             throw refusal(.roleTooHigh, item: walk.number)
         }
+        let fee = before == nil ? Fee.row : before?.fee
+        replaceFee(before?.fee, with: fee)
         try self.put(
             LinkRow(
                 item: walk.number, role: put.role, expires: put.expires, password: put.password,
                 downloadCountMax: put.downloadCountMax,
                 downloadCount: before?.downloadCount ?? 0, isDisabled: put.isDisabled,
                 grantedBy: actor.user, granted: before?.granted ?? time,
-                isFirm: isFirm ? true : nil, isUploadOnly: put.isUploadOnly,
+                isFirm: isFirm ? true : nil, isUploadOnly: put.isUploadOnly, fee: fee,
                 uploadByteCountMax: put.uploadByteCountMax,
                 uploadFileCountMax: put.uploadFileCountMax,
                 uploadedByteCount: before?.uploadedByteCount,
@@ -316,6 +318,7 @@ extension Transaction {
         guard own.role == .owner || link.isFirm != true else {
             throw refusal(.roleTooHigh, item: walk.number)
         }
+        replaceFee(link.fee, with: nil)
         try self.remove(keys.link(remove.token))
         try self.remove(keys.linked(link.item, remove.token))
         try audit(of: walk, .linkRemoved, remove.token, link.role)
@@ -430,6 +433,7 @@ extension Transaction {
     /// Removes all grants and links of an item that is swept.
     func removeAccess(of number: UInt64, _ item: ItemRow) throws(Failure) {
         for token in try linkTokens(of: number) {
+            replaceFee(try row(LinkRow.self, at: keys.link(token))?.fee, with: nil)
             try remove(keys.link(token))
             try remove(keys.linked(number, token))
         }

@@ -18,11 +18,14 @@ extension ConsistencyChecker {
         }
         // Versions from before this table existed have no row in it.
         try forEach(.checksum) { (key, _, fullKey) throws(Failure) in
-            guard let checksum = key.bytes(32), let file = key.ordered(), let number = key.ordered(),
+            guard let checksum = key.bytes(32), let file = key.ordered(),
+                let number = key.ordered(),
                 let version = try rows.row(VersionRow.self, at: rows.keys.version(file, number)),
                 version.checksum.map({ [UInt8]($0) }) == Array(checksum)
             else { return report("a checksum of no version: \(fullKey)") }
         }
+        try auditFees()
+        try auditSharedBytes()
         try auditAging()
         try auditRequests()
         if let due = rows.drive.sweepDue, try rows.bytes(at: rows.keys.sweep(at: due)) == nil {
@@ -34,7 +37,7 @@ extension ConsistencyChecker {
         var used: UInt64 = 0
         try forEach(.version) { (key, value, fullKey) throws(Failure) in
             let version = try rows.decode(VersionRow.self, value, at: fullKey)
-            used += version.byteCount
+            used += version.byteCountCharged
             if let manifest = version.manifest { manifests.add(manifest) }
             if let chunks = version.chunks.flatMap({ ChunkList($0) }) {
                 expectReferences(to: chunks, from: fullKey)
@@ -96,7 +99,7 @@ extension ConsistencyChecker {
 
     /// Whether the item is deleted. Its versions may be missing, because a sweep removes them
     /// first.
-    private func isDoomed(_ item: UInt64) throws(Failure) -> Bool {
+    func isDoomed(_ item: UInt64) throws(Failure) -> Bool {
         try rows.walk(from: item).isDoomed
     }
 

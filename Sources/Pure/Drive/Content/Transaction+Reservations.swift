@@ -35,7 +35,7 @@ extension Transaction {
             throw refusal(.fileTooLarge, value: stored, limit: Limits.fileByteCountMax)
         }
         try chargeLink(mark.limitingLink, byteCount: stored - before, fileCount: 0)
-        let wanted = isOwner ? size ?? stored : stored
+        let wanted = isOwner && mark.isIncremental != true ? size ?? stored : stored
         if wanted > mark.byteCountReserved {
             try reserve(wanted - mark.byteCountReserved)
             mark.byteCountReserved = wanted
@@ -97,7 +97,9 @@ extension Transaction {
         try changeLink(mark.limitingLink) { link in
             link.uploadCount = max(link.uploadCount ?? 0, 1) - 1
             // The save charges the link for the whole file.
-            if isSaved { link.uploadedByteCount = max(link.uploadedByteCount ?? 0, stored) - stored }
+            if isSaved {
+                link.uploadedByteCount = max(link.uploadedByteCount ?? 0, stored) - stored
+            }
         }
         guard !isSaved, stored > 0 else { return }
         let byOwner = mark.user == drive.owner
@@ -144,11 +146,14 @@ extension Transaction {
         let byteCountMax =
             link.uploadByteCountMax ?? min(drive.byteCountMax / 2, limits.linkByteCountDefault)
         let left = byteCountMax - min(link.uploadedByteCount ?? 0, byteCountMax)
-        guard byteCount <= left else { throw refusal(.linkByteLimit, value: byteCount, limit: left) }
+        guard byteCount <= left else {
+            throw refusal(.linkByteLimit, value: byteCount, limit: left)
+        }
     }
 
     /// Counts an upload for a link (invariant 4). `fileCount` is 0 or 1.
-    func chargeLink(_ token: FixedBytes<32>?, byteCount: UInt64, fileCount: UInt64) throws(Failure) {
+    func chargeLink(_ token: FixedBytes<32>?, byteCount: UInt64, fileCount: UInt64) throws(Failure)
+    {
         guard let token, var link = try row(LinkRow.self, at: keys.link(token)) else { return }
         try requireAllowance(in: link, byteCount: byteCount, fileCount: fileCount)
         link.uploadedByteCount = (link.uploadedByteCount ?? 0) + byteCount

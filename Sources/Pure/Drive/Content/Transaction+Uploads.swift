@@ -22,6 +22,7 @@ extension Transaction {
             link: anonymousLink, item: walk.number, label: begin.label,
             isOpen: begin.byteCount == nil ? true : nil, draft: begin.draft,
             byteCount: begin.byteCount, limitingLink: try limitingLink()?.token, created: time)
+        if try isIncremental(begin) { mark.isIncremental = true }
         try changeLink(mark.limitingLink) { $0.uploadCount = ($0.uploadCount ?? 0) + 1 }
         try reserve(begin.byteCountStored ?? 0, for: &mark)
         drive.uploadCount += 1
@@ -46,9 +47,18 @@ extension Transaction {
             }
             try requireAllowance(in: link, byteCount: begin.byteCount ?? 0, fileCount: 1)
         }
-        try requireUnreserved(begin.byteCount ?? 0)
+        if try !isIncremental(begin) { try requireUnreserved(begin.byteCount ?? 0) }
         try requireFewAbandoned()
         return walk
+    }
+
+    /// Whether the upload fits into the quota only if it shares chunks with the file that it replaces.
+    private func isIncremental(_ begin: BeginUpload) throws(Failure) -> Bool {
+        let free = byteCountFree(below: drive.byteCountMax)
+        guard begin.declaresChunks == true, let draft = begin.draft, let size = begin.byteCount,
+            size > free, size <= Limits.fileByteCountMax
+        else { return false }
+        return try size - free <= replacedByteCount(of: draft, at: begin.item)
     }
 
     /// Resolves an item that the actor may upload to.
@@ -153,9 +163,6 @@ extension Transaction {
         _ number: UInt64, _ manifest: ManifestRow, _ mark: UploadMark, versionCount: UInt64,
         isSaved: Bool = false
     ) throws(Failure) {
-        if versionCount > 0, manifest.byteCount > mark.byteCountReserved {
-            try requireUnreserved(manifest.byteCount - mark.byteCountReserved)
-        }
         var manifest = manifest
         manifest.upload = nil
         manifest.versionCount = versionCount

@@ -19,61 +19,22 @@ internal import Schema
 extension Transaction {
     // MARK: Contents
 
-    /// Creates a version from a command's content, and charges it to the quota.
-    func version(of content: Content, modified: UInt64) throws(Failure) -> VersionRow {
-        var version = VersionRow(
-            byteCount: 0, created: time, user: actor.user, device: actor.device,
-            modified: modified, checksum: content.checksum)
-        switch content.source {
-        case .inlineChunks(let short):
-            guard let chunks = ChunkList(short.chunks) else { throw refusal(.chunksMalformed) }
-            if !chunks.bytes.isEmpty { try requireFreshCheck() }
-            version.byteCount = chunks.byteCount
-            version.chunks = short.chunks
-            try charge(chunks.byteCount)
-        case .upload(let reference):
-            let (manifest, mark) = try upload(reference.number)
-            guard mark.missingCount == nil else {
-                throw refusal(.chunksMissing, value: mark.missingCount.map { UInt64($0) })
-            }
-            version.byteCount = manifest.byteCount
-            version.manifest = reference.number
-            // Ending the upload frees its reservation, which is at least this large.
-            try end(reference.number, manifest, mark, versionCount: 1)
-            drive.byteCountUsed += manifest.byteCount
-        case .small(let small):
-            let data = small.data
-            guard data.count <= Limits.dataByteCountMax else {
-                throw refusal(
-                    .fileTooLarge, value: UInt64(data.count),
-                    limit: UInt64(Limits.dataByteCountMax))
-            }
-            version.byteCount = UInt64(data.count)
-            try charge(version.byteCount)
-            if !data.isEmpty { version.manifest = try makeManifest(of: data) }
-        }
-        return version
-    }
-
-    private func requireFreshCheck() throws(Failure) {
-        guard let checked, checked <= time + limits.clockSkewMax,
-            time <= checked + limits.checkTimeMax
-        else { throw refusal(.checkTooOld) }
-    }
-
     /// Creates another version with the same content. The caller charges the quota.
     func shared(_ original: VersionRow) throws(Failure) -> VersionRow {
         var version = original
         version.created = time
         version.user = actor.user
         version.device = actor.device
+        version.byteCountShared = nil
         if let manifest = version.manifest { try share(manifest: manifest) }
         return version
     }
 
+    /// Unless the whole file is removed, the caller then calls `recharge`.
     func drop(version number: UInt64, of file: UInt64) throws(Failure) {
         let version = try storedVersion(number, of: file)
-        drive.byteCountUsed -= version.byteCount
+        drive.byteCountUsed -= version.byteCountCharged
+        replaceFee(version.fee, with: nil)
         let key = keys.version(file, number)
         if let chunks = version.chunks.flatMap({ ChunkList($0) }) {
             try dropReferences(chunks, from: key)
@@ -92,6 +53,9 @@ extension Transaction {
 
     /// Makes a version current. The caller writes the entry.
     func setCurrent(_ version: VersionRow, in entry: inout EntryRow) throws(Failure) {
+        var version = version
+        version.fee = Fee.version(chunkCount: try chunkCount(of: version))
+        replaceFee(nil, with: version.fee)
         let number = (entry.version ?? 0) + 1
         entry.version = number
         entry.byteCount = version.byteCount == 0 ? nil : version.byteCount
@@ -113,10 +77,10 @@ extension Transaction {
 
     func save(_ save: SaveFile) throws(Failure) -> DriveResult {
         let (walk, entry) = try editableFile(save.item)
-        let version = try version(of: save.content, modified: save.modified ?? time)
-        guard save.baseVersion == entry.version ?? 0 else {
-            return try addConflictedCopy(of: walk, entry, version)
-        }
+        let isConflict = save.baseVersion != entry.version ?? 0
+        let version = try version(
+            of: save.content, modified: save.modified ?? time, for: isConflict ? nil : entry)
+        if isConflict { return try addConflictedCopy(of: walk, entry, version) }
         return try setCurrent(version, of: walk, entry)
     }
 
@@ -125,8 +89,9 @@ extension Transaction {
         guard restore.version != entry.version else {
             return result(walk.number, walk.item.name, entry)
         }
-        let version = try shared(storedVersion(restore.version, of: walk.number))
-        try chargeRestored(version.byteCount)
+        var version = try shared(storedVersion(restore.version, of: walk.number))
+        try compare(&version, with: latestVersions(of: entry))
+        try chargeRestored(version.byteCountCharged)
         return try setCurrent(version, of: walk, entry)
     }
 
@@ -154,6 +119,7 @@ extension Transaction {
             throw refusal(.versionCurrent, item: walk.number, value: delete.version)
         }
         try drop(version: delete.version, of: walk.number)
+        try recharge(walk.number, afterRemoving: [delete.version])
         try remove(keys.kept(walk.number, delete.version))
         var row = audit(.versionDeleted, walk.number, walk.item)
         row.number = delete.version
@@ -218,6 +184,7 @@ extension Transaction {
         guard try !isAgingKnown(&entry) else { return }
         let (old, next) = try agingVersions(of: entry, countMax: limits.prunedVersionCount)
         for number in old { try drop(version: number, of: entry.item) }
+        try recharge(entry.item, afterRemoving: old)
         try setAging(next, of: &entry)
     }
 

@@ -23,7 +23,8 @@ extension Transaction {
         let link = try limitingLink()
         if let link {
             // A batch has to start over if one of its files is refused after it has changed rows.
-            let small = if case .small(let small) = write.content.source { small.data.count } else { 0 }
+            let small =
+                if case .small(let small) = write.content.source { small.data.count } else { 0 }
             try requireAllowance(in: link.row, byteCount: UInt64(small), fileCount: 1)
         }
         var result: DriveResult
@@ -36,7 +37,8 @@ extension Transaction {
                     modified: write.modified, type: write.type ?? write.defaultType,
                     content: write.content, mode: write.mode))
         case .file(let walk, var entry):
-            let version = try version(of: write.content, modified: write.modified ?? time)
+            let version = try version(
+                of: write.content, modified: write.modified ?? time, for: isConflict ? nil : entry)
             if isConflict {
                 entry.type = write.type ?? entry.type
                 entry.setMode(write.mode)
@@ -58,6 +60,12 @@ extension Transaction {
         _ = try conflicts(
             destination, with: draft.conditions, mayCopy: draft.copiesOnConflict == true)
         if case .taken(let name) = destination { throw refusal(.nameTaken, name: name) }
+    }
+
+    /// The size of the file that an upload would replace; 0 if there is none.
+    func replacedByteCount(of draft: FileDraft, at item: ItemReference) throws(Failure) -> UInt64 {
+        guard case .file(_, let entry) = try destination(item, draft.name) else { return 0 }
+        return entry.byteCount ?? 0
     }
 
     private func destination(

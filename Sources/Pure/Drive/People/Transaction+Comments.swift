@@ -13,6 +13,8 @@ extension Transaction {
             }
             comment.text = put.text
             comment.changed = time
+            replaceFee(comment.fee, with: Fee.comment(put.text))
+            comment.fee = Fee.comment(put.text)
             try self.put(comment, at: keys.comment(walk.number, number))
             return try tell(walk, number)
         }
@@ -20,7 +22,9 @@ extension Transaction {
         try count(on: walk, 1)
         let number = takeNumber()
         let comment = CommentRow(
-            user: actor.user, created: time, replyTo: put.replyTo, text: put.text)
+            user: actor.user, created: time, replyTo: put.replyTo, text: put.text,
+            fee: Fee.comment(put.text))
+        replaceFee(nil, with: comment.fee)
         try self.put(comment, at: keys.comment(walk.number, number))
         if !isOwner {
             try notify(
@@ -38,9 +42,14 @@ extension Transaction {
         guard comment.user == actor.user || role == .owner else {
             throw refusal(.noComment, item: walk.number, value: remove.comment)
         }
-        try self.remove(keys.comment(walk.number, remove.comment))
+        try removeComment(remove.comment, on: walk.number)
         try count(on: walk, -1)
         return try tell(walk, remove.comment)
+    }
+
+    func removeComment(_ number: UInt64, on item: UInt64) throws(Failure) {
+        replaceFee(try storedComment(number, on: item).fee, with: nil)
+        try remove(keys.comment(item, number))
     }
 
     func comments(_ query: CommentsQuery) throws(Failure) -> CommentsAnswer {

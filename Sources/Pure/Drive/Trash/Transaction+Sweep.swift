@@ -12,7 +12,8 @@ extension Transaction {
         try sweepUploads(expiredBefore: time)
         let aging = try timed(
             keys.table(.aging), countMax: limits.sweptFileCount, before: time + 1)
-        for (_, file) in aging where hasSweepBudget { try pruneVersions(of: file) }
+        // Comparing large versions reads much more than it writes.
+        for (_, file) in aging where hasSweepBudget && hasPageBudget { try pruneVersions(of: file) }
         if time > limits.trashTime {
             let old = try oldestInTrash(
                 countMax: limits.trashBatchCount, before: time - limits.trashTime)
@@ -156,7 +157,7 @@ extension Transaction {
             try remove(keys.kept(number, version))
         }
         let comments = try numbers(behind: keys.comments(on: number), countMax: countMax)
-        for comment in comments { try remove(keys.comment(number, comment)) }
+        for comment in comments { try removeComment(comment, on: number) }
         guard comments.count < countMax else { return false }
         let details = try details(of: entry)
         if details != DetailsRow() {

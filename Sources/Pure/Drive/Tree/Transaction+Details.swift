@@ -5,7 +5,9 @@ internal import Schema
 extension Transaction {
     func details(of entry: EntryRow) throws(Failure) -> DetailsRow {
         guard entry.hasDetails == true else { return DetailsRow() }
-        return try row(at: keys.details(entry.item)) ?? DetailsRow()
+        var details = try row(at: keys.details(entry.item)) ?? DetailsRow()
+        details.fee = nil
+        return details
     }
 
     func setDetails(_ set: SetDetails) throws(Failure) -> DriveResult {
@@ -44,11 +46,11 @@ extension Transaction {
         for tag in after.tags where !before.tags.contains(tag) {
             try put(bytes: [], at: keys.tagged(tag, item))
         }
-        if after == DetailsRow() {
-            try remove(keys.details(item))
-        } else {
-            try put(after, at: keys.details(item))
-        }
+        let key = keys.details(item)
+        var stored = after
+        stored.fee = after == DetailsRow() ? nil : Fee.details(after)
+        replaceFee(try row(DetailsRow.self, at: key)?.fee, with: stored.fee)
+        if after == DetailsRow() { try remove(key) } else { try put(stored, at: key) }
     }
 
     private func changed(_ before: DetailsRow, _ set: SetDetails) throws(Failure) -> DetailsRow {

@@ -88,6 +88,7 @@ extension Transaction {
             item: takeNumber(), kind: original.kind, created: time, modified: original.modified,
             user: actor.user, revision: 0, type: original.type,
             folder: original.folder == nil ? nil : .empty, mode: original.mode)
+        try chargeLink(limitingLink()?.token, byteCount: original.byteCount ?? 0, fileCount: 1)
         if let version = original.version {
             let content = try shared(storedVersion(version, of: original.item))
             try charge(content.byteCount)

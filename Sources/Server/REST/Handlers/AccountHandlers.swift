@@ -52,6 +52,7 @@ extension RESTService {
             $0.total = Int(clamping: usage.quota)
             $0.used = Int(clamping: usage.used)
             $0.reserved = Int(clamping: usage.reserved)
+            $0.metadata = Int(clamping: usage.metadata)
         }
         return user
     }

@@ -1,4 +1,5 @@
 internal import Cluster
+internal import Drive
 package import Identity
 internal import Schema
 
@@ -8,6 +9,8 @@ package struct DriveUsage: Sendable {
     package let used: UInt64
     /// Held for uploads in progress.
     package let reserved: UInt64
+    /// The quota that items, versions, comments and shares take besides their content.
+    package let metadata: UInt64
     package let itemCount: UInt64
     package let unreadNotificationCount: UInt64
 
@@ -15,6 +18,7 @@ package struct DriveUsage: Sendable {
         quota = drive.byteCountMax
         used = drive.byteCountUsed
         reserved = drive.byteCountReserved
+        metadata = drive.byteCountOfMetadata
         itemCount = drive.itemCount
         unreadNotificationCount = (drive.noticeNext ?? 1) - 1 - (drive.noticeSeen ?? 0)
     }

@@ -246,11 +246,8 @@ extension TransferRun {
                     .beginUpload(begin), in: targetDrive, caller, request: base.part(attempt)
                 ).upload ?? 0
             do {
-                let question = UploadQuery(upload: number)
-                guard
-                    case .upload(let answer) = try await files.query(
-                        .upload(question), in: targetDrive, caller)
-                else { throw ServiceError.unexpectedAnswer }
+                let answer = try await files.ask(
+                    UploadQuery(upload: number), in: targetDrive, caller)
                 return (number, answer.upload.pageCount)
             } catch let error as DriveError where error.code == .noUpload {}
         }

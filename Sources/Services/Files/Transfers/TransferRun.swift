@@ -237,10 +237,10 @@ struct TransferRun {
     }
 
     private func checkSpace(for total: TransferCounts) async throws {
-        let byteCount = min(total.byteCount + total.itemCount * Fee.item, Limits.fileByteCountMax)
+        let fees = total.itemCount * (Fee.item + Fee.row)
+        let byteCount = min(total.byteCount + fees, Limits.fileByteCountMax)
         let begin = BeginUpload(byteCount: byteCount, item: ItemReference(number: state.parent))
-        let upload = try await files.change(.beginUpload(begin), in: targetDrive, caller).upload
-        await files.cancel(upload ?? 0, in: targetDrive, caller)
+        _ = try await files.query(.mayUpload(begin), in: targetDrive, caller)
     }
 
     private static let changedBeforeCopy = ServiceError(

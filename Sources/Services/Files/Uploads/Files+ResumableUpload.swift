@@ -28,7 +28,8 @@ package struct DeclaredChunks: Sendable {
             lengths.allSatisfy({ (1...ChunkBuffer.byteCountMax).contains($0) }),
             case let sum = lengths.reduce(0, +),
             sum == rest
-                ? hasMore != true : sum < rest && hasMore != false && hashes.count == Files.pageCount
+                ? hasMore != true
+                : sum < rest && hasMore != false && hashes.count == Files.pageCount
         else {
             throw ServiceError(
                 .invalid, "bad_chunks",
@@ -81,6 +82,7 @@ extension Files {
         guard let details = try? begin.encoded() else { throw DriveError(code: .malformed) }
         let identity = Array("\(details.count) ".utf8) + details + ChunkList.encoded(chunks)
         begin.label = unsafe SHA256.digest(of: identity.span.bytes).hex
+        begin.declaresChunks = true
         let (number, pageCount) = try await findOrBegin(begin, in: file.drive, caller)
         let id = UploadID(drive: file.drive, number: number)
         var missing: [Digest] = []
@@ -188,7 +190,9 @@ extension Files {
     func unknown(
         _ chunks: [Digest], _ question: KnownChunksQuery, in drive: DriveID, _ caller: Caller
     ) async throws -> Set<Digest> {
-        guard case .knownChunks(let known) = try await query(.knownChunks(question), in: drive, caller),
+        guard
+            case .knownChunks(let known) = try await query(
+                .knownChunks(question), in: drive, caller),
             known.areKnown.count == chunks.count
         else { throw ServiceError.unexpectedAnswer }
         let saved = zip(chunks, known.areKnown).filter { $1 == 1 }.map(\.0)

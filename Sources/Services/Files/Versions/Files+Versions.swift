@@ -1,4 +1,5 @@
 package import Crypto
+internal import Drive
 package import Identity
 internal import Schema
 package import World
@@ -22,7 +23,7 @@ package struct FileVersion: Sendable {
         let row = stored.version
         number = stored.number
         byteCount = row.byteCount
-        byteCountCharged = row.byteCount - min(row.byteCount, row.byteCountShared ?? 0)
+        byteCountCharged = row.byteCountCharged
         saved = WallTime(stored: row.created)
         savedBy = AccountID(rawValue: row.user)
         modified = WallTime(stored: row.modified)

@@ -91,11 +91,14 @@ export function showAccount() {
     const { quota } = user;
     storageMeter.hidden = !quota;
     if (!quota) return;
-    const fraction = quota.total ? quota.used / quota.total : 0;
+    const used = quota.used + quota.metadata;
+    const fraction = quota.total ? used / quota.total : 0;
     storageMeter.classList.toggle("almost-full", fraction > 0.9);
     storageMeter.replaceChildren(
         h("progress", { max: 1, value: fraction, "aria-label": "Storage used" }),
-        h("p", {}, `${sizeText(quota.used)} of ${sizeText(quota.total)} used`),
+        h("p", {
+            title: `${sizeText(quota.used)} of files, ${sizeText(quota.metadata)} of metadata`,
+        }, `${sizeText(used)} of ${sizeText(quota.total)} used`),
     );
 }
 

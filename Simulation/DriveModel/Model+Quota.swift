@@ -1,0 +1,83 @@
+internal import Drive
+internal import Schema
+
+// The model's quota. It keeps no counters, and adds up all of the drive for each question.
+extension Model {
+    /// A chunk with the number of its repetition in the file, or the rest of a manifest.
+    struct Piece: Hashable {
+        let name: [UInt8]
+        let byteCount: UInt64
+    }
+
+    private var storedItems: [Item] { Array(items.values) + deleted.values }
+
+    package var byteCountUsed: UInt64 {
+        storedItems.reduce(0) { sum, item in
+            item.versions.indices.reduce(sum) {
+                $0 + charge(of: item.versions[$1], after: item.versions[..<$1])
+            }
+        }
+    }
+
+    package var byteCountOfMetadata: UInt64 {
+        // The root and the trash are free.
+        var sum = 512 * (storedItems.count - 2) + 1_024 * uploads.count + 128 * links.count
+        sum += 128 * leftGrants.values.joined().count
+        for item in storedItems {
+            sum += 128 * item.grants.count
+            for version in item.versions { sum += 128 + 36 * version.chargedChunkCount }
+            for comment in item.comments.values { sum += 128 + comment.text.utf8.count }
+            guard item.details != DetailsRow() else { continue }
+            let properties = item.details.properties.map { $0.name + $0.value }
+            let text = (item.details.description ?? "") + (item.details.tags + properties).joined()
+            sum += 128 + text.utf8.count
+        }
+        return UInt64(sum)
+    }
+
+    func charge(of version: ModelVersion, after earlier: ArraySlice<ModelVersion>) -> UInt64 {
+        let held = earlier.suffix(limits.comparedVersionCount).flatMap(\.pieces)
+        return version.pieces.filter { !held.contains($0) }.reduce(0) { $0 + $1.byteCount }
+    }
+
+    /// Sets what the quota needs to know about a version's content.
+    func describe(_ version: inout ModelVersion, pages: [[UInt8]], manifest: UInt64) {
+        let bytes = Array(pages.prefix(Int(limits.comparedPageCount)).joined())
+        let chunks = stride(from: 0, to: bytes.count, by: 36).map { Array(bytes[$0..<($0 + 36)]) }
+        version.pieces = chunks.enumerated().map { place, chunk in
+            let repetition = chunks[..<place].count { $0 == chunk }
+            return Piece(name: chunk + "\(repetition)".utf8, byteCount: Self.byteCount(of: chunk))
+        }
+        let rest = version.byteCount - Self.byteCount(of: bytes)
+        if rest > 0 {
+            version.pieces.append(Piece(name: Array("\(manifest)".utf8), byteCount: rest))
+        }
+        version.chargedChunkCount =
+            pages.last.map { 1_024 * (pages.count - 1) + $0.count / 36 } ?? 0
+    }
+
+    var byteCountFree: UInt64 {
+        let metadata = limits.chargesMetadata ? byteCountOfMetadata : 0
+        return byteCountMax - min(byteCountUsed + byteCountReserved + metadata, byteCountMax)
+    }
+
+    func requireRoom(_ byteCount: UInt64) throws(Refusal) {
+        if byteCount > 16 << 40 { throw Refusal(code: .fileTooLarge) }
+        if byteCount > byteCountFree { throw Refusal(code: .quotaExceeded) }
+    }
+
+    func checkMetadata(after action: DriveOperationAction, since before: Model) throws(Refusal) {
+        let metadata = byteCountOfMetadata
+        guard limits.chargesMetadata, metadata > before.byteCountOfMetadata,
+            uploads.count >= before.uploads.count
+        else { return }
+        var taken = byteCountUsed + byteCountReserved + metadata
+        if actor.user == owner {
+            if case .restoreVersion = action { taken = metadata }
+            if case .grantAccess(let grant) = action, grant.role == .denied { taken = metadata }
+        }
+        if taken > byteCountMax, taken - byteCountMax > min(byteCountMax, limits.metadataGraceMax) {
+            throw Refusal(code: .quotaExceeded)
+        }
+    }
+}

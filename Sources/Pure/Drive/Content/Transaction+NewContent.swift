@@ -1,0 +1,94 @@
+internal import KeyValue
+internal import Schema
+
+// Turning the content of a command into a version.
+extension Transaction {
+    /// Creates a version from a command's content, and charges it to the quota. `file` is the entry
+    /// of the file that gets the version, unless that file is new.
+    func version(
+        of content: Content, modified: UInt64, for file: EntryRow? = nil
+    ) throws(Failure) -> VersionRow {
+        var version = VersionRow(
+            byteCount: 0, created: time, user: actor.user, device: actor.device,
+            modified: modified, checksum: content.checksum)
+        let earlier = try latestVersions(of: file)
+        switch content.source {
+        case .inlineChunks(let short):
+            guard let chunks = ChunkList(short.chunks) else { throw refusal(.chunksMalformed) }
+            if !chunks.bytes.isEmpty { try requireFreshCheck() }
+            version.byteCount = chunks.byteCount
+            version.chunks = short.chunks
+            try compare(&version, with: earlier)
+            try charge(version.byteCountCharged)
+        case .upload(let reference):
+            let (manifest, mark) = try upload(reference.number)
+            guard mark.missingCount == nil else {
+                throw refusal(.chunksMissing, value: mark.missingCount.map { UInt64($0) })
+            }
+            version.byteCount = manifest.byteCount
+            version.manifest = reference.number
+            try compare(&version, with: earlier)
+            // Ending the upload frees its reservation.
+            if version.byteCountCharged > mark.byteCountReserved {
+                try requireUnreserved(version.byteCountCharged - mark.byteCountReserved)
+            }
+            try end(reference.number, manifest, mark, versionCount: 1)
+            drive.byteCountUsed += version.byteCountCharged
+        case .small(let small):
+            let data = small.data
+            guard data.count <= Limits.dataByteCountMax else {
+                throw refusal(
+                    .fileTooLarge, value: UInt64(data.count),
+                    limit: UInt64(Limits.dataByteCountMax))
+            }
+            version.byteCount = UInt64(data.count)
+            if let manifest = try manifest(holding: data, content.checksum, among: earlier) {
+                version.manifest = manifest
+                version.byteCountShared = version.byteCount
+                try share(manifest: manifest)
+            } else {
+                try charge(version.byteCount)
+                if !data.isEmpty { version.manifest = try makeManifest(of: data) }
+            }
+        }
+        return version
+    }
+
+    /// The versions that the file's next version is compared with.
+    func latestVersions(of file: EntryRow?) throws(Failure) -> [VersionRow] {
+        guard let file, let current = file.version else { return [] }
+        return try versions(of: file.item, before: current + 1).map(\.row)
+    }
+
+    func compare(_ version: inout VersionRow, with earlier: [VersionRow]) throws(Failure) {
+        let shared = try sharedByteCounts(of: earlier + [version]).last ?? 0
+        version.byteCountShared = shared == 0 ? nil : shared
+    }
+
+    /// Finds the bytes of a small file in earlier versions. The checksum spares most reads.
+    private func manifest(
+        holding data: [UInt8], _ checksum: FixedBytes<32>?, among versions: [VersionRow]
+    ) throws(Failure) -> UInt64? {
+        for version in versions.reversed()
+        where version.byteCount == data.count && version.checksum == checksum {
+            if let number = version.manifest, try self.data(of: number) == data { return number }
+        }
+        return nil
+    }
+
+    /// All pages but the last count as full.
+    func chunkCount(of version: VersionRow) throws(Failure) -> Int {
+        guard let number = version.manifest else {
+            return (version.chunks?.count ?? 0) / ChunkList.itemByteCount
+        }
+        let pageCount = try manifest(number).pageCount
+        guard pageCount > 0 else { return 0 }
+        return Int(pageCount - 1) * 1_024 + (try page(pageCount - 1, of: number).count)
+    }
+
+    private func requireFreshCheck() throws(Failure) {
+        guard let checked, checked <= time + limits.clockSkewMax,
+            time <= checked + limits.checkTimeMax
+        else { throw refusal(.checkTooOld) }
+    }
+}

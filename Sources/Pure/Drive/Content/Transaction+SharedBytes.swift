@@ -1,0 +1,114 @@
+internal import KeyValue
+internal import Schema
+
+// The bytes that a version shares with earlier versions of its file. They are stored once, and so
+// cost no quota again.
+//
+// 1. A version is compared with the `comparedVersionCount` stored versions before it, and never with
+//    another file. So a charge reveals nothing that an editor of the file can't read anyway.
+// 2. When a version is removed, the later ones are compared again. They take over the charge for the
+//    chunks that they still need, and the rest is freed.
+// 3. A version that states no shared bytes is charged in full.
+extension Transaction {
+    typealias StoredVersion = (number: UInt64, row: VersionRow)
+
+    /// A chunk, or the part of a manifest that isn't compared chunk by chunk.
+    private struct Piece: Hashable {
+        let id: SIMD4<UInt64>
+        let byteCount: UInt64
+        /// A file's size counts a repeated chunk each time, so each repetition is a piece of its own.
+        var repetition = 0
+    }
+
+    /// The versions that a version with this number is compared with, oldest first.
+    func versions(of file: UInt64, before number: UInt64) throws(Failure) -> [StoredVersion] {
+        try versions(of: file, beyond: number, descending: true, laterThan: .max).reversed()
+    }
+
+    /// Reads versions until `comparedVersionCount` of them are beyond both numbers.
+    private func versions(
+        of file: UInt64, beyond start: UInt64, descending: Bool, laterThan end: UInt64
+    ) throws(Failure) -> [StoredVersion] {
+        let prefix = keys.versions(of: file)
+        var found: [StoredVersion] = []
+        var countLeft = limits.comparedVersionCount
+        let key = keys.version(file, start)[prefix.count...]
+        try scan(prefix, after: key, descending: descending) { (rest, value) throws(Failure) in
+            var reader = KeyReader(rest)
+            guard let number = reader.ordered() else { throw damaged("a version", prefix + rest) }
+            found.append((number, try decode(VersionRow.self, value, at: prefix + rest)))
+            if descending || number > end { countLeft -= 1 }
+            return countLeft > 0
+        }
+        return found
+    }
+
+    /// The bytes that each of these consecutive versions shares with those before it (invariant 1).
+    func sharedByteCounts(of versions: [VersionRow]) throws(Failure) -> [UInt64] {
+        guard versions.count > 1 else { return versions.map { _ in 0 } }
+        var lastHolders: [Piece: Int] = [:]
+        var counts: [UInt64] = []
+        for (place, version) in versions.enumerated() {
+            var shared: UInt64 = 0
+            for piece in try pieces(of: version) {
+                guard let holder = lastHolders.updateValue(place, forKey: piece) else { continue }
+                if place - holder <= limits.comparedVersionCount { shared += piece.byteCount }
+            }
+            counts.append(min(shared, version.byteCount))
+        }
+        return counts
+    }
+
+    /// Compares the versions again that follow removed ones (invariant 2).
+    func recharge(_ file: UInt64, afterRemoving removed: [UInt64]) throws(Failure) {
+        guard let first = removed.min(), let last = removed.max() else { return }
+        let earlier = try versions(of: file, before: first)
+        let later = try versions(of: file, beyond: first, descending: false, laterThan: last)
+        let counts = try sharedByteCounts(of: (earlier + later).map(\.row))
+        for (version, shared) in zip(later, counts.dropFirst(earlier.count))
+        where shared != version.row.byteCountShared ?? 0 {
+            var row = version.row
+            row.byteCountShared = shared == 0 ? nil : shared
+            drive.byteCountUsed += row.byteCountCharged
+            drive.byteCountUsed -= version.row.byteCountCharged
+            try put(row, at: keys.version(file, version.number))
+        }
+    }
+
+    private func pieces(of version: VersionRow) throws(Failure) -> [Piece] {
+        var chunks = version.chunks ?? []
+        if let number = version.manifest {
+            for page in 0..<min(try manifest(number).pageCount, limits.comparedPageCount) {
+                chunks += try pageRow(page, of: number).chunks
+            }
+        }
+        let count = chunks.count / ChunkList.itemByteCount
+        // Comparing four chunks takes about as long as one lookup.
+        try countLookups(count / 4)
+        func integer(at start: Int, byteCount: Int) -> UInt64 {
+            chunks[start..<(start + byteCount)].reversed().reduce(0) { $0 << 8 | UInt64($1) }
+        }
+        var pieces: [Piece] = []
+        var repetitions: [Piece: Int] = [:]
+        var rest = version.byteCount
+        for start in (0..<count).lazy.map({ $0 * ChunkList.itemByteCount }) {
+            var id = SIMD4<UInt64>()
+            for word in id.indices { id[word] = integer(at: start + 8 * word, byteCount: 8) }
+            let chunk = Piece(
+                id: id, byteCount: integer(at: start + ChunkList.idByteCount, byteCount: 4))
+            let repetition = repetitions[chunk, default: 0] + 1
+            repetitions[chunk] = repetition
+            pieces.append(Piece(id: id, byteCount: chunk.byteCount, repetition: repetition))
+            rest -= min(rest, chunk.byteCount)
+        }
+        if let number = version.manifest, rest > 0 {
+            pieces.append(Piece(id: SIMD4(repeating: number), byteCount: rest))
+        }
+        return pieces
+    }
+}
+
+extension VersionRow {
+    /// The part of the content that costs quota.
+    package var byteCountCharged: UInt64 { byteCount - min(byteCount, byteCountShared ?? 0) }
+}
