@@ -55,7 +55,7 @@ import Testing
                 t/y:
                 MODE     \u{20}
                 -rw-r--r--
-                Type:        file
+                Type:         file
                 There are more than 1 results; add words, or raise --limit.
 
                 """)

@@ -370,7 +370,7 @@ import World
             #expect(refusal("POST", "files/batch", text) == "400 bad_batch")
             #expect(refusal("POST", "files/upload", text) == "400 bad_form")
             #expect(refusal("GET", "trash?limit=0") == "400 bad_query")
-            #expect(try client.items(of: "folders/root/contents").isEmpty)
+            #expect(try client.items(in: client.item(at: "/")).isEmpty)
 
             _ = try client.send("PUT", "\(file)/a", text)
             let id = try client.item(at: "/a").id

@@ -66,7 +66,7 @@ import Testing
             let request = try saver.request(
                 way, name, content, ["modified_at": time, "if_match": base])
             let first = try saver.send(request, key: name)
-            let listed = try saver.client.items(of: "folders/root/contents")
+            let listed = try saver.client.items(in: saver.client.item(at: "/"))
             for file in [first.json, try #require(listed.first { $0.name == name }).json] {
                 #expect(file["checksum"]?.string == sha256(content), "\(name)")
                 #expect(file["modified_at"]?.string == time, "\(name)")

@@ -90,22 +90,6 @@ extension APIClient {
         }
     }
 
-    /// Reads all pages of a list, such as `folders/ID/contents` or `trash`.
-    package func items(of list: String) throws -> [RemoteItem] {
-        var items: [RemoteItem] = []
-        var cursor: String?
-        var cursors: Set<String> = []
-        repeat {
-            let page = try ask(
-                "GET", "\(list)?limit=1000" + (cursor.map { "&cursor=\($0)" } ?? ""))
-            guard case .array(let found)? = page["items"]?.content else { throw Refused.malformed }
-            items += try found.map { try RemoteItem($0) }
-            cursor = page["cursor"]?.string.map(percentEncoded)
-            if let cursor, !cursors.insert(cursor).inserted { throw Refused.malformed }
-        } while cursor != nil
-        return items
-    }
-
     package func items(in folder: RemoteItem) throws -> [RemoteItem] {
         try items(inFolder: folder.id)
     }
