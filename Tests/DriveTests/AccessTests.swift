@@ -505,6 +505,20 @@ import Testing
         #expect(try story.shard.refused(.countDownload(CountDownload())) == .noLink)
     }
 
+    @Test func `an update keeps the fields that it doesn't name, and creates no share`() throws {
+        var story = try AccessFixture()
+        let enable = DriveOperationAction.updateLink(
+            UpdateLink(item: .item(story.middle), token: Self.token, isDisabled: false))
+        #expect(try story.shard.refused(enable) == .noLink)
+        let promote = UpdateGrant(item: .item(story.file), principal: Self.ann, role: .editor)
+        #expect(try story.shard.refused(.updateGrant(promote)) == .noGrant)
+        _ = try story.shard.done(Self.link(story.middle, password: [1], isDisabled: true))
+        _ = try story.shard.done(enable)
+        let informed = Actor(user: 0, link: ActorLink(token: Self.token, password: [1]))
+        #expect(try story.role(story.file, informed) == .viewer)
+        #expect(try story.role(story.file, Self.byLink) == nil)
+    }
+
     static let token = FixedBytes<32> { UInt8($0) }
     static let byLink = Actor(user: 0, link: ActorLink(token: token))
 

@@ -219,7 +219,9 @@ export function openSharing(item) {
             );
             replaceKeepingFocus(
                 list,
-                effectiveShares(access.items).map((share) => shareRow(share, item, isOwnDrive, show)),
+                effectiveShares(access.items).map((share) =>
+                    shareRow(share, item, isOwnDrive, show)
+                ),
             );
         } catch (error) {
             summary.textContent = errorMessage(error);
