@@ -24,6 +24,9 @@ package final class Authenticator: Sendable {
         package var recentLoginTime = Duration.seconds(600)
         /// Called for each wrong password or code, for the log.
         package var onFailedLogin: @Sendable (FailedLogin) -> Void = { _ in }
+        /// Answers the cluster's own queries about accounts, settings and keys in place of the
+        /// control group. The simulator uses it for clusters that consist of shards only.
+        package var directory: (any ControlClient)?
 
         package init() {}
     }
@@ -49,10 +52,10 @@ package final class Authenticator: Sendable {
         self.groups = groups
         self.clock = clock
         self.options = options
-        directory = UserDirectory(groups, clock: clock)
+        directory = UserDirectory(groups, substitute: options.directory, clock: clock)
         checker = PasswordChecker(admission.passwordChecks, options.hashCost, random, on: lane)
         throttle = GuessThrottle(clock: clock)
-        rateLimiter = RequestRateLimiter(groups, clock: clock)
+        rateLimiter = RequestRateLimiter(directory, clock: clock)
     }
 
     var deadline: Instant { clock.now() + .seconds(10) }
@@ -104,7 +107,12 @@ package final class Authenticator: Sendable {
     func query(_ question: ControlQueryQuestion, by actor: AccountID = .guest) async throws
         -> ControlQueryAnswerAnswer
     {
-        let answer = try await groups.query(control: question, by: actor.rawValue, until: deadline)
+        let answer =
+            if actor == .guest {
+                try await directory.ask(question)
+            } else {
+                try await groups.query(control: question, by: actor.rawValue, until: deadline)
+            }
         if case .refused(let refused) = answer { throw refused }
         return answer
     }

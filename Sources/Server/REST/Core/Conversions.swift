@@ -63,16 +63,16 @@ extension API.Collaborator {
 }
 
 extension RESTService {
-    /// Converts an item, and adds the names of its owner and its last editor.
-    func describe(_ item: Item) async -> API.Item {
+    /// Converts an item, and adds the names of its owner and its last editor if the caller may see them.
+    func describe(_ item: Item, _ call: Call) async -> API.Item {
         var described = API.Item(item)
-        described.modifiedByName = await directory.name(of: item.modifiedBy)
-        described.ownerName = await directory.name(of: item.id.drive.owner)
+        described.modifiedByName = await directory.name(of: item.modifiedBy, shownTo: call.caller)
+        described.ownerName = await directory.name(of: item.id.drive.owner, shownTo: call.caller)
         return described
     }
 
-    func describe(_ page: Page<Item>) async -> API.Page<API.Item> {
-        await API.Page(page, converting: describe)
+    func describe(_ page: Page<Item>, _ call: Call) async -> API.Page<API.Item> {
+        await API.Page(page) { await describe($0, call) }
     }
 }
 

@@ -52,7 +52,7 @@ extension RESTService {
             do {
                 _ = try entry.file.get()
                 if let item = try saved.popFirst()?.get().item {
-                    answer.results.append(.saved(await describe(item)))
+                    answer.results.append(.saved(await describe(item, call)))
                     continue
                 }
             } catch {
@@ -86,7 +86,8 @@ extension RESTService {
             else {
                 throw HTTPError(
                     status: 400, code: "bad_batch",
-                    message: "file \(parts.count) of the batch needs a line of JSON of up to 16 KiB "
+                    message:
+                        "file \(parts.count) of the batch needs a line of JSON of up to 16 KiB "
                         + "with its `size`, and as many bytes behind it")
             }
             parts.append((body[start..<end], body[(end + 1)...].prefix(byteCount)))

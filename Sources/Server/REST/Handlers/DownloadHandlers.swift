@@ -96,7 +96,7 @@ extension RESTService {
     }
 
     private func getThumbnail(_ input: API.GetThumbnail, _ call: Call) async throws -> Response {
-        let content = try await files.preview(
+        let content = try await files.content(
             of: call.item(input.id), version: input.version.map { UInt64($0) }, for: call.caller)
         let size: Thumbnails.Size =
             switch input.size {

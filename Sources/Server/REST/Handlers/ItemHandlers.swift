@@ -24,7 +24,7 @@ extension RESTService {
             try await files.item(
                 call.item(input.id), path: path.map { String(decoding: $0, as: UTF8.self) },
                 including: input.includesAncestors == true
-                    ? [.ancestors, .collaborators] : .collaborators, for: call.caller))
+                    ? [.ancestors, .collaborators] : .collaborators, for: call.caller), call)
     }
 
     private func updateItem(_ input: API.UpdateItem, _ call: Call) async throws -> Response {
@@ -37,11 +37,11 @@ extension RESTService {
         if let parent = update.parent, parent.drive != id.drive {
             let transfer = try await files.moveToAnotherDrive(
                 id, update, if: precondition, for: call.caller)
-            return await response(to: transfer, status: API.UpdateItem.status)
+            return await response(to: transfer, status: API.UpdateItem.status, call)
         }
         guard let item = try await files.update(id, update, if: precondition, for: call.caller)
         else { return Response(status: 204, headers: []) }
-        return .json(await describe(item).json)
+        return .json(await describe(item, call).json)
     }
 
     /// The response has no body if the caller can't see the item after a change.
@@ -50,14 +50,14 @@ extension RESTService {
             call.status = 204
             return API.Item()
         }
-        return await describe(item)
+        return await describe(item, call)
     }
 
     private func createFolder(_ input: API.CreateFolder, _ call: Call) async throws -> API.Item {
         await describe(
             try await files.createFolder(
                 input.name, in: call.item(input.parent), modified: input.modified,
-                mode: input.mode?.bits, for: call.caller))
+                mode: input.mode?.bits, for: call.caller), call)
     }
 
     private func listFolder(_ input: API.ListFolder, _ call: Call) async throws
@@ -66,7 +66,7 @@ extension RESTService {
         var page = await describe(
             try await files.list(
                 call.item(input.id), by: ItemOrder(input.sorting), PageRequest(input.paging),
-                pageNumber: input.page ?? 1, for: call.caller))
+                pageNumber: input.page ?? 1, for: call.caller), call)
         page.page = input.page
         return page
     }
@@ -95,7 +95,7 @@ extension RESTService {
         var page = await describe(
             try await files.listTrash(
                 by: ItemOrder(input.sorting), PageRequest(input.paging),
-                pageNumber: input.page ?? 1, for: call.caller))
+                pageNumber: input.page ?? 1, for: call.caller), call)
         page.page = input.page
         return page
     }
@@ -103,7 +103,8 @@ extension RESTService {
     private func listSharedTrash(_ input: API.ListSharedTrash, _ call: Call) async throws
         -> API.Page<API.Item>
     {
-        await describe(try await files.listSharedTrash(PageRequest(input.paging), for: call.caller))
+        await describe(
+            try await files.listSharedTrash(PageRequest(input.paging), for: call.caller), call)
     }
 
     private func emptyTrash(_: API.EmptyTrash, _ call: Call) async throws -> API.NoContent {

@@ -21,7 +21,7 @@ extension RESTService {
         let page = PageRequest(limit: input.limit, cursor: input.cursor?.nonEmpty)
         let found = try await files.search(filter, page, for: call.caller)
         var output = API.SearchResults()
-        for item in found.items { output.results.append(await describe(item)) }
+        for item in found.items { output.results.append(await describe(item, call)) }
         output.total = found.countSoFar
         output.isTotalExact = found.cursor == nil
         output.hasMore = found.cursor != nil
@@ -32,7 +32,7 @@ extension RESTService {
     private func listStarred(_ input: API.ListStarred, _ call: Call) async throws
         -> API.Page<API.Item>
     {
-        await describe(try await files.starred(PageRequest(input.paging), for: call.caller))
+        await describe(try await files.starred(PageRequest(input.paging), for: call.caller), call)
     }
 
     private func listRecent(_ input: API.ListRecent, _ call: Call) async throws
@@ -40,7 +40,7 @@ extension RESTService {
     {
         var recent: [API.RecentFile] = []
         for (file, saved) in try await files.recentFiles(limit: input.limit, for: call.caller) {
-            let described = await describe(file)
+            let described = await describe(file, call)
             recent.append(API.RecentFile { ($0.file, $0.saved) = (described, saved) })
         }
         return API.Page(recent, total: recent.count)

@@ -9,7 +9,7 @@ extension RESTService {
     private func copyItem(_ input: API.CopyItem, _ call: Call) async throws -> Response {
         let transfer = try await files.copy(
             call.item(input.item), to: call.item(input.parent), name: input.name, for: call.caller)
-        return await response(to: transfer, status: API.CopyItem.status)
+        return await response(to: transfer, status: API.CopyItem.status, call)
     }
 
     private func continueTransfer(_ input: API.ContinueTransfer, _ call: Call) async throws
@@ -17,17 +17,17 @@ extension RESTService {
     {
         let transfer = try await files.continueTransfer(input.token, for: call.caller)
         if case .running = transfer.status { call.status = 202 }
-        return await describe(transfer)
+        return await describe(transfer, call)
     }
 
     /// Answers the request that has begun a transfer: with the new item, or with 202 and a token.
-    func response(to transfer: Transfer, status: Int) async -> Response {
-        let described = await describe(transfer)
+    func response(to transfer: Transfer, status: Int, _ call: Call) async -> Response {
+        let described = await describe(transfer, call)
         guard let item = described.item else { return .json(described.json, status: 202) }
         return .json(item.json, status: status, item.etag.map { [HeaderField("ETag", $0)] } ?? [])
     }
 
-    private func describe(_ transfer: Transfer) async -> API.Transfer {
+    private func describe(_ transfer: Transfer, _ call: Call) async -> API.Transfer {
         var described = API.Transfer {
             $0.itemCount = Int(clamping: transfer.done.itemCount)
             $0.byteCount = Int(clamping: transfer.done.byteCount)
@@ -36,7 +36,7 @@ extension RESTService {
         }
         switch transfer.status {
         case .running(let token): described.token = token
-        case .complete(let item): described.item = await describe(item)
+        case .complete(let item): described.item = await describe(item, call)
         }
         return described
     }

@@ -39,7 +39,8 @@ extension RESTService {
         file.checksum = try content.checksum.digest()
         (file.precondition, file.copiesOnConflict) = try call.conditions(content.conditions)
         return await describe(
-            try await files.upload(file, from: BodySource(request: request), for: call.caller), call)
+            try await files.upload(file, from: BodySource(request: request), for: call.caller), call
+        )
     }
 
     static func mediaType(_ header: String?) throws -> String? {
@@ -54,7 +55,7 @@ extension RESTService {
     func describe(_ saved: SavedFile, _ call: Call) async -> API.SavedFile {
         guard let item = saved.item else { return API.SavedFile(nil) }
         if let file = item.file { call.responseHeaders.append(HeaderField("ETag", "\(file.tag)")) }
-        return API.SavedFile(await describe(item))
+        return API.SavedFile(await describe(item, call))
     }
 
     // MARK: Chunks
@@ -84,7 +85,8 @@ extension RESTService {
         return API.NoContent()
     }
 
-    private func completeUpload(_ input: API.CompleteUpload, _ call: Call) async throws -> Response {
+    private func completeUpload(_ input: API.CompleteUpload, _ call: Call) async throws -> Response
+    {
         var completion = UploadCompletion(chunks: input.chunkOrder)
         completion.checksum = input.checksum
         completion.cursor = input.cursor
@@ -160,7 +162,9 @@ struct BodySource: ByteSource {
 }
 
 extension DeclaredChunks {
-    fileprivate init(_ chunks: API.ChunkFields) { self.init(chunks.hashes, byteCounts: chunks.sizes) }
+    fileprivate init(_ chunks: API.ChunkFields) {
+        self.init(chunks.hashes, byteCounts: chunks.sizes)
+    }
 }
 
 extension API.ResumableUpload {

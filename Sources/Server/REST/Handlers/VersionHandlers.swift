@@ -16,7 +16,7 @@ extension RESTService {
             of: call.item(input.file), PageRequest(input.paging), for: call.caller)
         var output = API.VersionPage()
         output.page = await API.Page(page) { version in
-            let name = await directory.name(of: version.savedBy)
+            let name = await directory.name(of: version.savedBy, shownTo: call.caller)
             return API.Version {
                 $0.id = "\(version.number)"
                 $0.saved = version.saved
@@ -38,7 +38,7 @@ extension RESTService {
         await describe(
             try await files.restoreVersion(
                 Self.version(input.version), of: call.item(input.file),
-                if: Precondition(input.conditions, of: call.request), for: call.caller))
+                if: Precondition(input.conditions, of: call.request), for: call.caller), call)
     }
 
     private func updateVersion(_ input: API.UpdateVersion, _ call: Call) async throws

@@ -34,17 +34,6 @@ extension Files {
             hasBlurHash: info.entry.blurHash != nil, firstPage: page)
     }
 
-    /// Like `content`, for uses that don't count as a download, such as thumbnails. A link whose
-    /// downloads are used up is refused.
-    package func preview(of id: ItemID, version: UInt64? = nil, for caller: Caller) async throws
-        -> FileContent
-    {
-        if let limit = caller.link?.reachedDownloadLimit {
-            throw DriveError(code: .linkExhausted, limit: limit)
-        }
-        return try await content(of: id, version: version, for: caller)
-    }
-
     /// Stores the placeholder of an image, unless the file has a newer version by now.
     package func setBlurHash(_ blurHash: String, of content: FileContent, for caller: Caller)
         async throws

@@ -37,7 +37,7 @@ extension Files {
             version = reader.fixed()
             offset = reader.fixed() ?? 0
         }
-        let content = try await preview(of: id, version: version, for: caller)
+        let content = try await content(of: id, version: version, for: caller)
         if let data = content.firstPage.data {
             let chunk = FileChunk(
                 hash: unsafe SHA256.digest(of: data.span.bytes), offset: 0, byteCount: data.count)

@@ -13,6 +13,7 @@ package final class UserDirectory: ControlClient {
     }
 
     private let groups: LocalClient
+    private let substitute: (any ControlClient)?
     private let clock: any Clock
     private let names = Mutex<[String: CachedNames]>([:])
 
@@ -21,13 +22,21 @@ package final class UserDirectory: ControlClient {
     /// Limits how many pages of accounts a search by name scans.
     private static let searchedPageCountMax = 10
 
-    init(_ groups: LocalClient, clock: any Clock) {
+    init(_ groups: LocalClient, substitute: (any ControlClient)?, clock: any Clock) {
+        self.substitute = substitute
         self.groups = groups
         self.clock = clock
     }
 
     package func ask(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
-        try await groups.query(control: question, by: 0, until: clock.now() + .seconds(10))
+        try await ask(question, until: clock.now() + .seconds(10))
+    }
+
+    func ask(_ question: ControlQueryQuestion, until deadline: Instant) async throws
+        -> ControlQueryAnswerAnswer
+    {
+        if let substitute { return try await substitute.ask(question) }
+        return try await groups.query(control: question, by: 0, until: deadline)
     }
 
     // MARK: Showing
@@ -36,6 +45,11 @@ package final class UserDirectory: ControlClient {
         account == .guest
             ? "a guest with a link"
             : await name(of: Principal(kind: .user, number: account.rawValue))
+    }
+
+    /// Returns nil for a guest, because a link doesn't reveal who has worked on its items.
+    package func name(of account: AccountID, shownTo caller: Caller) async -> String? {
+        caller.account == .guest ? nil : await name(of: account)
     }
 
     package func name(of principal: Principal) async -> String {

@@ -1,4 +1,3 @@
-internal import Cluster
 internal import Control
 internal import Schema
 internal import Synchronization
@@ -20,12 +19,12 @@ final class RequestRateLimiter: Sendable {
     /// The time for which the settings are cached.
     private static let settingsTime = Duration.seconds(1)
 
-    private let groups: LocalClient
+    private let directory: UserDirectory
     private let clock: any Clock
     private let state = Mutex(State())
 
-    init(_ groups: LocalClient, clock: any Clock) {
-        self.groups = groups
+    init(_ directory: UserDirectory, clock: any Clock) {
+        self.directory = directory
         self.clock = clock
     }
 
@@ -60,8 +59,8 @@ final class RequestRateLimiter: Sendable {
             return true
         }
         guard isOld else { return }
-        let answer = try? await groups.query(
-            control: .settings(SettingsQuery()), by: 0, until: now + Self.settingsTime)
+        let answer = try? await directory.ask(
+            .settings(SettingsQuery()), until: now + Self.settingsTime)
         guard case .settings(let settings) = answer else { return }
         state.withLock { state in
             state.limits = (

@@ -19,8 +19,6 @@ package struct Caller: Sendable {
         package let item: UInt64
         package let isUploadOnly: Bool
         package let hasDownloadLimit: Bool
-        /// The link's download limit, if all of those downloads are used up.
-        package internal(set) var reachedDownloadLimit: UInt64?
     }
 
     package let account: AccountID

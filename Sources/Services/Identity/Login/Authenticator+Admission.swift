@@ -84,9 +84,6 @@ extension Authenticator {
         caller.link = Caller.Link(
             drive: DriveID(rawValue: code.drive), item: row.item,
             isUploadOnly: row.isUploadOnly == true, hasDownloadLimit: row.downloadCountMax != nil)
-        if let limit = row.downloadCountMax, row.downloadCount >= limit {
-            caller.link?.reachedDownloadLimit = limit
-        }
         return caller
     }
 
