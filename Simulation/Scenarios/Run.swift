@@ -40,7 +40,7 @@ package struct Run {
     private let simulator: Simulator
     private let cluster: SimulatedCluster
     private let clients: [SimulatedClient]
-    private let users: [any Caller]
+    private let users: [any SimulatedCaller]
     private let people: [SimulatedFileUser]
     private let auditor: SimulatedClient
 
@@ -83,7 +83,7 @@ package struct Run {
         auditor = SimulatedClient(auditing: cluster, keyCount: plan.keyCount)
     }
 
-    private var callers: [any Caller] { clients as [any Caller] + users + people }
+    private var callers: [any SimulatedCaller] { clients as [any SimulatedCaller] + users + people }
 
     private func go() -> Report {
         for caller in callers { caller.begin() }
@@ -129,6 +129,8 @@ package struct Run {
         if let files = cluster.files {
             report.faults.merge(files.counts, uniquingKeysWith: +)
             report.faults["file saved"] = files.record.versions.count
+            report.faults["access through a share"] = files.access.allowedCount
+            report.faults["access refused"] = files.access.refusedCount
         }
         report.faults["restart"] = cluster.restartCount
         report.faults["clean stop"] = cluster.stopCount
@@ -211,7 +213,7 @@ package struct Run {
     /// Checks, after enough healthy time, that no caller still waits or waited too long, and that
     /// some work was done.
     private var progressFlaw: CheckFailure? {
-        for client in callers + [auditor as any Caller] where !client.isIdle {
+        for client in callers + [auditor as any SimulatedCaller] where !client.isIdle {
             return CheckFailure(
                 .progress, "\(client.pendingText) long after all faults were healed")
         }
@@ -335,7 +337,7 @@ package struct Run {
 }
 
 /// A client that works on a cluster during faults.
-protocol Caller: AnyObject {
+protocol SimulatedCaller: AnyObject {
     var name: String { get }
     var isStopping: Bool { get set }
     var isIdle: Bool { get }
@@ -351,4 +353,4 @@ protocol Caller: AnyObject {
     func begin()
 }
 
-extension SimulatedClient: Caller {}
+extension SimulatedClient: SimulatedCaller {}

@@ -175,7 +175,7 @@ final class SimulatedCluster: @unchecked Sendable {
         if plan.isSelfManaged { groups[StateMachineFactory.map] = founders }
         if plan.isSelfManaged { memberships = MembershipChecker(self) }
         let founding = groups.mapValues { membership(of: $0) }
-        if plan.hasFiles { files = SimulatedStorageNodes(plan, simulator, network) }
+        if plan.hasFiles { files = SimulatedStorageNodes(plan, simulator, network, record.shards) }
         for node in founders {
             node.founds = founding.filter { $0.value[node.id] != nil }
         }
@@ -314,7 +314,9 @@ final class SimulatedCluster: @unchecked Sendable {
                         if let files, let slots {
                             let world = process.world(on: network)
                             let gateway = host.assumeIsolated {
-                                FileGateway(node.id, on: $0, process, slots: slots, world: world)
+                                FileGateway(
+                                    node.id, on: $0, process, slots: slots,
+                                    accounts: files.accounts, world: world)
                             }
                             files.began(gateway, at: node.id)
                         }

@@ -64,6 +64,7 @@ extension SimulatedOperator {
             let commit = loss.statuses[group]?.values.map(\.commit).max() ?? .zero
             cluster.record.setBack(group, to: commit)
             cluster.files?.record.keepVersions(of: cluster.record.shards)
+            cluster.files?.access.retireAll()
             cluster.serve(group, from: loss.left)
             for node in loss.left { cut(node, isMended: true) }
             begin("recover group \(group)")

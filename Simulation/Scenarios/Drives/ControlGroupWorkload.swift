@@ -12,7 +12,7 @@ internal import World
 /// other administrative commands. The record of the control group checks the answers.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
-final class ControlGroupWorkload: Caller, @unchecked Sendable {
+final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
     let name = "founder"
     private(set) var answeredCount = 0
     private(set) var flaw: String?

@@ -11,7 +11,7 @@ internal import World
 /// drives, and proposes sweeps as a leader does. The record of the shards checks the answers.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
-final class DriveWorkload: Caller, @unchecked Sendable {
+final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
     private enum Action: CustomStringConvertible {
         case command(GroupClient.Target, DriveCommand, [UInt8])
         /// `unlike` is the known answer, if the query waits for a different one.

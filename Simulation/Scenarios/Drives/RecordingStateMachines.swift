@@ -53,7 +53,7 @@ struct RecordingStateMachines: StateMachine {
             swept = next.drive
         }
         let answer = try machines.apply(bytes[...], index: index, time: time, to: &state)
-        if case .transaction = command.body {
+        if case .transaction(let transaction) = command.body, !transaction.onlyReservesSpace {
             // Gateways repeat a request in another group, and after they have created the drive.
             let refused = decoded(DriveAnswer.self, answer)?.refused
             let isDone = refused?.isAboutSlot != true && refused?.code != .noDrive
@@ -79,5 +79,13 @@ extension DriveError {
         case .slotFrozen, .slotMoved, .slotElsewhere: true
         default: false
         }
+    }
+}
+
+extension DriveTransaction {
+    /// An upload reserves space for each of its chunks. Those requests are distinct, but their bytes
+    /// can be equal.
+    fileprivate var onlyReservesSpace: Bool {
+        operations.allSatisfy { if case .reserveSpace = $0.action { true } else { false } }
     }
 }

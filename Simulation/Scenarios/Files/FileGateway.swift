@@ -2,6 +2,7 @@ internal import Cluster
 internal import Crypto
 internal import DriveModel
 internal import Files
+internal import Identity
 internal import Raft
 internal import Replication
 internal import Requests
@@ -14,6 +15,7 @@ internal import World
 /// A node's file service, which lives as long as its process.
 actor FileGateway: PlacementSubscriber {
     nonisolated let files: Files
+    nonisolated let authenticator: Authenticator
     nonisolated let groups: LocalClient
     nonisolated let lane: any Lane
     nonisolated let process: Process
@@ -25,7 +27,7 @@ actor FileGateway: PlacementSubscriber {
 
     init(
         _ node: NodeID, on host: isolated ReplicaHost, _ process: Process, slots: SlotMap,
-        world: World
+        accounts: SimulatedAccounts, world: World
     ) {
         let lane = process.makeLane("gateway", mayBlock: false)
         self.lane = lane
@@ -40,9 +42,22 @@ actor FileGateway: PlacementSubscriber {
         settings.chunkByteCount = 4_000
         settings.answerTime = .seconds(3)
         settings.chunkTime = .seconds(4)
+        let blocking = process.makeLane("hashing", mayBlock: true)
+        var options = Authenticator.Options()
+        options.directory = accounts
+        authenticator = Authenticator(
+            groups, Admission(on: lane), clock: world.clock, random: world.random, on: blocking,
+            options)
         files = Files(
-            groups, storage, ChunkHasher(on: [process.makeLane("hashing", mayBlock: true)]),
-            clock: world.clock, settings)
+            groups, storage, ChunkHasher(on: [blocking]), authenticator, DriveChangeNotifier(),
+            clock: world.clock, epoch: 1, settings)
+    }
+
+    /// Admits a guest who presents a link.
+    func guest(with code: String) async throws -> Caller {
+        var credentials = Credentials(from: "guest")
+        credentials.link = (code, nil)
+        return try await authenticator.admit(credentials, needing: Requirement(.link, writes: true))
     }
 
     nonisolated func run(_ body: @escaping @Sendable (isolated FileGateway) async -> Void) {
@@ -61,12 +76,15 @@ final class SimulatedStorageNodes: @unchecked Sendable {
     let machines: StorageMachines
     private(set) var gateways: [UInt64: FileGateway] = [:]
     let record = UploadHistory()
+    let access = AccessHistory()
+    let accounts: SimulatedAccounts
     private let faults: StorageFaults?
     private var random: SeededGenerator
     /// The fixed slot table. Nil if the control group assigns slots.
     private let table: SlotsAnswer?
 
-    init(_ plan: Plan, _ simulator: Simulator, _ network: VirtualNetwork) {
+    init(_ plan: Plan, _ simulator: Simulator, _ network: VirtualNetwork, _ shards: ShardChecker) {
+        accounts = SimulatedAccounts(shards)
         machines = StorageMachines(nodes: 1...3, in: simulator, network)
         random = simulator.draws(for: "storage")
         let faults = StorageFaults.Plan(
@@ -157,6 +175,14 @@ final class UploadHistory {
         let drive: UInt64
         let item: UInt64
         let number: UInt64
+
+        init(_ file: ItemID, _ number: UInt64) {
+            drive = file.drive.rawValue
+            item = file.number
+            self.number = number
+        }
+
+        var file: ItemID { ItemID(drive: DriveID(rawValue: drive), number: item) }
     }
 
     struct Content {
@@ -173,11 +199,13 @@ final class UploadHistory {
         }
     }
 
-    /// The contents sent so far, without duplicates.
+    /// The contents sent so far. No two of them have the same size.
     var sent: [Content] = []
     private(set) var acknowledged: [Version: Content] = [:]
     /// The acknowledged versions, in the order of their acknowledgement.
     private(set) var versions: [Version] = []
+
+    func content(ofSize byteCount: Int) -> Content? { sent.first { $0.byteCount == byteCount } }
 
     func add(_ version: Version, _ content: Content) -> String? {
         if let known = acknowledged[version] {

@@ -4,52 +4,29 @@ internal import Drive
 internal import DriveModel
 internal import Files
 internal import Identity
-internal import KeyValue
-internal import Replication
 internal import Schema
 internal import Storage
 internal import StorageMachines
 internal import VirtualWorld
 internal import World
 
-/// A user who uploads, replaces, reads and deletes files through any running gateway.
+/// A user who uploads, reads, copies, deletes and shares files through any running gateway. It also
+/// acts as the recipients of shares, with their accounts or links.
 ///
-/// 1. A request without an answer is retried with the same id, as real clients do. So each upload
+/// 1. A request without an answer is retried with the same key, as real clients do. So each change
 ///    happens once.
 /// 2. An acknowledged version has the bytes that were sent, until it is deleted.
 /// 3. At the end, every version that the drives' models still have is read once more.
 /// 4. A file is acknowledged only when each of its chunks has two replicas.
+/// 5. Shares allow and refuse what `AccessHistory` says.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
-final class SimulatedFileUser: Caller, @unchecked Sendable {
-    private enum Action: CustomStringConvertible {
-        case save(String, UploadHistory.Content, FixedBytes<16>, isNamed: Bool)
-        case read(UploadHistory.Version, Range<Int>)
-        case delete(UploadHistory.Version)
-        case copy(UploadHistory.Version)
-        case restore(UploadHistory.Version)
-        case open(UInt64, OpenSlots)
-
-        var description: String {
-            switch self {
-            case .save(let name, let content, _, let isNamed):
-                "save \(name), \(content.byteCount) bytes\(isNamed ? ", chunks named first" : "")"
-            case .read(let version, let range): "read \(range) of \(version)"
-            case .delete(let version): "delete \(version)"
-            case .copy(let version): "copy \(version)"
-            case .restore(let version): "restore \(version)"
-            case .open(let group, _): "open the slots of group \(group)"
-            }
-        }
-    }
-
-    private enum Outcome {
-        case saved(DriveResult)
-        case read([UInt8])
-        case done
-        case refused(DriveError)
-        /// The outcome is unknown.
-        case failed(any Error)
+final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
+    private struct Request {
+        let action: FileAction
+        /// Nil for a guest, who presents the link of `use`.
+        let account: UInt64?
+        var use: AccessHistory.Use?
     }
 
     let name: String
@@ -60,10 +37,10 @@ final class SimulatedFileUser: Caller, @unchecked Sendable {
     private let number: Int
     private let cluster: SimulatedCluster
     private let storage: SimulatedStorageNodes
-    private let person: Caller
+    private let drive: UInt64
     private var random: SeededGenerator
-    private var action: Action? {
-        didSet { cluster.callersWaiting += (action == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
+    private var request: Request? {
+        didSet { cluster.callersWaiting += (request == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
     }
     private var calledAt = Instant(nanoseconds: 0)
     /// The number of the current attempt.
@@ -72,9 +49,9 @@ final class SimulatedFileUser: Caller, @unchecked Sendable {
     private var unread: [UploadHistory.Version]?
 
     private static let byteCountMax = 60_000
-    private static let quota: UInt64 = 600_000
 
     private var simulator: Simulator { cluster.simulator }
+    private var shards: ShardChecker { cluster.record.shards }
 
     init(_ number: Int, cluster: SimulatedCluster, _ storage: SimulatedStorageNodes) {
         self.number = number
@@ -83,68 +60,114 @@ final class SimulatedFileUser: Caller, @unchecked Sendable {
         self.storage = storage
         random = cluster.simulator.draws(for: name)
         let drives = cluster.record.shards.drives
-        person = Self.owner(of: drives[number % drives.count], cluster)
+        drive = drives[number % drives.count]
     }
 
-    private static func owner(of drive: UInt64, _ cluster: SimulatedCluster) -> Caller {
-        let account = cluster.record.shards.owner(of: drive)
-        return Caller(
-            account: account, name: "\(account)", drive: drive, byteCountMax: Self.quota)
-    }
-
-    var isIdle: Bool { action == nil && unread?.isEmpty ?? true }
+    var isIdle: Bool { request == nil && unread?.isEmpty ?? true }
     var hasBegun: Bool { answeredCount > 1 }
-    var pendingText: String { "\(name) waits for \(action.map { "\($0)" } ?? "nothing")" }
+    var pendingText: String { "\(name) waits for \(request?.action.description ?? "nothing")" }
 
     func begin() {
-        simulator.schedule(after: random.duration(in: .zero...(.milliseconds(350)))) { [self] in
+        simulator.schedule(after: random.duration(in: .zero...(.milliseconds(250)))) { [self] in
             next()
         }
     }
 
     /// Reads all versions (invariant 3). Only one user does this.
     func readAll() {
-        unread = storage.record.versions.filter(cluster.record.shards.has)
+        unread = storage.record.versions.filter(shards.has)
         next()
     }
 
     private func next() {
-        guard flaw == nil, action == nil else { return }
+        guard flaw == nil, request == nil else { return }
         if let version = unread?.popLast() {
             let byteCount = storage.record.acknowledged[version]?.byteCount ?? 0
-            action = .read(version, 0..<byteCount)
+            request = asOwner(of: version.drive, .read(version, 0..<byteCount))
         } else {
             guard !isStopping, unread == nil else { return }
             guard !cluster.isPaused else { return begin() }
-            action = draw()
+            request = draw()
         }
         calledAt = simulator.now
         ask()
     }
 
-    private func draw() -> Action {
-        let shards = cluster.record.shards
-        let home = shards.homes[HashSlots.slot(of: person.drive)] ?? 0
+    // MARK: Choosing
+
+    private func asOwner(of drive: UInt64, _ action: FileAction) -> Request {
+        Request(action: action, account: shards.owner(of: drive))
+    }
+
+    private func home(of drive: UInt64) -> UInt64 { shards.homes[HashSlots.slot(of: drive)] ?? 0 }
+
+    private func draw() -> Request {
+        let home = home(of: drive)
         if !shards.isOpen(home) {
             let slots = shards.homes.filter { $0.value == home }.keys.sorted()
-            return .open(home, OpenSlots(first: slots[0], slotCount: UInt32(slots.count)))
+            let open = OpenSlots(first: slots[0], slotCount: UInt32(slots.count))
+            return asOwner(of: drive, .openSlots(home, open))
         }
+        if random.chance(0.12), let change = drawShareChange() { return change }
+        if random.chance(0.22), let use = drawShareUse() { return use }
         let known = storage.record.versions.suffix(60).randomElement(using: &random)
-        let byteCount = known.flatMap { storage.record.acknowledged[$0]?.byteCount } ?? 0
-        switch (Int.random(in: 0..<100, using: &random), known) {
-        case (0..<30, let version?):
+        let own = known?.drive == drive ? known : nil
+        switch (Int.random(in: 0..<100, using: &random), known, own) {
+        case (0..<28, let version?, _):
+            let byteCount = storage.record.acknowledged[version]?.byteCount ?? 0
             let start = Int.random(in: 0...byteCount, using: &random)
             let end = Int.random(in: start...byteCount, using: &random)
-            return .read(version, random.chance(0.5) ? 0..<byteCount : start..<end)
-        case (30..<42, let version?) where version.drive == person.drive: return .delete(version)
-        case (42..<47, let version?) where version.drive == person.drive: return .copy(version)
-        case (47..<52, let version?) where version.drive == person.drive: return .restore(version)
+            let range = random.chance(0.5) ? 0..<byteCount : start..<end
+            return asOwner(of: version.drive, .read(version, range))
+        case (28..<40, _, let version?): return asOwner(of: drive, .delete(version.file))
+        case (40..<45, _, let version?): return asOwner(of: drive, .copy(version.file))
+        case (45..<50, _, let version?): return asOwner(of: drive, .restore(version))
+        case (50..<54, _, let version?): return asOwner(of: drive, .deleteVersion(version))
         default:
+            let target = UploadRequest.Target.name(
+                "file \(Int.random(in: 1...6, using: &random))",
+                in: .root(of: DriveID(rawValue: drive)))
             let content = drawContent()
-            let file = "file \(Int.random(in: 1...6, using: &random))"
-            let id = FixedBytes<16> { _ in UInt8.random(in: 0...255, using: &random) }
-            return .save(file, content, id, isNamed: random.chance(0.3))
+            if random.chance(0.05) { return asOwner(of: drive, .abandon(target, content)) }
+            return asOwner(of: drive, .save(target, content, isResumable: random.chance(0.3)))
         }
+    }
+
+    /// Prefers the latest shares, whose files are likely to exist.
+    private func drawShare() -> AccessHistory.Entry? {
+        storage.access.entries.suffix(8).filter { $0.state != .unknown }
+            .randomElement(using: &random)
+    }
+
+    private func drawShareChange() -> Request? {
+        if random.chance(0.55), let entry = drawShare(), !entry.isRemoved {
+            let isFinal = entry.account != nil || random.chance(0.4)
+            let action: FileAction =
+                entry.state == .open ? .close(entry, isFinal: isFinal) : .open(entry)
+            entry.become(.unknown)
+            return asOwner(of: entry.file.drive.rawValue, action)
+        }
+        guard let version = storage.record.versions.suffix(8).randomElement(using: &random) else {
+            return nil
+        }
+        // A share with a drive whose shard has no slots would wait for its delivery for ever.
+        let others = shards.drives.filter { $0 != version.drive && shards.isOpen(home(of: $0)) }
+        let other = random.chance(0.6) ? others.randomElement(using: &random) : nil
+        let entry = storage.access.add(
+            version.file, for: other.map(shards.owner), as: random.chance(0.6) ? .editor : .viewer)
+        return entry.map { asOwner(of: version.drive, .open($0)) }
+    }
+
+    private func drawShareUse() -> Request? {
+        guard let entry = drawShare() else { return nil }
+        let action: FileAction =
+            switch Int.random(in: 0..<100, using: &random) {
+            case 0..<25: .save(.file(entry.file), drawContent(), isResumable: random.chance(0.3))
+            case 25..<45 where entry.account != nil: .copy(entry.file)
+            case 45..<52 where entry.account != nil: .move(entry.file)
+            default: .download(entry.file)
+            }
+        return Request(action: action, account: entry.account, use: AccessHistory.Use(entry))
     }
 
     /// Often returns the same content as an earlier upload, whose chunks may be condemned.
@@ -155,8 +178,9 @@ final class SimulatedFileUser: Caller, @unchecked Sendable {
             return sent
         }
         let byteCountMax = random.chance(0.4) ? 300 : Self.byteCountMax
-        let content = UploadHistory.Content(
-            seed: random.next(), byteCount: Int.random(in: 0...byteCountMax, using: &random))
+        let byteCount = Int.random(in: 0...byteCountMax, using: &random)
+        if let sent = storage.record.content(ofSize: byteCount) { return sent }
+        let content = UploadHistory.Content(seed: random.next(), byteCount: byteCount)
         storage.record.sent.append(content)
         return content
     }
@@ -164,18 +188,24 @@ final class SimulatedFileUser: Caller, @unchecked Sendable {
     // MARK: Asking
 
     private func ask() {
-        guard let action else { return }
+        guard let request else { return }
         attempt += 1
         let number = attempt
         gateway = storage.gateways.sorted { $0.key < $1.key }.map(\.value)
             .randomElement(using: &random)
-        // The ledger tells requests apart by their bytes.
-        var person = person
-        if case .read(let version, _) = action { person = Self.owner(of: version.drive, cluster) }
-        person.actor.device = UInt64(self.number) << 32 | UInt64(number)
-        gateway?.run { [self, person] gateway in
-            let outcome = await Self.perform(action, gateway, person)
-            if attempt == number { take(outcome) }
+        let (action, key) = (request.action, "\(name) \(answeredCount)")
+        let (user, code) = (request.account.map(storage.accounts.caller), request.use?.entry.code)
+        gateway?.run { [self] gateway in
+            let result: Result<FileAction.Outcome, any Error>
+            do {
+                var caller = if let user { user } else { try await gateway.guest(with: code ?? "") }
+                caller.request = gateway.authenticator.idempotencyKey(key, content: [], for: caller)
+                // The checkers tell commands apart by their bytes.
+                caller.device = UInt64(self.number) << 32 | UInt64(number)
+                result = .success(
+                    try await action.perform(on: gateway, for: caller, isHasty: number % 8 == 0))
+            } catch { result = .failure(error) }
+            if attempt == number { take(result) }
         }
         watch(number)
     }
@@ -183,134 +213,116 @@ final class SimulatedFileUser: Caller, @unchecked Sendable {
     /// A gateway that has died gives no answer.
     private func watch(_ number: Int) {
         simulator.schedule(after: .milliseconds(300)) { [self] in
-            guard attempt == number, action != nil else { return }
+            guard attempt == number, request != nil else { return }
             if gateway?.process.endedAt == nil, gateway != nil { watch(number) } else { ask() }
         }
     }
 
-    private nonisolated(nonsending) static func perform(
-        _ action: Action, _ gateway: FileGateway, _ person: Caller
-    ) async -> Outcome {
-        let files = gateway.files
-        do {
-            switch action {
-            case .open(let group, let open):
-                let deadline = gateway.lane.clock.now() + .seconds(3)
-                _ = try await gateway.groups.command(
-                    group: group, encoded(DriveCommand(body: .openSlots(open))), until: deadline)
-                return .done
-            case .save(let name, let content, let id, let isNamed):
-                var order = UploadRequest(drive: person.drive, target: .name(name, in: 1))
-                order.request = IdempotencyKey(id: id)
-                guard isNamed, content.byteCount > 0 else {
-                    // Some clients don't know the size.
-                    order.byteCount = content.seed % 3 == 0 ? nil : content.byteCount
-                    let source = InMemoryByteSource(content.bytes)
-                    return .saved(try await files.upload(order, from: source, person))
-                }
-                return .saved(try await save(content.bytes, order, files, person))
-            case .read(let version, let range):
-                let content = try await files.content(
-                    of: version.item, version: version.number, in: version.drive, person)
-                if let data = content.data { return .read(Array(data[range])) }
-                var bytes: [UInt8] = []
-                let wanted = UInt64(range.lowerBound)..<UInt64(range.upperBound)
-                try await files.read(content, wanted, person) { piece in
-                    bytes += piece.buffer.withBytes {
-                        [UInt8](copying: $0.extracting(piece.range))
-                    }
-                }
-                return .read(bytes)
-            case .delete(let version):
-                let item = ItemReference(number: version.item)
-                _ = try await files.change(
-                    .trash(TrashItem(item: item)), in: version.drive, person)
-                _ = try await files.change(
-                    .deleteItem(DeleteItem(item: item)), in: version.drive, person)
-                return .done
-            case .copy(let version):
-                let item = ItemReference(number: version.item)
-                let copy = CopyItem(
-                    item: item, parent: ItemReference(number: 1), onClash: .rename)
-                return .saved(
-                    try await files.change(
-                        .copy(copy),
-                        expecting: [Expectation(item: item, version: version.number)],
-                        in: version.drive, person))
-            case .restore(let version):
-                let restore = RestoreVersion(
-                    item: ItemReference(number: version.item), version: version.number)
-                return .saved(
-                    try await files.change(.restoreVersion(restore), in: version.drive, person))
-            }
-        } catch let error as DriveError { return .refused(error) } catch { return .failed(error) }
-    }
-
-    private nonisolated(nonsending) static func save(
-        _ bytes: [UInt8], _ order: UploadRequest, _ files: Files, _ person: Caller
-    ) async throws -> DriveResult {
-        let parts = stride(from: 0, to: bytes.count, by: 4_000).map {
-            Array(bytes[$0..<min($0 + 4_000, bytes.count)])
-        }
-        let chunks = parts.map { part in
-            (id: unsafe SHA256.digest(of: part.span.bytes), byteCount: part.count)
-        }
-        let upload = try await files.begin(order, chunks, person)
-        // Some attempts finish without sending anything, as a faulty client might.
-        let isHasty = (person.actor.device ?? 0) % 8 == 0
-        for (part, chunk) in zip(parts, chunks) where upload.missing.contains(chunk.id) && !isHasty
-        {
-            try await files.receive(
-                chunk.id, for: upload.number, from: InMemoryByteSource(part), in: person.drive,
-                person)
-        }
-        return try await files.complete(
-            upload.number, UploadCompletion(chunks: chunks.map(\.id)), in: person.drive, person,
-            request: order.request)
-    }
-
     // MARK: Answers
 
-    /// Checks invariant 4: each chunk of an acknowledged file has two replicas.
-    private func copiesFlaw(of version: UploadHistory.Version) -> String? {
-        cluster.record.shards.chunks(of: version)?
-            .first { storage.machines.holders(of: $0).count < 2 }
-            .map { "\(version) is acknowledged, and its chunk \($0) has fewer than two copies" }
-    }
-
-    private func take(_ outcome: Outcome) {
-        guard let action, flaw == nil else { return }
-        switch (action, outcome) {
-        case (.save(_, let content, _, _), .saved(let result)):
-            let version = UploadHistory.Version(
-                drive: person.drive, item: result.item ?? 0, number: result.version ?? 0)
-            flaw = storage.record.add(version, content) ?? copiesFlaw(of: version)
-        case (.copy(let version), .saved(let result)), (.restore(let version), .saved(let result)):
-            guard let content = storage.record.acknowledged[version] else { break }
-            let copy = UploadHistory.Version(
-                drive: version.drive, item: result.item ?? 0, number: result.version ?? 0)
-            flaw = storage.record.add(copy, content)
-        case (.read(let version, let range), .read(let bytes)):
-            let expected = storage.record.acknowledged[version]?.bytes[range] ?? []
-            if bytes[...] != expected {
-                flaw = "\(name): \(action): \(bytes.count) bytes, and not those that were saved"
+    private func take(_ result: Result<FileAction.Outcome, any Error>) {
+        guard let request, flaw == nil else { return }
+        switch result {
+        case .success(let outcome):
+            flaw = accessFlaw(of: request, refusal: nil) ?? record(outcome, of: request.action)
+        case .failure(let error):
+            guard let refusal = Self.refusal(in: error) else {
+                simulator.note("\(name): \(request.action): \(error)")
+                // Invariant 1: retry after a full disk or a lost answer. Another gateway may succeed.
+                simulator.schedule(after: .milliseconds(200)) { [self] in ask() }
+                return
             }
-        case (.read(let version, _), .refused(let error))
-        where unread != nil && cluster.record.shards.has(version):
-            flaw = "\(version) was acknowledged, and is gone: \(error)"
-        case (_, .failed(let error)):
-            simulator.note("\(name): \(action): \(error)")
-            // Invariant 1: retry after a full disk or a lost answer. Another gateway may succeed.
-            simulator.schedule(after: .milliseconds(200)) { [self] in ask() }
-            return
-        case (_, .refused), (.delete, .done), (.open, .done): break
-        default: flaw = "\(name): \(action) got another action's answer"
+            simulator.note("\(name): \(request.action) is refused: \(refusal.code)")
+            flaw =
+                accessFlaw(of: request, refusal: refusal) ?? flaw(of: refusal, to: request.action)
         }
         answeredCount += 1
-        self.action = nil
+        self.request = nil
         if let healedAt = cluster.healedAt {
             longestWait = max(longestWait, simulator.now - max(calledAt, healedAt))
         }
         if unread == nil { begin() } else { next() }
+    }
+
+    /// Returns nil if a retry may succeed.
+    private static func refusal(in error: any Error) -> ServiceError? {
+        if let refused = error as? DriveError { return refused.serviceError }
+        guard let refused = error as? ServiceError else { return nil }
+        return [.unavailable, .tooManyRequests, .storageFull].contains(refused.kind) ? nil : refused
+    }
+
+    private func flaw(of refusal: ServiceError, to action: FileAction) -> String? {
+        if case .read(let version, _) = action, unread != nil, shards.has(version) {
+            return "\(version) was acknowledged, and is gone: \(refusal)"
+        }
+        return refusal.kind == .failed ? "\(name): \(action): \(refusal)" : nil
+    }
+
+    /// Checks invariant 5.
+    private func accessFlaw(of request: Request, refusal: ServiceError?) -> String? {
+        let needed: Role =
+            switch request.action {
+            case .save, .move: .editor
+            default: .viewer
+            }
+        guard let use = request.use, let isAllowed = use.allows(needed) else { return nil }
+        let file = use.entry.file
+        guard let refusal else {
+            storage.access.allowedCount += 1
+            return isAllowed
+                ? nil : "\(name) could \(request.action) despite the end of \(use.entry)"
+        }
+        // A file never comes back from the trash, so it has existed for the whole request.
+        guard ["no_item", "no_link", "forbidden"].contains(refusal.code),
+            shards.model(of: file.drive.rawValue)?.path(of: file.number) != nil
+        else { return nil }
+        storage.access.refusedCount += 1
+        return isAllowed
+            ? "\(name) could not \(request.action) through the share of \(use.entry): \(refusal)"
+            : nil
+    }
+
+    /// Adds an acknowledgement to the histories. Returns a flaw if it contradicts them.
+    private func record(_ outcome: FileAction.Outcome, of action: FileAction) -> String? {
+        let history = storage.record
+        switch (action, outcome) {
+        case (.save(_, let content, _), .saved(let version, _)):
+            return history.add(version, content) ?? copiesFlaw(of: version)
+        case (.restore(let old), .saved(let version, _)):
+            return history.acknowledged[old].flatMap { history.add(version, $0) }
+        case (.copy, .saved(let version, let byteCount)),
+            (.move, .saved(let version, let byteCount)):
+            // The original may have been replaced meanwhile, so the size tells the copy's content.
+            guard let content = history.content(ofSize: byteCount) else {
+                return "\(name): \(action): no file of \(byteCount) bytes was ever sent"
+            }
+            return history.add(version, content)
+        case (.read(let version, let range), .read(_, let bytes)):
+            guard bytes[...] != history.acknowledged[version]?.bytes[range] ?? [] else {
+                return nil
+            }
+            return "\(name): \(action): \(bytes.count) bytes, and not those that were saved"
+        case (.download, .read(let version, let bytes)):
+            let content = history.acknowledged[version] ?? history.content(ofSize: bytes.count)
+            guard bytes != content?.bytes else { return nil }
+            return "\(name): \(action): \(bytes.count) bytes, and not those that were saved"
+        case (.open(let entry), .shared(let id, let code)):
+            (entry.id, entry.code) = (id, code)
+            entry.become(.open)
+        case (.close(let entry, let isFinal), .done):
+            entry.isRemoved = isFinal && entry.account == nil
+            entry.become(.closed)
+        case (.abandon, .done), (.delete, .done), (.deleteVersion, .done), (.openSlots, .done):
+            break
+        default: return "\(name): \(action) got another action's answer"
+        }
+        return nil
+    }
+
+    /// Checks invariant 4: each chunk of an acknowledged file has two replicas.
+    private func copiesFlaw(of version: UploadHistory.Version) -> String? {
+        shards.chunks(of: version)?
+            .first { storage.machines.holders(of: $0).count < 2 }
+            .map { "\(version) is acknowledged, and its chunk \($0) has fewer than two copies" }
     }
 }

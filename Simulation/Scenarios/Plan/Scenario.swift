@@ -34,7 +34,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         switch self {
         case .calm: "Nothing goes wrong."
         case .files:
-            "People upload and read files, while storage nodes fail and the placement changes."
+            "People upload, read and share files, while storage nodes fail and data moves."
         case .crashes:
             "Machines lose power, also in the middle of a write or soon after a process was killed."
         case .network: "Messages are lost, doubled and late; nodes are cut off."

@@ -1,0 +1,125 @@
+import Accounts
+import Cluster
+import Control
+import ControlModel
+import Files
+import Identity
+import Journal
+import KeyValue
+import Raft
+import Replication
+import Requests
+import Schema
+import Storage
+import Testing
+import VirtualWorld
+import World
+
+/// The use cases of files on a virtual machine that holds the control group and one shard.
+///
+/// `@unchecked Sendable`, because the object is only used on the test's thread.
+final class VirtualFiles: @unchecked Sendable {
+    /// A call that may not have ended yet.
+    final class Call<Value>: @unchecked Sendable {
+        fileprivate(set) var result: Result<Value, any Error>?
+    }
+
+    let simulator = Simulator(seed: 1)
+    private let machine: VirtualWorld.Machine
+    private var parts: (files: Files, groups: LocalClient, lane: any Lane)?
+    private var tasks: ClusterBackgroundTasks?
+
+    init() throws {
+        machine = VirtualWorld.Machine(name: "a", simulator: simulator)
+        let network = VirtualNetwork(simulator: simulator)
+        let alone = try Membership(voters: [Member(1, incarnation: 1)])
+        var small = NodeSetup(
+            identity: NodeIdentity(cluster: ClusterID(high: 1, low: 1), node: 1, incarnation: 1),
+            endpoint: Endpoint(host: "a", port: 7000),
+            groups: [StateMachineFactory.control: alone, 1: alone],
+            store: StoreID(high: 1, low: 1), isNew: true)
+        small.journal.segmentByteCount = 8 << 20
+        let setup = small
+        let (device, notifier) = (InMemoryDisk(), DriveChangeNotifier())
+        machine.boot { [self] process in
+            let world = process.world(on: network)
+            _ = try? Node.start(
+                setup, openStore: { MemoryStore(on: device) },
+                machine: StateMachineFactory(watch: notifier), world: world,
+                whenStarted: { [unowned self] in start(on: $0, notifier, process, world) },
+                whenFailed: { Issue.record("\($0)") })
+        }
+        simulator.run(for: .seconds(5))
+        let (_, groups, lane) = try #require(parts)
+        try run { _ in
+            let deadline = lane.clock.now() + .seconds(5)
+            _ = try await groups.command(
+                control: .initCluster(InitialClusterState.initial), by: 0, until: deadline)
+            let open = OpenSlots(first: 0, slotCount: HashSlots.count)
+            _ = try await groups.command(
+                group: 1, encoded(DriveCommand(body: .openSlots(open))), until: deadline)
+        }
+    }
+
+    private func start(
+        on host: ReplicaHost, _ notifier: DriveChangeNotifier, _ process: Process, _ world: World
+    ) {
+        let slots = SlotMap { _ in 1 }
+        let groups = host.assumeIsolated { LocalClient(on: $0, slots: slots, seed: 1) }
+        tasks = host.assumeIsolated { ClusterBackgroundTasks.begin(on: $0, slots: slots) }
+        let lane = process.makeLane("gateway", mayBlock: false)
+        let blocking = process.makeLane("hashing", mayBlock: true)
+        let authenticator = Authenticator(
+            groups, Admission(on: process.makeLane("admission", mayBlock: false)),
+            clock: world.clock, random: world.random, on: blocking, Authenticator.Options())
+        let storage = StorageClient(
+            1, local: nil, on: lane, over: world.messages, byteCountMax: 1 << 20,
+            peerName: { _ in nil })
+        let files = Files(
+            groups, storage, ChunkHasher(on: [blocking]), authenticator, notifier,
+            clock: world.clock, epoch: 1)
+        parts = (files, groups, lane)
+    }
+
+    var now: WallTime { parts?.lane.clock.wallTime() ?? WallTime(stored: 0) }
+
+    func addUser(_ name: String) throws -> Caller {
+        let (_, groups, lane) = try #require(parts)
+        let create = CreateAccount(
+            name: name, displayName: name, email: "\(name)@example.org",
+            isAdministrator: name == "root",
+            password: try PasswordHash.make(name, cost: .negligible))
+        let found = try run { _ in
+            let deadline = lane.clock.now() + .seconds(5)
+            _ = try await groups.command(control: .createAccount(create), by: 0, until: deadline)
+            return try await groups.query(
+                control: .account(AccountQuery(name: name)), by: 0, until: deadline)
+        }
+        guard case .account(let user) = found else { throw ControlError(code: .noAccount) }
+        return Caller(
+            account: AccountID(rawValue: user.account.account), name: name,
+            drive: DriveID(rawValue: user.drive), quota: 1 << 30)
+    }
+
+    func begin<Value>(_ body: @escaping @Sendable (Files) async throws -> Value) throws -> Call<
+        Value
+    > {
+        let (files, _, lane) = try #require(parts)
+        let call = Call<Value>()
+        lane.run {
+            Task(executorPreference: lane) {
+                do { call.result = .success(try await body(files)) } catch {
+                    call.result = .failure(error)
+                }
+            }
+        }
+        return call
+    }
+
+    @discardableResult
+    func run<Value>(_ body: @escaping @Sendable (Files) async throws -> Value) throws -> Value {
+        let call = try begin(body)
+        for _ in 0..<3_000 where call.result == nil { simulator.run(for: .milliseconds(10)) }
+        return try #require(call.result).get()
+    }
+}
