@@ -386,7 +386,10 @@ extension Model {
         var new = PutLink(
             item: update.item, token: update.token, role: old.role, expires: old.expires,
             password: old.password, downloadCountMax: old.downloadCountMax,
-            isDisabled: old.isDisabled, isUploadOnly: old.isUploadOnly == true ? true : nil)
+            isDisabled: old.isDisabled, isUploadOnly: old.isUploadOnly == true ? true : nil,
+            uploadByteCountMax: old.uploadByteCountMax, uploadFileCountMax: old.uploadFileCountMax)
+        if let limit = update.uploadByteCountMax { new.uploadByteCountMax = limit.value }
+        if let limit = update.uploadFileCountMax { new.uploadFileCountMax = limit.value }
         if let role = update.role { new.role = role }
         if let expires = update.expires { new.expires = expires.value }
         if let password = update.password { new.password = password.isEmpty ? nil : password }

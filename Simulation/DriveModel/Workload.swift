@@ -240,6 +240,10 @@ package struct Workload {
         if draws.chance(30) {
             update.downloadCountMax = OptionalNumber(value: draws.pick([nil, 0, 2]))
         }
+        if draws.chance(20) {
+            update.uploadByteCountMax = OptionalNumber(value: draws.pick([nil, 0, 500]))
+            update.uploadFileCountMax = OptionalNumber(value: draws.pick([nil, 0, 2]))
+        }
         if draws.chance(40) { update.isDisabled = draws.chance(30) }
         if draws.chance(20) { update.isUploadOnly = draws.chance(50) }
         return update

@@ -41,6 +41,12 @@ import Testing
         ("bytes of a file", Limits.fileByteCountMax, code(.fileTooLarge)),
         ("bytes of a drive, whatever its quota", Limits.driveByteCountMax, code(.quotaExceeded)),
         ("uploads under way", UInt64(limits.uploadCountMax), code(.tooManyUploads)),
+        ("the same, through one link", UInt64(limits.linkUploadCountMax), code(.tooManyUploads)),
+        (
+            "bytes that a link accepts by default, if the quota is twice that",
+            limits.linkByteCountDefault, code(.linkByteLimit)
+        ),
+        ("files that a link accepts by default", limits.linkFileCountDefault, code(.linkFileLimit)),
         (
             "versions of a file that are kept for ever", UInt64(limits.keptVersionCountMax),
             code(.tooManyKept)

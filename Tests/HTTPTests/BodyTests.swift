@@ -110,7 +110,7 @@ import World
     ) async throws {
         try await withServer(respond: { request in
             if byteCountRead > 0 { try await request.read(into: AlignedBuffer(capacity: 102_400)) }
-            throw HTTPError(status: 507, code: "quota_exceeded", message: "too much")
+            throw HTTPError(status: 507, code: "storage_full", message: "too much")
         }) { server, _ in
             let client = try Client(to: server.endpoint)
             let framing = isChunked ? "Transfer-Encoding: chunked" : "Content-Length: 4000000"

@@ -93,7 +93,7 @@ import World
             Self.settings(),
             respond: { request in
                 try await request.read(into: AlignedBuffer(capacity: 4096))
-                throw HTTPError(status: 507, code: "quota_exceeded", message: "too much")
+                throw HTTPError(status: 507, code: "storage_full", message: "too much")
             }
         ) { server, _ in
             let client = try TLSClient(to: server.endpoint)

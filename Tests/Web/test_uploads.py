@@ -123,3 +123,13 @@ def test_after_a_closed_tab_only_what_is_missing_is_sent(open_page, anna, folder
     expect_uploaded(page, 1)
     assert len(stored & set(sent_again)) <= 4
     assert anna.hashes(folder) == {"film.bin": hashlib.sha256(content).hexdigest()}
+
+
+def test_an_unfinished_upload_is_listed_and_can_be_cancelled(open_page, anna, folder):
+    start = {"name": "stalled.bin", "parent_folder_id": folder, "size": 1000, "chunk_hashes": ["0" * 64]}
+    upload = anna.api("POST", "files/upload/init", start)["upload_id"]
+    page = open_page("/drive/settings")
+    cancel = page.get_by_role("button", name="Cancel the upload of stalled.bin")
+    cancel.click()
+    expect(cancel).to_have_count(0)
+    assert upload not in [item["upload_id"] for item in anna.api("GET", "uploads")["items"]]

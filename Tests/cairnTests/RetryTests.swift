@@ -59,6 +59,7 @@ import Testing
         Case(
             before: begin, chunk, send: #"POST files/upload/complete {"upload_id":"{upload_id}"}"#,
             between: save),
+        Case(before: begin, send: "DELETE uploads/{upload_id}"),
         Case(
             send: #"PATCH files/{file_id} {"name":"a{name}"}"#,
             between: #"PATCH files/{file_id} {"name":"b{name}"}"#),
@@ -123,6 +124,12 @@ import Testing
         (Case(before: link, send: #"POST links/{code}/open {"password":""}"#), 200),
         (Case(send: #"POST files/check-hash {"checksum":"{hash}"}"#), 200),
         (Case(send: draw), 200), (Case(send: begin), 200), (Case(before: begin, send: chunk), 204),
+        (
+            Case(
+                before: begin,
+                send: #"PUT files/upload/{upload_id}/pages/{page} {"chunk_hashes":["{hash}"]}"#),
+            200
+        ),
         (Case(send: #"POST transfers/continue {"token":"{transfer}"}"#), 200),
         (Case(send: "POST logout"), 401),
     ]
@@ -287,6 +294,7 @@ import Testing
         func prepare(_ item: Case) throws -> String {
             caseCount += 1
             values["name"] = "n\(caseCount).example"
+            values["page"] = "0"
             values["hash"] = unsafe SHA256.digest(of: Array("text".utf8).span.bytes).hex
             let file = try send(filled("PUT folders/root/files/{name} first"))
             try learn(file)

@@ -3748,7 +3748,7 @@ const ProtobufCMessageDescriptor cairn__update_grant__descriptor =
   (ProtobufCMessageInit) cairn__update_grant__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__update_link__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__update_link__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3846,21 +3846,46 @@ static const ProtobufCFieldDescriptor cairn__update_link__field_descriptors[8] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    130,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__UpdateLink, upload_byte_count_max),
+    &cairn__optional_number__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    131,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__UpdateLink, upload_file_count_max),
+    &cairn__optional_number__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__update_link__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__update_link__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 130, 8 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__update_link__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__UpdateLink),
-  8,
+  10,
   cairn__update_link__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__update_link__number_ranges,
+  2,  cairn__update_link__number_ranges,
   (ProtobufCMessageInit) cairn__update_link__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -28,6 +28,7 @@ extension DriveError: ServiceErrorConvertible {
         case .nameTaken, .driveExists, .cycle, .notInTrash, .versionCurrent: .conflict
         case .changed: .preconditionFailed
         case .requestReused: .keyReused
+        case .tooManyUploads: .tooManyRequests
         case .quotaExceeded, .linkByteLimit, .linkFileLimit, .tooManyAbandoned: .quotaExceeded
         case .slotFrozen, .slotMoved, .slotElsewhere, .checkTooOld, .outboxFull: .unavailable
         case .fileTooLarge: .tooLarge

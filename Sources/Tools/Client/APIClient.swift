@@ -181,7 +181,8 @@ package final class APIClient: @unchecked Sendable {
         var response = try connection.send(request, to: sink)
         for _ in 0..<120 {
             guard response.status == 429,
-                (try? Self.value(of: response))?["error"]?["code"]?.string == "too_many_requests"
+                let code = (try? Self.value(of: response))?["error"]?["code"]?.string,
+                ["too_many_requests", "too_many_uploads"].contains(code)
             else { break }
             usleep(1_000_000)
             response = try connection.send(request, to: sink)

@@ -204,6 +204,7 @@ enum FileCommands {
             sections: [connectionOrLink],
             action: CommandAction { try ListCommands($0, paths: [$0[one]]).describe() }),
         VersionsCommand.command,
+        UploadsCommand.command,
         Command(
             "du", summary: "Show the size of a folder and its subfolders.", arguments: [path],
             sections: [connectionOrLink],

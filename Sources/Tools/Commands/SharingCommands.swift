@@ -31,6 +31,13 @@ struct SharingCommands {
     private static let downloads = Key(
         optional: "max-downloads", .integer(1...1_000_000), help: "Limit the number of downloads.",
         reach: .flag)
+    private static let uploadSize = Key(
+        optional: "max-upload-size", .byteCount(1...Int.max),
+        help: "Limit the bytes of all uploads together. The default is half of the drive's quota, "
+            + "and at most 10 GB.", reach: .flag)
+    private static let uploads = Key(
+        optional: "max-uploads", .integer(1...1_000_000_000),
+        help: "Limit the number of uploaded files. The default is 10,000.", reach: .flag)
     private static let byMe = Key(flag: "by-me", help: "List what you share with others instead.")
 
     private enum Permission: String, CaseIterable, Sendable {
@@ -70,7 +77,8 @@ struct SharingCommands {
             examples: [Example("cairn link /photos --expires 7d", "Prints the link's address.")],
             arguments: [FileCommands.one],
             sections: [
-                HelpSection("Options", [permission, expires, linkPassword, downloads]),
+                HelpSection(
+                    "Options", [permission, expires, linkPassword, downloads, uploadSize, uploads]),
                 FileCommands.connection,
             ],
             action: CommandAction { try SharingCommands($0).makeLink() }),
@@ -161,6 +169,8 @@ struct SharingCommands {
                 $0.permission = settings[Self.permission].value
                 $0.password = settings[Self.linkPassword]
                 $0.downloadLimit = settings[Self.downloads]
+                $0.uploadLimit = settings[Self.uploadSize]
+                $0.uploadFileLimit = settings[Self.uploads]
             })
         settings.say(Terminal.escaped(link.url), link.json)
     }

@@ -38,10 +38,14 @@ struct TreeCommands {
     func describeAccount() throws {
         let me = try client.call(API.GetMe())
         let (used, total) = (me.quota?.used ?? 0, me.quota?.total ?? 0)
+        let reserved = me.quota?.reserved ?? 0
+        let uploads =
+            "; unfinished uploads have reserved \(shortByteCount(reserved)) (see `cairn uploads`)"
         settings.say(
             "\(Terminal.escaped(me.name)): \(shortByteCount(used)) of \(shortByteCount(total)) "
                 + "used, in \(me.itemCount ?? 0) files and folders, plus "
-                + "\(shortByteCount(me.quota?.metadata ?? 0)) of metadata", me.json)
+                + "\(shortByteCount(me.quota?.metadata ?? 0)) of metadata"
+                + (reserved > 0 ? uploads : ""), me.json)
     }
 
     func makeFolders() throws {

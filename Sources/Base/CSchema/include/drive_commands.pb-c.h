@@ -1325,10 +1325,12 @@ struct  Cairn__UpdateLink
   protobuf_c_boolean is_disabled;
   protobuf_c_boolean has_is_upload_only;
   protobuf_c_boolean is_upload_only;
+  Cairn__OptionalNumber *upload_byte_count_max;
+  Cairn__OptionalNumber *upload_file_count_max;
 };
 #define CAIRN__UPDATE_LINK__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__update_link__descriptor) \
-    , NULL, {0,NULL}, 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, NULL, 0, {0,NULL}, NULL, 0, 0, 0, 0 }
+    , NULL, {0,NULL}, 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, NULL, 0, {0,NULL}, NULL, 0, 0, 0, 0, NULL, NULL }
 
 
 /*

@@ -2315,11 +2315,14 @@ package struct UpdateLink: Message {
     package var downloadCountMax: OptionalNumber?
     package var isDisabled: Bool?
     package var isUploadOnly: Bool?
+    package var uploadByteCountMax: OptionalNumber?
+    package var uploadFileCountMax: OptionalNumber?
 
     package init(
         item: ItemReference, token: FixedBytes<32>, role: AccessRole? = nil,
         expires: OptionalNumber? = nil, password: [UInt8]? = nil,
-        downloadCountMax: OptionalNumber? = nil, isDisabled: Bool? = nil, isUploadOnly: Bool? = nil
+        downloadCountMax: OptionalNumber? = nil, isDisabled: Bool? = nil, isUploadOnly: Bool? = nil,
+        uploadByteCountMax: OptionalNumber? = nil, uploadFileCountMax: OptionalNumber? = nil
     ) {
         self.item = item
         self.token = token
@@ -2329,6 +2332,8 @@ package struct UpdateLink: Message {
         self.downloadCountMax = downloadCountMax
         self.isDisabled = isDisabled
         self.isUploadOnly = isUploadOnly
+        self.uploadByteCountMax = uploadByteCountMax
+        self.uploadFileCountMax = uploadFileCountMax
     }
 
     package static let layout = unsafe Layout(cairn__update_link__init)
@@ -2351,6 +2356,12 @@ package struct UpdateLink: Message {
         isDisabled = unsafe c.pointee.has_is_disabled != 0 ? c.pointee.is_disabled != 0 : nil
         isUploadOnly =
             unsafe c.pointee.has_is_upload_only != 0 ? c.pointee.is_upload_only != 0 : nil
+        uploadByteCountMax =
+            unsafe try c.pointee.upload_byte_count_max != nil
+            ? OptionalNumber(Native(c.pointee.upload_byte_count_max)) : nil
+        uploadFileCountMax =
+            unsafe try c.pointee.upload_file_count_max != nil
+            ? OptionalNumber(Native(c.pointee.upload_file_count_max)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2379,6 +2390,14 @@ package struct UpdateLink: Message {
         if let isUploadOnly {
             unsafe c.pointee.has_is_upload_only = 1
             unsafe c.pointee.is_upload_only = isUploadOnly ? 1 : 0
+        }
+        if let uploadByteCountMax {
+            unsafe c.pointee.upload_byte_count_max = try uploadByteCountMax.fill(arena).bound(
+                to: Cairn__OptionalNumber.self)
+        }
+        if let uploadFileCountMax {
+            unsafe c.pointee.upload_file_count_max = try uploadFileCountMax.fill(arena).bound(
+                to: Cairn__OptionalNumber.self)
         }
         return unsafe Native(c)
     }

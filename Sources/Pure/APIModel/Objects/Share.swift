@@ -46,10 +46,18 @@ extension API {
         package var hasPassword: Bool?
         package var downloadLimit: Int??
         package var downloadCount: Int?
+        package var uploadLimit: Int??
+        package var uploadFileLimit: Int??
+        package var uploadedByteCount: Int?
+        package var uploadCount: Int?
         package var isDisabled: Bool?
         package var expires: WallTime?
         package var grantedBy = ""
         package var granted = WallTime.zero
+
+        static let uploadLimitSummary =
+            "The bytes that a link accepts. Null means half the drive's quota, and at most 10 GB."
+        static let uploadFileLimitSummary = "The files that a link accepts. Null means 10,000."
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -62,6 +70,10 @@ extension API {
                 "The result of all shares for this recipient."),
             .optional("has_password", \.hasPassword), .clearable("download_limit", \.downloadLimit),
             .optional("download_count", \.downloadCount), .optional("is_disabled", \.isDisabled),
+            .clearable("upload_limit", \.uploadLimit, uploadLimitSummary),
+            .clearable("upload_file_limit", \.uploadFileLimit, uploadFileLimitSummary),
+            .optional("uploaded_bytes", \.uploadedByteCount, "Includes unfinished uploads."),
+            .optional("upload_count", \.uploadCount, "The number of files that were uploaded."),
             .nullable("expires_at", \.expires), .required("granted_by", \.grantedBy),
             .required("granted_at", \.granted),
         ]

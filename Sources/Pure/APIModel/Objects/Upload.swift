@@ -30,7 +30,8 @@ extension API {
         package init() {}
         package static let fields: [Field<Self>] =
             Field.embedding(\.headers, ConditionHeaders.fields) + [
-                .optional("on_conflict", \.onConflict, in: .query, ConditionFields.onConflictSummary)
+                .optional(
+                    "on_conflict", \.onConflict, in: .query, ConditionFields.onConflictSummary)
             ]
     }
 
@@ -87,7 +88,8 @@ extension API {
                 .optional("name", \.name),
                 .optional("parent_folder_id", \.parent, "Defaults to your root folder."),
                 .optional(
-                    "file_id", \.file, "Saves a new version of this file. Replaces name and folder."),
+                    "file_id", \.file, "Saves a new version of this file. Replaces name and folder."
+                ),
                 .optional("modified_at", \.modified),
                 .optional(
                     "mime_type", \.mediaType,
@@ -150,7 +152,8 @@ extension API {
         package init() {}
         package static let fields: [Field<Self>] = [
             .defaulted("chunk_hashes", \.hashes, "SHA-256 of each chunk, in hex, in file order."),
-            .optional("chunk_sizes", \.sizes, "1 byte to 16 MiB each. Defaults to chunks of 4 MiB."),
+            .optional(
+                "chunk_sizes", \.sizes, "1 byte to 16 MiB each. Defaults to chunks of 4 MiB."),
         ]
     }
 
@@ -240,6 +243,11 @@ extension API {
     package enum BatchResult: APIValue {
         case saved(Item)
         case note(BatchNote)
+
+        package var item: Item? { if case .saved(let item) = self { item } else { nil } }
+        package var error: BatchError? {
+            if case .note(let note) = self { note.error } else { nil }
+        }
 
         package static var schema: ValueSchema { .anyOf([Item.schema, BatchNote.schema]) }
 

@@ -48,6 +48,8 @@ extension API {
         package var expires: WallTime?
         package var password: String?
         package var downloadLimit: Int?
+        package var uploadLimit: Int?
+        package var uploadFileLimit: Int?
         package var isDisabled: Bool?
 
         package init() {}
@@ -55,6 +57,8 @@ extension API {
             .required("resource_id", \.item), .defaulted("permission", \.permission),
             .optional("expiry", \.expires), .optional("password", \.password),
             .optional("download_limit", \.downloadLimit), .optional("is_disabled", \.isDisabled),
+            .optional("upload_limit", \.uploadLimit, Share.uploadLimitSummary),
+            .optional("upload_file_limit", \.uploadFileLimit, Share.uploadFileLimitSummary),
         ]
     }
 
@@ -73,13 +77,16 @@ extension API {
         package typealias Output = Share
         package static let definition = OperationDefinition(
             .patch, "shares/{share_id}",
-            "Update a share. Null removes an expiry, a password or a limit.", access: .write)
+            "Update a share. Null removes an expiry, a password or a download limit.",
+            access: .write)
 
         package var id = ""
         package var permission: SharePermission?
         package var expires: WallTime??
         package var password: String??
         package var downloadLimit: Int??
+        package var uploadLimit: Int??
+        package var uploadFileLimit: Int??
         package var isDisabled: Bool?
 
         package init() {}
@@ -87,6 +94,8 @@ extension API {
             .path("share_id", \.id), .optional("permission", \.permission),
             .clearable("expiry", \.expires), .clearable("password", \.password),
             .clearable("download_limit", \.downloadLimit), .optional("is_disabled", \.isDisabled),
+            .clearable("upload_limit", \.uploadLimit, Share.uploadLimitSummary),
+            .clearable("upload_file_limit", \.uploadFileLimit, Share.uploadFileLimitSummary),
         ]
     }
 

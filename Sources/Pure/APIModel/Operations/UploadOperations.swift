@@ -5,7 +5,7 @@ extension API {
     package struct UploadFile: APIOperation {
         package typealias Output = SavedFile
         package static let definition = OperationDefinition(
-            .put, "folders/{id}/files/{name}",
+            .put, "folders/{folder_id}/files/{name}",
             "Upload a file; an existing file gets a new version.", access: .writeOrLink,
             status: 201, rawBodies: [.bytes])
 
@@ -15,14 +15,15 @@ extension API {
 
         package init() {}
         package static let fields: [Field<Self>] =
-            [.path("id", \.folder), .path("name", \.name)]
+            [.path("folder_id", \.folder), .path("name", \.name)]
             + Field.embedding(\.content, ContentParameters.fields)
     }
 
     package struct UploadVersion: APIOperation {
         package typealias Output = SavedFile
         package static let definition = OperationDefinition(
-            .put, "files/{id}/content", "Save a new version.", access: .writeOrLink, status: 201,
+            .put, "files/{file_id}/content", "Save a new version.", access: .writeOrLink,
+            status: 201,
             rawBodies: [.bytes])
 
         package var file = ""
@@ -30,7 +31,7 @@ extension API {
 
         package init() {}
         package static let fields: [Field<Self>] =
-            [.path("id", \.file)] + Field.embedding(\.content, ContentParameters.fields)
+            [.path("file_id", \.file)] + Field.embedding(\.content, ContentParameters.fields)
     }
 
     package struct UploadFromForm: APIOperation {
@@ -180,7 +181,10 @@ extension API {
 
         package init() {}
         package static let fields: [Field<Self>] =
-            [.defaulted("folder_id", \.item, in: .query, "Any folder of the drive. Defaults to yours.")]
+            [
+                .defaulted(
+                    "folder_id", \.item, in: .query, "Any folder of the drive. Defaults to yours.")
+            ]
             + Field.embedding(\.paging, Paging.fields)
     }
 

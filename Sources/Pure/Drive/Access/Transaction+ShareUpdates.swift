@@ -30,6 +30,10 @@ extension Transaction {
                 password: update.password == [] ? nil : password,
                 downloadCountMax: update.downloadCountMax.map(\.value) ?? old.downloadCountMax,
                 isDisabled: update.isDisabled ?? old.isDisabled,
-                isUploadOnly: isUploadOnly == true ? true : nil))
+                isUploadOnly: isUploadOnly == true ? true : nil,
+                uploadByteCountMax: update.uploadByteCountMax.map(\.value)
+                    ?? old.uploadByteCountMax,
+                uploadFileCountMax: update.uploadFileCountMax.map(\.value) ?? old.uploadFileCountMax
+            ))
     }
 }

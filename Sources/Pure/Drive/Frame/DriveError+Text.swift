@@ -142,7 +142,7 @@ extension DriveError: CustomStringConvertible {
         case .uploadTooLong:
             "the chunks have \(value) bytes, but \(limit) were reserved; "
                 + "start an upload of the right size"
-        case .tooManyUploads: "\(limit) uploads are in progress; finish or cancel some"
+        case .tooManyUploads: "\(limit) uploads are in progress; wait for some, or cancel them"
         case .chunksMissing: "\(value) chunks of the upload are missing; send them first"
         case .chunksMalformed:
             "expected a list of chunks of up to \(Limits.chunkByteCountMax) bytes; check the client"

@@ -39,7 +39,9 @@ extension RESTService {
     private func createLink(_ input: API.CreateLink, _ call: Call) async throws -> API.NewLink {
         let settings = ShareSettings(
             access: ShareAccess(input.permission), expires: input.expires, password: input.password,
-            downloadLimit: input.downloadLimit.map { UInt64($0) }, isDisabled: input.isDisabled)
+            downloadLimit: input.downloadLimit.map { UInt64($0) }, isDisabled: input.isDisabled,
+            uploadLimit: input.uploadLimit.map { UInt64($0) },
+            uploadFileLimit: input.uploadFileLimit.map { UInt64($0) })
         let link = try await files.createLink(to: call.item(input.item), settings, for: call.caller)
         return API.NewLink {
             $0.share = API.Share(link.share)
@@ -56,7 +58,9 @@ extension RESTService {
             access: input.permission.map { ShareAccess($0) }, expires: input.expires,
             password: input.password,
             downloadLimit: input.downloadLimit.map { $0.map { UInt64($0) } },
-            isDisabled: input.isDisabled)
+            isDisabled: input.isDisabled,
+            uploadLimit: input.uploadLimit.map { $0.map { UInt64($0) } },
+            uploadFileLimit: input.uploadFileLimit.map { $0.map { UInt64($0) } })
         return API.Share(
             try await files.updateShare(call.share(input.id), settings, for: call.caller))
     }
@@ -200,6 +204,10 @@ extension API.Share {
             (hasPassword, isDisabled) = (link.hasPassword, link.isDisabled)
             downloadLimit = .some(link.downloadLimit.map { Int(clamping: $0) })
             downloadCount = Int(clamping: link.downloadCount)
+            uploadLimit = .some(link.uploadLimit.map { Int(clamping: $0) })
+            uploadFileLimit = .some(link.uploadFileLimit.map { Int(clamping: $0) })
+            uploadedByteCount = Int(clamping: link.uploadedByteCount)
+            uploadCount = Int(clamping: link.uploadedFileCount)
         }
         (expires, grantedBy, granted) = (share.expires, share.grantedByName, share.granted)
     }

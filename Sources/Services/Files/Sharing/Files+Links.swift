@@ -40,7 +40,9 @@ extension Files {
                 password: try await hash(ofLinkPassword: settings.password ?? nil, caller),
                 downloadCountMax: settings.downloadLimit ?? nil,
                 isDisabled: settings.isDisabled ?? false,
-                isUploadOnly: settings.access == .uploadOnly ? true : nil)
+                isUploadOnly: settings.access == .uploadOnly ? true : nil,
+                uploadByteCountMax: settings.uploadLimit ?? nil,
+                uploadFileCountMax: settings.uploadFileLimit ?? nil)
             return [DriveOperation(wantsOutcome: true, action: .putLink(put))]
         }
         let code = try request?.secret(in: answer.memo) ?? secret.text

@@ -136,7 +136,8 @@ extension Files {
         switch id.target {
         case .principal(let principal):
             guard settings.access != .uploadOnly, (settings.password ?? nil) == nil,
-                (settings.downloadLimit ?? nil) == nil, settings.isDisabled != true
+                (settings.downloadLimit ?? nil) == nil, settings.isDisabled != true,
+                (settings.uploadLimit ?? nil) == nil, (settings.uploadFileLimit ?? nil) == nil
             else { throw ServiceError.onlyForLinks }
             return .updateGrant(
                 UpdateGrant(
@@ -148,7 +149,9 @@ extension Files {
                 expires: expires,
                 downloadCountMax: settings.downloadLimit.map { OptionalNumber(value: $0) },
                 isDisabled: settings.isDisabled,
-                isUploadOnly: settings.access.map { $0 == .uploadOnly })
+                isUploadOnly: settings.access.map { $0 == .uploadOnly },
+                uploadByteCountMax: settings.uploadLimit.map { OptionalNumber(value: $0) },
+                uploadFileCountMax: settings.uploadFileLimit.map { OptionalNumber(value: $0) })
             if let password = settings.password {
                 update.password = try await hash(ofLinkPassword: password, caller) ?? []
             }

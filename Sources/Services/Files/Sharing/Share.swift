@@ -91,6 +91,11 @@ package struct Share: Sendable {
         package let downloadLimit: UInt64?
         package let downloadCount: UInt64
         package let isDisabled: Bool
+        /// The bytes and files that the link accepts. Nil means the drive's default.
+        package let uploadLimit: UInt64?
+        package let uploadFileLimit: UInt64?
+        package let uploadedByteCount: UInt64
+        package let uploadedFileCount: UInt64
     }
 
     package let id: ShareID
@@ -108,23 +113,28 @@ package struct Share: Sendable {
 }
 
 /// The settings of a new share, or a change to a share. Nil keeps a setting, or chooses its default,
-/// and `.some(nil)` removes it. Only links have a password, a download limit and `isDisabled`.
+/// and `.some(nil)` removes it. Only links have a password, limits and `isDisabled`.
 package struct ShareSettings: Sendable {
     package var access: ShareAccess?
     package var expires: WallTime??
     package var password: String??
     package var downloadLimit: UInt64??
     package var isDisabled: Bool?
+    package var uploadLimit: UInt64??
+    package var uploadFileLimit: UInt64??
 
     package init(
         access: ShareAccess? = nil, expires: WallTime?? = nil, password: String?? = nil,
-        downloadLimit: UInt64?? = nil, isDisabled: Bool? = nil
+        downloadLimit: UInt64?? = nil, isDisabled: Bool? = nil, uploadLimit: UInt64?? = nil,
+        uploadFileLimit: UInt64?? = nil
     ) {
         self.access = access
         self.expires = expires
         self.password = password
         self.downloadLimit = downloadLimit
         self.isDisabled = isDisabled
+        self.uploadLimit = uploadLimit
+        self.uploadFileLimit = uploadFileLimit
     }
 }
 
@@ -183,7 +193,10 @@ extension Files {
                 effectiveRole: nil,
                 link: Share.Link(
                     hasPassword: link.password != nil, downloadLimit: link.downloadCountMax,
-                    downloadCount: link.downloadCount, isDisabled: link.isDisabled),
+                    downloadCount: link.downloadCount, isDisabled: link.isDisabled,
+                    uploadLimit: link.uploadByteCountMax, uploadFileLimit: link.uploadFileCountMax,
+                    uploadedByteCount: link.uploadedByteCount ?? 0,
+                    uploadedFileCount: link.uploadedFileCount ?? 0),
                 expires: link.expires.map { WallTime(stored: $0) },
                 grantedByName: names[Principal(account: link.grantedBy)],
                 granted: WallTime(stored: link.granted))

@@ -31,14 +31,16 @@ extension Files {
     ) async throws -> SavedFile {
         let link = caller.link.flatMap { caller.account == .guest || $0.isUploadOnly ? $0 : nil }
         let place =
-            place ?? link.map { ItemID(drive: $0.drive, number: $0.item) } ?? .root(of: caller.drive)
+            place ?? link.map { ItemID(drive: $0.drive, number: $0.item) }
+            ?? .root(of: caller.drive)
         let stream = try StreamedUpload(
             self, BeginUpload(item: place.reference), in: place.drive, caller,
             chargingMemoryTo: caller.client)
         return try await stream.save(from: source, as: describe)
     }
 
-    func smallContent(_ data: [UInt8], _ checksum: Digest, of file: UploadRequest) throws -> Content {
+    func smallContent(_ data: [UInt8], _ checksum: Digest, of file: UploadRequest) throws -> Content
+    {
         try check(checksum, file.checksum)
         return Content(checksum: checksum.fixed, source: .small(SmallContent(data: data)))
     }
@@ -90,7 +92,8 @@ extension Files {
     }
 
     /// Frees an upload's reserved space. If this fails, the upload expires later.
-    func cancel(_ upload: UInt64, in drive: DriveID, _ caller: Caller, isSaved: Bool = false) async {
+    func cancel(_ upload: UInt64, in drive: DriveID, _ caller: Caller, isSaved: Bool = false) async
+    {
         let cancel = CancelUpload(upload: upload, isSaved: isSaved ? true : nil)
         _ = try? await change(.cancelUpload(cancel), in: drive, caller)
     }

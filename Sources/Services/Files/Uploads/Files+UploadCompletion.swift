@@ -60,7 +60,8 @@ extension Files {
     private func complete(
         _ id: UploadID, _ completion: UploadCompletion, _ caller: Caller
     ) async throws -> UploadCompletion.Outcome {
-        let (found, mark) = try await resumable(UploadQuery(upload: id.number), in: id.drive, caller)
+        let (found, mark) = try await resumable(
+            UploadQuery(upload: id.number), in: id.drive, caller)
         let manifest = found.upload
         guard manifest.byteCount == mark.size else {
             throw ServiceError(

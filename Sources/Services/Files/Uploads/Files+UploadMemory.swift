@@ -77,7 +77,8 @@ extension Files {
             guard chunk.byteCountFree == 0, chunk.byteCount < byteCountMax else { return chunk }
             let isSmall = chunk.byteCount < Self.secondBufferByteCount
             let size = isSmall ? min(Self.secondBufferByteCount, byteCountMax) : byteCountMax
-            let larger = mayStopEarly ? availableBuffer(size, client) : try await buffer(size, client)
+            let larger =
+                mayStopEarly ? availableBuffer(size, client) : try await buffer(size, client)
             guard let larger else { return chunk }
             _ = chunk.withBytes { larger.append($0) }
             chunk = larger

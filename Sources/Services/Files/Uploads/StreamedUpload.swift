@@ -238,7 +238,9 @@ final class StreamedUpload {
                 try await files.checkStored(ChunkList.decoded(add.chunks))
             }
             let answer = try await save(copy)
-            if answer.results.first?.upload != copy { await files.cancel(copy, in: file.drive, caller) }
+            if answer.results.first?.upload != copy {
+                await files.cancel(copy, in: file.drive, caller)
+            }
             return answer
         } catch {
             await files.cancel(copy, in: file.drive, caller)

@@ -57,14 +57,6 @@ struct FileStatus: Equatable, Sendable {
         owner = status.st_uid
         linkCount = Int(status.st_nlink)
     }
-
-    /// The permission bits as the API writes them.
-    var modeText: String { String(("000" + String(permissions, radix: 8)).suffix(4)) }
-
-    /// The modification time and the permission bits, as fields of the API.
-    var attributes: [(String, JSONValue.Content)] {
-        [("modified_at", .string(modified.preciseText)), ("mode", .string(modeText))]
-    }
 }
 
 extension WallTime {

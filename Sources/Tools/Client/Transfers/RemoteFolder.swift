@@ -1,4 +1,4 @@
-internal import Coding
+internal import APIModel
 internal import JSON
 
 /// A folder in the cluster that receives uploads.
@@ -119,9 +119,8 @@ actor RemoteFolder {
     func removeIfUnused(_ transfers: Transfers) async throws {
         guard let id = unusedID else { return }
         try await transfers.run { client in
-            let path = "files/\(percentEncoded(id))"
-            guard try client.ask("GET", path)["child_count"]?.integer == 0 else { return }
-            try client.ask("DELETE", path)
+            guard try client.call(API.GetItem { $0.id = id }).childCount == 0 else { return }
+            try client.call(API.DeleteItem { $0.id = id })
         }
     }
 }

@@ -1,4 +1,4 @@
-internal import Coding
+internal import APIModel
 internal import Crypto
 internal import Glibc
 internal import JSON
@@ -16,6 +16,7 @@ extension Transfers {
 
     private static let smallByteCountMax = 16 << 10
     private static let chunkByteCount = 4 << 20
+    private static let verifiedByteCountMax = 1 << 30
     private static let batchCountMax = 128
     /// The maximum number of attempts to read a changing file, or to send a batch.
     private static let attemptCountMax = 3
@@ -55,10 +56,8 @@ extension Transfers {
         await inParallel(plan.touchedFiles) { await self.updateAttributes(of: $0) }
         await inParallel(plan.touchedFolders) { folder in
             do {
-                try await self.run { client in
-                    let path = "files/\(percentEncoded(folder.id))"
-                    _ = try client.ask("PATCH", path, object(folder.status.attributes))
-                }
+                let update = Self.update(of: folder.id, to: folder.status)
+                try await self.run { _ = try $0.send(update) }
             } catch { self.report(.failed(folder.source, error)) }
         }
         await inParallel(plan.emptyFolders) { entry in
@@ -111,7 +110,8 @@ extension Transfers {
     private struct UploadResult: Sendable {
         let status: FileStatus
         let checksum: Digest
-        let answer: Result<JSONValue, any Error>
+        /// The answer has no item if the file went through an upload-only link.
+        let answer: Result<API.Item?, any Error>
     }
 
     private func saveWhole(_ file: File, from source: SourceFile) async throws -> UploadResult {
@@ -119,16 +119,17 @@ extension Transfers {
         return try await run { client in
             let bytes = try source.readAll()
             let checksum = SHA256.digest(array: bytes)
-            let path =
-                "folders/\(percentEncoded(folder))/files/\(percentEncoded(file.name.text))"
-                + "?sha256=\(checksum)"
-                + "&modified_at=\(percentEncoded(source.status.modified.preciseText))"
-                + (file.status == nil ? "" : "&mode=\(source.status.modeText)")
-            var headers = [file.existing.map { "If-Match: \($0.etag)" } ?? "If-None-Match: *"]
-            if file.isLink { headers.append("Content-Type: \(RemoteItem.symbolicLinkType)") }
+            let fields = Self.fields(of: file, source.status, checksum, in: folder)
+            let request = API.UploadFile {
+                ($0.folder, $0.name) = (folder, file.name.text)
+                ($0.content.modified, $0.content.mode) = (fields.modified, fields.mode)
+                $0.content.checksum.sha256 = checksum
+                $0.content.conditions.headers.ifMatch = fields.conditions.ifMatch
+                $0.content.conditions.headers.ifNoneMatch = fields.conditions.ifNoneMatch
+            }
+            let headers = fields.mediaType.map { ["Content-Type: \($0.text)"] } ?? []
             do {
-                let response = try client.send("PUT", path, .bytes(bytes), headers)
-                let answer = try APIClient.value(of: response)
+                let answer = try client.call(request, body: .bytes(bytes), headers: headers).item
                 return UploadResult(
                     status: source.status, checksum: checksum, answer: .success(answer))
             } catch let refusal as APIClient.Refused where refusal.status == 412 {
@@ -140,11 +141,11 @@ extension Transfers {
 
     private func saveInChunks(_ file: File, from source: SourceFile) async throws -> UploadResult {
         var hasher = SHA256()
-        var chunks: [(hash: String, range: Range<Int>)] = []
+        var chunks: [ChunkedFile.Chunk] = []
         // Both hashes come from one read, so the checksum always matches the chunks.
         for range in source.ranges(of: Self.chunkByteCount) {
             let bytes = try await run { _ in try source.read(range) }
-            async let hash = SHA256.digest(array: bytes).hex
+            async let hash = SHA256.digest(array: bytes)
             hasher.update(array: bytes)
             chunks.append((await hash, range))
         }
@@ -152,77 +153,43 @@ extension Transfers {
         try await run { _ in try source.verifyUnchanged() }
         let fields = Self.fields(
             of: file, source.status, checksum, in: try await file.folder.id(self))
-        let start = object(
-            fields + [("chunk_hashes", array(chunks.map { JSONValue(.string($0.hash)) }))])
         do {
-            let begun = try await run { try $0.ask("POST", "files/upload/init", start) }
-            guard let upload = begun["upload_id"]?.string else {
-                throw APIClient.Refused.malformed
-            }
-            var missing = Set((begun["missing_chunks"]?.items ?? []).compactMap(\.string))
-            let wanted = chunks.filter { missing.remove($0.hash) != nil }
-            let knownByteCount = source.status.byteCount - wanted.reduce(0) { $0 + $1.range.count }
-            pool.progress.sent.wrappingAdd(knownByteCount, ordering: .relaxed)
-            try await send(wanted, of: source, for: upload)
-            let answer = try await run { client in
-                try source.verifyUnchanged()
-                let end = object([("upload_id", .string(upload))])
-                return try client.ask("POST", "files/upload/complete", end)
-            }
-            return UploadResult(status: source.status, checksum: checksum, answer: .success(answer))
+            let item = try await upload(ChunkedFile(source: source, fields: fields, chunks: chunks))
+            return UploadResult(status: source.status, checksum: checksum, answer: .success(item))
         } catch let refusal as APIClient.Refused where refusal.status == 412 {
             return UploadResult(
                 status: source.status, checksum: checksum, answer: .failure(refusal))
         }
     }
 
-    /// Sends chunks in parallel, and stops at the first failure.
-    private func send(
-        _ chunks: [(hash: String, range: Range<Int>)], of source: SourceFile, for upload: String
-    ) async throws {
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            for (index, chunk) in chunks.enumerated() {
-                if index >= pool.connectionCount { try await group.next() }
-                group.addTask {
-                    try await self.run { client in
-                        let bytes = try source.read(chunk.range)
-                        try source.verifyUnchanged()
-                        let path = "files/upload/\(percentEncoded(upload))/chunks/\(chunk.hash)"
-                        _ = try client.send("PUT", path, .bytes(bytes))
-                    }
-                }
-            }
-            try await group.waitForAll()
-        }
-    }
-
-    /// The fields that describe a file in a batch and in a chunked upload.
     private static func fields(
         of file: File, _ status: FileStatus, _ checksum: Digest, in folder: String
-    ) -> [(String, JSONValue.Content)] {
-        var fields: [(String, JSONValue.Content)] = [
-            ("name", .string(file.name.text)), ("parent_folder_id", .string(folder)),
-            ("size", number(status.byteCount)), ("checksum", .string(checksum.hex)),
-            ("modified_at", .string(status.modified.preciseText)),
-            (
-                file.existing == nil ? "if_none_match" : "if_match",
-                .string(file.existing?.etag ?? "*")
-            ),
-        ]
+    ) -> API.FileFields {
+        var fields = API.FileFields()
+        (fields.name, fields.parent) = (file.name.text, folder)
+        (fields.checksum, fields.modified) = (checksum, status.modified)
+        fields.conditions.ifMatch = file.existing?.etag
+        fields.conditions.ifNoneMatch = file.existing == nil ? "*" : nil
         // A pipe has no permissions of its own.
-        if file.status != nil { fields.append(("mode", .string(status.modeText))) }
-        if file.isLink { fields.append(("mime_type", .string(RemoteItem.symbolicLinkType))) }
+        if file.status != nil { fields.mode = API.Mode(status.permissions) }
+        if file.isLink { fields.mediaType = API.MediaType(RemoteItem.symbolicLinkType) }
         return fields
+    }
+
+    /// The request that stores a local modification time and permission bits.
+    private static func update(of id: String, to status: FileStatus) -> API.UpdateItem {
+        API.UpdateItem {
+            ($0.id, $0.modified, $0.mode) = (id, status.modified, API.Mode(status.permissions))
+        }
     }
 
     private func updateAttributes(of file: File) async {
         guard let existing = file.existing, let status = file.status else { return }
         do {
-            let body = Array(object(status.attributes).text.utf8)
-            let headers = ["Content-Type: application/json", "If-Match: \(existing.etag)"]
             try await run { client in
-                let path = "files/\(percentEncoded(existing.id))"
-                _ = try client.send("PATCH", path, .bytes(body), headers)
+                var update = Self.update(of: existing.id, to: status)
+                update.conditions.ifMatch = existing.etag
+                _ = try client.send(update)
             }
             report(.unchanged(file.source.text))
         } catch let refusal as APIClient.Refused where refusal.status == 412 {
@@ -264,7 +231,8 @@ extension Transfers {
             do {
                 let folder = try await small.file.folder.id(self)
                 let fields = Self.fields(of: small.file, small.status, small.checksum, in: folder)
-                body += Array((object(fields).text + "\n").utf8) + small.bytes
+                let entry = API.BatchEntry { ($0.file, $0.size) = (fields, small.bytes.count) }
+                body += Array((entry.body.text + "\n").utf8) + small.bytes
                 sent.append(small)
             } catch { report(.failed(small.file.source.text, error)) }
         }
@@ -277,18 +245,18 @@ extension Transfers {
     }
 
     /// Returns exactly `count` answers.
-    private func send(batch body: [UInt8], count: Int) async -> [Result<JSONValue, any Error>] {
+    private func send(batch body: [UInt8], count: Int) async -> [Result<API.Item?, any Error>] {
         guard count > 0 else { return [] }
         do {
             let results = try await run { client in
                 // Retries reuse the idempotency key, so the server saves no entry twice.
                 let key = APIClient.newIdempotencyKey()
-                var results: [JSONValue] = []
+                var results: [API.BatchResult] = []
                 for attempt in 1...Self.attemptCountMax {
                     if attempt > 1 { usleep(500_000) }
-                    let response = try client.send("POST", "files/batch", .bytes(body), key: key)
-                    results = try APIClient.value(of: response)["results"]?.items ?? []
-                    if !results.contains(where: { $0["error"]?["status"]?.integer == 503 }) {
+                    results = try client.call(API.UploadBatch(), body: .bytes(body), key: key)
+                        .results
+                    if !results.contains(where: { [429, 503].contains($0.error?.status) }) {
                         break
                     }
                 }
@@ -296,8 +264,8 @@ extension Transfers {
             }
             guard results.count == count else { throw APIClient.Refused.malformed }
             return results.map { result in
-                guard let error = result["error"] else { return .success(result) }
-                return .failure(APIClient.Refused(error, status: error["status"]?.integer ?? 400))
+                guard let error = result.error else { return .success(result.item) }
+                return .failure(APIClient.Refused(error.json, status: error.status))
             }
         } catch { return Array(repeating: .failure(error), count: count) }
     }
@@ -306,9 +274,11 @@ extension Transfers {
 
     private func finish(_ file: File, _ save: UploadResult) async {
         do {
-            let confirmed = try save.answer.get()["checksum"]?.string
-            // Responses for an upload-only link contain no checksum.
-            guard confirmed == save.checksum.hex || pool.isUploadOnly else {
+            let confirmed = try save.answer.get()?.checksum
+            // Responses for an upload-only link contain no checksum. In another user's drive, the
+            // server stores none for a file that is too large to read back.
+            let isTooLarge = confirmed == nil && save.status.byteCount > Self.verifiedByteCountMax
+            guard confirmed == save.checksum || pool.isUploadOnly || isTooLarge else {
                 throw TransferError(
                     "the server did not confirm the file's checksum; it may need an upgrade")
             }
@@ -317,7 +287,7 @@ extension Transfers {
         } catch let refusal as APIClient.Refused where refusal.status == 412 {
             // The concurrent save may have had the same content.
             let current = try? await run { try $0.item(at: file.destination) }
-            let isSame = current?.json["checksum"]?.string == save.checksum.hex
+            let isSame = current?.metadata.checksum == save.checksum
             let path = file.source.text
             report(isSame ? .unchanged(path) : .failed(path, Self.conflict(file)))
         } catch { report(.failed(file.source.text, error)) }

@@ -6,6 +6,7 @@ import { timeText } from "../base/format.js";
 import { openAuditLog } from "../sharing/audit-log.js";
 import { codeField, sendConfirmed } from "./confirm.js";
 import { drawQRCode } from "./qr-code.js";
+import { unfinishedUploadsSection } from "./unfinished-uploads.js";
 
 const themeNames = { system: "System", light: "Light", dark: "Dark" };
 
@@ -32,6 +33,7 @@ customElements.define(
                 h("section", {}, h("h2", {}, "Two-factor authentication"), this.secondFactor),
                 h("section", {}, h("h2", {}, "Active sessions"), this.sessions),
                 h("section", {}, h("h2", {}, "Linked devices"), this.devices),
+                unfinishedUploadsSection(this.host),
                 this.#auditSection(),
                 h(
                     "section",

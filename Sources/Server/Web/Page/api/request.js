@@ -30,7 +30,10 @@ const errorMessages = {
     no_item: "This item doesn't exist, or you don't have access to it.",
     forbidden: "You don't have permission to do this. Ask the owner for access.",
     cycle: "A folder can't be moved into itself. Choose another destination.",
-    quota_exceeded: "Your storage is full. Empty the trash, or ask your administrator for more.",
+    quota_exceeded: "Your storage is full. Empty the trash, cancel unfinished uploads in the " +
+        "settings, or ask your administrator for more.",
+    link_byte_limit: "This link can't accept that much data. Ask its owner to raise the limit.",
+    link_file_limit: "This link can't accept more files. Ask its owner to raise the limit.",
     storage_full: "The server is out of disk space. Contact your administrator.",
     unreachable: "Can't reach the server. Check your connection.",
     node_drained: "This server is out of service. Use another one, or try again later.",

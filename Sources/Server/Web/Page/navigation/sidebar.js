@@ -99,6 +99,7 @@ export function showAccount() {
         h("p", {
             title: `${sizeText(quota.used)} of files, ${sizeText(quota.metadata)} of metadata`,
         }, `${sizeText(used)} of ${sizeText(quota.total)} used`),
+        ...quota.reserved ? [h("p", {}, `${sizeText(quota.reserved)} reserved by uploads`)] : [],
     );
 }
 

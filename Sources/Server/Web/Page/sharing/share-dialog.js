@@ -12,6 +12,7 @@ import { showError, showToast } from "../base/toasts.js";
 import { hasRoute } from "../api/routes.js";
 import { api } from "../api/client.js";
 import { loadPreference, savePreference, state } from "../base/state.js";
+import { uploadLimitFields, uploadLimits, uploadNotes } from "./upload-limits.js";
 
 const assignablePermissions = ["write", "comment", "read"];
 const expiryOptions = { "Never": 0, "In 1 day": 1, "In 7 days": 7, "In 30 days": 30 };
@@ -175,15 +176,17 @@ function openLinkSettings(item, oncreated) {
                     type: "number",
                     min: 1,
                 }),
+                item.type === "folder" && uploadLimitFields(),
             ],
             "Create and copy link",
-            async ({ permission, days, password, limit }) => {
+            async ({ permission, days, password, limit, ...values }) => {
                 close();
                 await createAndCopyLink(item, {
                     permission,
                     expiry: expiryAfter(days),
                     ...(password && { password }),
                     ...(limit && { download_limit: Number(limit) }),
+                    ...uploadLimits(values),
                 });
                 oncreated();
             },
@@ -312,6 +315,7 @@ function shareRow(share, item, isOwnDrive, onchanged) {
         share.has_password && "password protected",
         share.is_disabled && "disabled",
         share.download_limit && `${share.download_count} of ${share.download_limit} downloads`,
+        ...uploadNotes(share),
     ].filter(Boolean).join(", ");
     // An inherited share isn't changed. It is overridden for this item.
     const exceptions = [...assignablePermissions, "none"].map((permission) => ({

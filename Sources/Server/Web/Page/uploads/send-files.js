@@ -9,8 +9,7 @@ const batchedFileByteCountMax = 256 << 10;
 const batchByteCountMax = 4 << 20; // the server's limit is 8 MiB
 const batchFileCountMax = 1000;
 const chunkByteCount = 4 << 20;
-// The server accepts about 15,000 chunks per file, so very large files use larger chunks.
-const largeFileByteCount = 32 * 2 ** 30;
+const pageChunkCount = 1024; // the chunks that one request declares
 
 // Splits files, given as { file, name, folder, path }, into batches of small files and the others.
 export function batchFiles(files) {
@@ -45,7 +44,12 @@ export async function sendBatch(batch, api) {
         item.file,
     ]);
     const { results } = await api("POST", "files/batch", new Blob(parts));
-    return results;
+    // Files that were refused because the server is busy weren't saved, so they are sent again.
+    const isBusy = (result) => result.error?.status === 429;
+    if (!results.some(isBusy)) return results;
+    await new Promise((resolve) => setTimeout(resolve, 2000));
+    const retried = await sendBatch(batch.filter((_, index) => isBusy(results[index])), api);
+    return results.map((result) => isBusy(result) ? retried.shift() : result);
 }
 
 async function hashOf(blob) {
@@ -56,48 +60,70 @@ async function hashOf(blob) {
 }
 
 // `onsent` gets the number of newly stored bytes. `api` limits the number of concurrent requests.
-export async function sendFile(item, api, onsent) {
+// `discard` gets the id of an upload that has failed or was cancelled, to free its space.
+export async function sendFile(item, api, onsent, discard) {
     const { file } = item;
     // Web Crypto is available only in secure contexts.
     if (!crypto.subtle) return sendWhole(item, api, onsent);
-    const size = file.size > largeFileByteCount ? 4 * chunkByteCount : chunkByteCount;
-    const chunks = [];
-    for (let start = 0; start < file.size; start += size) {
-        chunks.push(file.slice(start, start + size));
-    }
-    const hashes = [];
-    for (const chunk of chunks) hashes.push(await hashOf(chunk));
-    const metadata = {
-        ...await metadataOf(item),
-        chunk_hashes: hashes,
-        chunk_sizes: chunks.map((chunk) => chunk.size),
-    };
+    const metadata = await metadataOf(item);
     let counted = 0;
     for (let attempt = 1;; attempt += 1) {
-        const upload = await api("POST", "files/upload/init", metadata);
-        const missing = new Set(upload.missing_chunks);
+        let id;
         let sent = 0;
         const count = (chunk) => {
             sent += chunk.size;
             if (sent > counted) onsent(sent - counted);
             counted = Math.max(counted, sent);
         };
-        await Promise.all(chunks.map(async (chunk, index) => {
-            const hash = hashes[index];
-            if (missing.delete(hash)) {
-                await api("PUT", `files/upload/${upload.upload_id}/chunks/${hash}`, chunk);
-            }
-            count(chunk);
-        }));
         try {
-            return await api("POST", "files/upload/complete", { upload_id: upload.upload_id });
-        } catch (error) {
-            // The upload expired or a chunk was lost, so ask again which chunks are missing.
-            if (!["no_upload", "chunks_missing"].includes(error.code) || attempt === 3) {
-                throw error;
+            const pageByteCount = pageChunkCount * chunkByteCount;
+            for (let page = 0; page * pageByteCount < file.size; page += 1) {
+                const end = Math.min(file.size, (page + 1) * pageByteCount);
+                const chunks = [];
+                for (let start = page * pageByteCount; start < end; start += chunkByteCount) {
+                    chunks.push(file.slice(start, start + chunkByteCount));
+                }
+                const hashes = [];
+                for (const chunk of chunks) hashes.push(await hashOf(chunk));
+                const upload = page === 0
+                    ? await api("POST", "files/upload/init", {
+                        ...metadata,
+                        chunk_hashes: hashes,
+                        has_more: end < file.size,
+                    })
+                    : await api("PUT", `files/upload/${id}/pages/${page}`, {
+                        chunk_hashes: hashes,
+                    });
+                id = upload.upload_id;
+                const missing = new Set(upload.missing_chunks);
+                await Promise.all(chunks.map(async (chunk, index) => {
+                    if (missing.delete(hashes[index])) {
+                        await api("PUT", `files/upload/${id}/chunks/${hashes[index]}`, chunk);
+                    }
+                    count(chunk);
+                }));
             }
+            return await complete(id, api);
+        } catch (error) {
+            // The upload expired, a chunk was lost, or the upload belongs to other content.
+            const mayRestart = attempt < 3 &&
+                ["no_upload", "chunks_missing", "other_chunks"].includes(error.code);
+            if (id && (!mayRestart || error.code === "other_chunks")) await discard(id);
+            if (!mayRestart) throw error;
         }
     }
+}
+
+// The server checks the chunks of a very large file in several requests.
+async function complete(id, api) {
+    let answer = {};
+    do {
+        answer = await api("POST", "files/upload/complete", {
+            upload_id: id,
+            cursor: answer.cursor,
+        });
+    } while (answer.cursor);
+    return answer;
 }
 
 async function sendWhole(item, api, onsent) {

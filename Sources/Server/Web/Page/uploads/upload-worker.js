@@ -238,9 +238,13 @@ class Upload {
 
     async #sendFile(item) {
         try {
-            await sendFile(item, this.api, (byteCount) => {
+            const onsent = (byteCount) =>
                 this.report({ sentByteCount: this.progress.sentByteCount + byteCount });
-            });
+            // If this request fails, the upload expires later.
+            const discard = (id) =>
+                requestWithRetry("DELETE", `uploads/${id}`, { access: this.#job.access }, 2)
+                    .catch(() => {});
+            await sendFile(item, this.api, onsent, discard);
             this.#finish(item, { isCounted: true });
         } catch (error) {
             if (!this.isCancelled) {

@@ -1,0 +1,47 @@
+// The section of the settings that lists unfinished uploads, which hold storage until they end.
+import { h, replaceKeepingFocus } from "../base/dom.js";
+import { sizeText, timeText } from "../base/format.js";
+
+export function unfinishedUploadsSection({ api, showError }) {
+    const list = h("ul.panel-list", {});
+    const section = h("section", {}, h("h2", {}, "Unfinished uploads"), list);
+    const cancel = async (upload) => {
+        try {
+            await api("DELETE", `uploads/${upload.upload_id}`);
+        } catch (error) {
+            if (error.code !== "no_upload") showError("Couldn't cancel the upload.", error);
+        }
+        show();
+    };
+    const row = (upload) => {
+        const name = upload.name ?? "Unnamed file";
+        const notes = [
+            `${sizeText(upload.reserved)} reserved`,
+            upload.user_name && `by ${upload.user_name}`,
+            `expires ${timeText(upload.expires_at)}`,
+        ];
+        return h(
+            "li",
+            {},
+            h("div", {}, h("p", {}, name), h("p.hint", {}, notes.filter(Boolean).join(", "))),
+            h("button.command", {
+                type: "button",
+                "aria-label": `Cancel the upload of ${name}`,
+                onclick: () => cancel(upload),
+            }, "Cancel"),
+        );
+    };
+    const show = async () => {
+        try {
+            const { items, has_more } = await api("GET", "uploads");
+            const rows = items.map(row);
+            if (has_more) rows.push(h("li.hint", {}, "Cancel some of these to see the others."));
+            if (rows.length === 0) rows.push(h("li.hint", {}, "No unfinished uploads."));
+            replaceKeepingFocus(list, rows, section.closest(".panel")?.parentElement);
+        } catch (error) {
+            showError("Couldn't load your unfinished uploads.", error);
+        }
+    };
+    show();
+    return section;
+}

@@ -1,0 +1,91 @@
+internal import APIModel
+internal import Crypto
+internal import JSON
+internal import Synchronization
+
+/// A large file whose chunks have been hashed.
+struct ChunkedFile: Sendable {
+    typealias Chunk = (hash: Digest, range: Range<Int>)
+
+    let source: SourceFile
+    let fields: API.FileFields
+    let chunks: [Chunk]
+}
+
+// Resumable uploads. The chunks are declared page by page, and each page's missing chunks are sent
+// before the next page. A later run repeats the same requests, and so finds the same upload.
+extension Transfers {
+    private static let pageCount = 1_024
+
+    /// Returns the saved file, or nil for an upload-only link.
+    func upload(_ file: ChunkedFile) async throws -> API.Item? {
+        let start = API.StartUpload {
+            ($0.upload.file, $0.upload.size) = (file.fields, file.source.status.byteCount)
+            $0.upload.chunks.hashes = file.chunks.prefix(Self.pageCount).map(\.hash)
+            $0.upload.hasMore = file.chunks.count > Self.pageCount
+        }
+        let begun = try await run { try $0.call(start) }
+        do {
+            for first in stride(from: 0, to: file.chunks.count, by: Self.pageCount) {
+                let chunks = file.chunks[first...].prefix(Self.pageCount)
+                let page = API.DeclareChunks {
+                    ($0.upload, $0.page) = (begun.id, first / Self.pageCount)
+                    $0.chunks.hashes = chunks.map(\.hash)
+                }
+                let answer = first == 0 ? begun : try await run { try $0.call(page) }
+                try await send(Set(answer.missing), among: chunks, of: file.source, for: begun.id)
+            }
+            return try await run { client in
+                try file.source.verifyUnchanged()
+                return try Self.complete(begun.id, client)
+            }
+        } catch let error as SourceFile.Changed {
+            // No run can resume this upload, so it would only hold quota.
+            _ = try? await run { try $0.call(API.CancelUpload { $0.upload = begun.id }) }
+            throw error
+        }
+    }
+
+    /// Sends chunks in parallel, and stops at the first failure.
+    private func send(
+        _ missing: Set<Digest>, among chunks: ArraySlice<ChunkedFile.Chunk>, of source: SourceFile,
+        for upload: String
+    ) async throws {
+        var missing = missing
+        var wanted: [ChunkedFile.Chunk] = []
+        for chunk in chunks {
+            if missing.remove(chunk.hash) != nil {
+                wanted.append(chunk)
+            } else {
+                pool.progress.sent.wrappingAdd(chunk.range.count, ordering: .relaxed)
+            }
+        }
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            for (index, chunk) in wanted.enumerated() {
+                if index >= pool.connectionCount { try await group.next() }
+                group.addTask {
+                    try await self.run { client in
+                        let bytes = try source.read(chunk.range)
+                        try source.verifyUnchanged()
+                        let request = API.UploadChunk {
+                            ($0.upload, $0.hash) = (upload, chunk.hash)
+                        }
+                        try client.call(request, body: .bytes(bytes))
+                    }
+                }
+            }
+            try await group.waitForAll()
+        }
+    }
+
+    /// The server checks the chunks of a very large file in several requests.
+    private static func complete(_ upload: String, _ client: APIClient) throws -> API.Item? {
+        var request = API.CompleteUpload { $0.upload = upload }
+        while true {
+            let response = try client.send(request)
+            let json = try APIClient.value(of: response)
+            guard response.status == 202 else { return try API.SavedFile(json: json, .ignore).item }
+            request.cursor = try API.UnfinishedCompletion(json: json, .ignore).cursor
+        }
+    }
+}

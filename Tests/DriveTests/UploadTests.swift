@@ -1,0 +1,137 @@
+import Drive
+import DriveModel
+import Schema
+import Testing
+
+/// Who may hold how much of a drive's quota, and for how long.
+@Suite struct UploadTests {
+    private static let quota: UInt64 = 100_000_000
+    private static let token = FixedBytes<32> { _ in 1 }
+    private static let owner = Actor(user: Shard.owner)
+    private static let guest = Actor(user: 0, link: ActorLink(token: token))
+    private static let editor = Actor(user: 8)
+    private static let hour = 3_600 * Shard.second
+
+    private var shard: Shard
+    private let inbox: UInt64
+
+    init() throws {
+        shard = try Shard(byteCountMax: Self.quota)
+        inbox = try shard.folder("inbox")
+        _ = try shard.done(link())
+        let user = Principal(kind: .user, number: Self.editor.user)
+        _ = try shard.done(
+            .grantAccess(GrantAccess(item: .item(inbox), principal: user, role: .editor)))
+    }
+
+    private func link(byteCount: UInt64? = nil, fileCount: UInt64? = nil) -> DriveOperationAction {
+        .putLink(
+            PutLink(
+                item: .item(inbox), token: Self.token, role: .editor, isDisabled: false,
+                isUploadOnly: true, uploadByteCountMax: byteCount, uploadFileCountMax: fileCount))
+    }
+
+    private func begin(_ byteCount: UInt64?, stored: UInt64 = 0) -> DriveOperationAction {
+        .beginUpload(BeginUpload(byteCount: byteCount, item: .item(inbox), byteCountStored: stored))
+    }
+
+    private func write(_ source: ContentSource) -> DriveOperationAction {
+        .write(WriteFile(item: .item(inbox), name: "file", content: Content(source: source)))
+    }
+
+    /// Applies an action as the actor, and returns its upload.
+    @discardableResult
+    private mutating func run(_ action: DriveOperationAction, as actor: Actor) throws -> UInt64 {
+        shard.actor = actor
+        defer { shard.actor = Self.owner }
+        return try shard.done(action).upload ?? 0
+    }
+
+    private mutating func refusal(_ action: DriveOperationAction, as actor: Actor) throws
+        -> DriveErrorCode?
+    {
+        shard.actor = actor
+        defer { shard.actor = Self.owner }
+        return try shard.refused(action)
+    }
+
+    private mutating func reservedAfterSweep() throws -> UInt64? {
+        try shard.sweep()
+        #expect(try shard.problems() == [])
+        return try shard.row()?.byteCountReserved
+    }
+
+    @Test mutating func `other users hold only the bytes that they have sent`() throws {
+        for actor in [Self.guest, Self.editor] {
+            let upload = try run(begin(Self.quota / 2), as: actor)
+            try run(.reserveSpace(ReserveSpace(upload: upload, byteCount: 10)), as: actor)
+        }
+        #expect(try reservedAfterSweep() == 20)
+        #expect(try refusal(begin(Self.quota), as: Self.editor) == .quotaExceeded)
+    }
+
+    @Test mutating func `an idle reservation lapses, and is renewed when the upload resumes`()
+        throws
+    {
+        let upload = try run(begin(60_000_000, stored: 10), as: Self.owner)
+        let refused = try #require(try shard.apply([begin(60_000_000)]).refused)
+        #expect(refused.description.contains("unfinished uploads have reserved 60000000 bytes"))
+        shard.time += Self.hour / 10
+        #expect(try reservedAfterSweep() == 10)
+        try run(.reserveSpace(ReserveSpace(upload: upload, byteCount: 0)), as: Self.owner)
+        #expect(try reservedAfterSweep() == 60_000_000)
+        shard.time += 25 * Self.hour
+        #expect(try reservedAfterSweep() == 0)
+    }
+
+    @Test mutating func `an upload ends with its uploader's right`() throws {
+        // The guest has more uploads than one sweep checks.
+        for _ in 0..<120 { try run(begin(nil, stored: 1), as: Self.guest) }
+        try run(begin(nil, stored: 1_000), as: Self.editor)
+        try run(begin(10_000), as: Self.owner)
+        try run(.removeLink(RemoveLink(token: Self.token)), as: Self.owner)
+        #expect(try reservedAfterSweep() == 11_000)
+        try run(.trash(TrashItem(item: .item(inbox))), as: Self.owner)
+        #expect(try reservedAfterSweep() == 10_000)
+        try run(.deleteItem(DeleteItem(item: .item(inbox))), as: Self.owner)
+        #expect(try reservedAfterSweep() == 0)
+    }
+
+    @Test mutating func `a link limits bytes and files, also those of abandoned uploads`() throws {
+        #expect(try refusal(begin(Self.quota / 2 + 1), as: Self.guest) == .linkByteLimit)
+        try run(link(byteCount: 100, fileCount: 2), as: Self.owner)
+        let abandoned = try run(begin(nil, stored: 60), as: Self.guest)
+        try run(.cancelUpload(CancelUpload(upload: abandoned)), as: Self.guest)
+        #expect(try refusal(begin(nil, stored: 41), as: Self.guest) == .linkByteLimit)
+        let upload = try run(begin(30, stored: 30), as: Self.guest)
+        let chunks = ContentTests.chunk(1, byteCount: 30)
+        try run(.addChunks(AddChunks(upload: upload, page: 0, chunks: chunks)), as: Self.guest)
+        try run(write(.upload(UploadReference(number: upload))), as: Self.guest)
+        let data = [UInt8](repeating: 1, count: 10)
+        #expect(
+            try refusal(write(.small(SmallContent(data: data + [1]))), as: Self.guest)
+                == .linkByteLimit)
+        try run(write(.small(SmallContent(data: data))), as: Self.guest)
+        #expect(
+            try refusal(write(.small(SmallContent(data: []))), as: Self.guest) == .linkFileLimit)
+    }
+
+    @Test mutating func `aborting again and again stops the uploader, but not the owner`() throws {
+        for _ in 0..<4 {
+            let upload = try run(begin(nil, stored: Self.quota / 2), as: Self.editor)
+            try run(.cancelUpload(CancelUpload(upload: upload)), as: Self.editor)
+        }
+        #expect(try refusal(begin(nil, stored: 1), as: Self.editor) == .tooManyAbandoned)
+        try run(begin(nil, stored: 1), as: Self.owner)
+        shard.time += 12 * Self.hour
+        try run(begin(nil, stored: 1), as: Self.editor)
+    }
+
+    @Test mutating func `an upload with all its pages takes no further page`() throws {
+        let upload = try run(begin(100), as: Self.editor)
+        var add = AddChunks(upload: upload, page: 0, chunks: ContentTests.chunk(1))
+        try run(.addChunks(add), as: Self.editor)
+        add.page = 1
+        #expect(try refusal(.addChunks(add), as: Self.editor) == .uploadTooLong)
+    }
+}
