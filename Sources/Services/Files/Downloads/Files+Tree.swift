@@ -66,7 +66,7 @@ package struct ItemTree: Sendable {
         }
         entries.append(
             Entry(
-                id: item.id, name: item.name.isEmpty ? "Files" : item.name, parent: parent,
+                id: item.id, name: item.name, parent: parent,
                 modified: item.modified, isFolder: item.isFolder, hasChildren: item.childCount > 0))
     }
 
