@@ -142,7 +142,7 @@ chaos: deps build ## Break a real cluster under load (MINUTES=1 NODES=3 SEED=…
 
 TRIAL = maintenance-latency
 
-trial: cairn ## Run a long trial with real nodes (TRIAL=maintenance-latency, full-cluster, losses, hostile, monitoring or proxy)
+trial: cairn ## Run a long trial with real nodes (TRIAL=maintenance-latency, full-cluster, losses, hostile, monitoring, proxy or schemathesis)
 	Tests/Trials/$(TRIAL)
 
 bench: deps ## Measure the parts beside their peers (BENCH="loop http" picks some)

@@ -116,7 +116,7 @@ let package = Package(
             uses: [
                 "APIModel", "Coding", "Crypto", "Files", "HTTP", "Identity", "JSON", "Thumbnails",
                 "World",
-            ], excluding: ["Legacy"]),
+            ]),
         module("Thumbnails", in: "Server", uses: ["Files", "Identity", "Platform", "World"]),
         .target(
             name: "Web", path: "Sources/Server/Web", exclude: ["Page"], swiftSettings: outerRules,

@@ -1,5 +1,6 @@
 import Client
 import Crypto
+import Foundation  // Reads the checked-in document.
 import JSON
 import TestSupport
 import Testing
@@ -8,12 +9,18 @@ import Testing
 @Suite(.ownThread) struct RightsTests {
     /// The owner has a folder, and has shared it with the three roles and by a read-only link.
     private enum Caller: CaseIterable {
-        case anonymous, visitor, stranger, administrator, viewer, commenter, editor, owner
+        case anonymous, guest, stranger, administrator, viewer, commenter, editor, owner
+        /// The owner's API tokens. What they may do follows from the owner's rights.
+        case token, readOnlyToken
+
+        static let allCases = [
+            anonymous, guest, stranger, administrator, viewer, commenter, editor, owner,
+        ]
     }
 
     private static let anybody = Set(Caller.allCases)
-    private static let accounts = anybody.subtracting([.anonymous, .visitor])
-    private static let readers = viewers.union([.visitor])
+    private static let accounts = anybody.subtracting([.anonymous, .guest])
+    private static let readers = viewers.union([.guest])
     private static let viewers = commenters.union([.viewer])
     private static let commenters = editors.union([.commenter])
     private static let editors: Set<Caller> = [.editor, .owner]
@@ -37,8 +44,7 @@ import Testing
             GET files/{file_id}
             GET files/{file_id}/download
             GET files/{file_id}/thumbnail
-            GET files/{file_id}/activity
-            GET files/{file_id}/comments
+            GET files/{file_id}/chunks
             GET files/zip?ids={file_id}
             GET folders/{folder_id}/contents
             """
@@ -46,11 +52,15 @@ import Testing
         (
             viewers,
             """
+            GET files/{file_id}/activity
+            GET files/{file_id}/comments
             GET shares?resource_id={file_id}
             GET shares/{share_id}
             GET search?q=text&folder_id={folder_id}
             """
         ),
+        // A made-up token is invalid for every caller with credentials.
+        (accounts.union([.guest]), #"POST transfers/continue {"token":"x"}"#),
         (commenters, #"POST files/{file_id}/comments {"text":"hello"}"#),
         (
             editors,
@@ -60,6 +70,7 @@ import Testing
             DELETE files/{file_id}
             GET files/{file_id}/versions
             POST files/{file_id}/versions/{version_id}/restore
+            PATCH files/{file_id}/versions/{version_id} {"keep_forever":true}
             POST files/{file_id}/copy {"parent_folder_id":"{folder_id}"}
             POST folders {"name":"{name}","parent_folder_id":"{folder_id}"}
             PUT folders/{folder_id}/files/{name} text
@@ -78,6 +89,10 @@ import Testing
             PATCH files/{file_id}/comments/{comment_id} {"text":"other"}
             DELETE files/{file_id}/comments/{comment_id}
             PUT files/upload/{upload_id}/chunks/{hash} text
+            PUT files/upload/{upload_id}/pages/{page} {"chunk_hashes":["{hash}"],"chunk_sizes":[5]}
+            DELETE uploads/{upload_id}
+            DELETE files/{file_id}/versions/{version_id}
+            GET shares/{share_id}/log
             POST files/upload/complete {"upload_id":"{upload_id}"}
             POST shares {"resource_id":"{folder_id}","share_with":["zoe"],"permission":"none"}
             PATCH shares/{share_id} {"permission":"write"}
@@ -90,6 +105,7 @@ import Testing
             [.administrator],
             """
             GET admin/status
+            GET admin/history
             GET admin/users
             POST admin/users {"name":"{name}"}
             PATCH admin/users/{user_id} {}
@@ -119,7 +135,10 @@ import Testing
             GET gateways
             GET users
             POST files/check-hash {"checksum":"{hash}"}
+            GET uploads
+            GET audit
             GET trash
+            GET trash/shared
             DELETE trash
             GET shared-with-me
             GET shared-by-me
@@ -159,19 +178,40 @@ import Testing
                     walked.insert(
                         request.split { $0 == " " || $0 == "?" }[...1].joined(separator: " "))
                     let admitted = try Caller.allCases.filter { try fixture.admits($0, request) }
-                    #expect(Set(admitted) == callers, "\(request)")
+                    #expect(Set(admitted) == callers, "\(request): \(admitted.map { "\($0)" })")
+                    guard callers.contains(.owner), callers != Self.anybody,
+                        request != "POST logout"
+                    else { continue }
+                    // A token has its owner's rights, except that it never manages credentials.
+                    let isRead = request.hasPrefix("GET") || request.contains("check-hash")
+                    let managesCredentials = !isRead && request.contains(" me/")
+                    #expect(try fixture.admits(.readOnlyToken, request) == isRead, "\(request)")
+                    #expect(try fixture.admits(.token, request) != managesCredentials, "\(request)")
                 }
             }
             #expect(walked.symmetricDifference(routes) == [])
+            try expectCheckedInDocument(of: fixture.owner)
             #expect(server.stop() == 0)
         }
+    }
+
+    /// The document is checked in, so that a change of the API shows in its diff.
+    private func expectCheckedInDocument(of client: APIClient) throws {
+        let path = URL(filePath: #filePath).appending(path: "../../../docs/openapi.json")
+            .standardized
+        let served = Data(try client.send("GET", "openapi.json").body)
+        if ProcessInfo.processInfo.environment["UPDATE_OPENAPI"] != nil {
+            try served.write(to: path)
+        }
+        let isCurrent = try Data(contentsOf: path) == served
+        #expect(isCurrent, "docs/openapi.json is out of date; run this test with UPDATE_OPENAPI=1")
     }
 
     private final class Fixture {
         let owner: APIClient
         private let nobody: APIClient
         private var clients: [Caller: APIClient] = [:]
-        private var values = ["version_id": "1", "user_id": "1", "group_id": "1"]
+        private var values = ["version_id": "1", "page": "0"]
         private var requestCount = 0
 
         init(_ server: RunningServer) throws {
@@ -182,6 +222,13 @@ import Testing
             }
             owner = try #require(clients[.owner] as APIClient?)
             _ = try server.cairn("admin", "user", "set", "administrator", "--administrator")
+            for (caller, isReadOnly) in [(Caller.token, false), (.readOnlyToken, true)] {
+                let request = #"POST me/tokens {"name":"script","is_read_only":\#(isReadOnly)}"#
+                let token = try make("token", request)
+                clients[caller] = try APIClient(
+                    Login(gateway: url, token: token, name: nil, authority: nil))
+            }
+            values["user_id"] = try make("user_id", "GET me")
             values["hash"] = unsafe SHA256.digest(of: Array("text\n".utf8).span.bytes).hex
             values["folder_id"] = try make("file_id", #"POST folders {"name":"shared"}"#)
             values["code"] = try make(
@@ -226,6 +273,14 @@ import Testing
             ] where request.contains("{\(name)}") {
                 values[name] = try make(name, making)
             }
+            if request.contains("{group_id}") {
+                let request = #"POST admin/groups {"name":"g\#(requestCount)"}"#
+                values["group_id"] = try make("group_id", request, as: .administrator)
+                try send("PUT admin/groups/{group_id}/members/{user_id}", as: .administrator)
+            }
+            if request.hasPrefix("DELETE admin/domains") {
+                try send("PUT admin/domains/{name}", as: .administrator)
+            }
             if request.contains("{token_id}") {
                 try send(#"POST me/tokens {"name":"program"}"#, as: .owner)
                 values["token_id"] = try owner.ask("GET", "me/tokens")["items"]?.items.last?[
@@ -236,8 +291,10 @@ import Testing
             }
         }
 
-        private func make(_ field: String, _ request: String) throws -> String {
-            let answer = try APIClient.value(of: send(request, as: .owner))
+        private func make(_ field: String, _ request: String, as caller: Caller = .owner) throws
+            -> String
+        {
+            let answer = try APIClient.value(of: send(request, as: caller))
             return try #require(answer[field]?.string)
         }
 
@@ -246,7 +303,7 @@ import Testing
             let filled = values.reduce(request) { $0.replacing("{\($1.key)}", with: $1.value) }
             let words = filled.split(separator: " ", maxSplits: 2).map(String.init)
             var headers = ["Content-Type: application/json"]
-            if caller == .visitor { headers.append("Cairn-Link: \(values["code"] ?? "")") }
+            if caller == .guest { headers.append("Cairn-Link: \(values["code"] ?? "")") }
             return try (clients[caller] ?? nobody).send(
                 words[0], words[1], words.count > 2 ? .bytes(Array("\(words[2])\n".utf8)) : .none,
                 headers)
