@@ -220,11 +220,10 @@ let package = Package(
         support(
             "Scenarios", at: "Simulation/Scenarios",
             uses: [
-                "Backup", "Cluster", "Control", "ControlModel", "Crypto", "Drive", "DriveModel",
-                "Files", "Histories", "Identity", "Journal", "JSON", "KeyValue", "Raft",
-                "Replication",
-                "Requests", "Schema", "Scripts", "Storage", "StorageMachines", "VirtualWorld",
-                "World",
+                "Accounts", "Backup", "Cluster", "Control", "ControlModel", "Crypto", "Drive",
+                "DriveModel", "Files", "Histories", "Identity", "Journal", "JSON", "KeyValue",
+                "Raft", "Replication", "Requests", "Schema", "Scripts", "Storage",
+                "StorageMachines", "VirtualWorld", "World",
             ], excluding: ["Regressions"]),
         support("Scripts", at: "Simulation/Scripts"),
         support(

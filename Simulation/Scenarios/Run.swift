@@ -76,10 +76,14 @@ package struct Run {
             cluster.files.map { files in
                 workers.map { SimulatedFileUser($0, cluster: cluster, files) }
             } ?? []
+        let accountUsers: [any SimulatedCaller] =
+            cluster.credentials.map { ledger in
+                (1...4).map { SimulatedAccountUser($0, cluster: cluster, ledger) }
+            } ?? []
         users =
             (plan.hasDrives && !plan.hasFiles
                 ? workers.map { DriveWorkload($0, of: plan, cluster: cluster) } : [])
-            + (plan.hasMoves ? [ControlGroupWorkload(plan, cluster: cluster)] : [])
+            + (plan.hasMoves ? [ControlGroupWorkload(plan, cluster: cluster)] : []) + accountUsers
         auditor = SimulatedClient(auditing: cluster, keyCount: plan.keyCount)
     }
 
@@ -132,6 +136,7 @@ package struct Run {
             report.faults["access through a share"] = files.access.allowedCount
             report.faults["access refused"] = files.access.refusedCount
         }
+        report.faults.merge(cluster.credentials?.counts ?? [:], uniquingKeysWith: +)
         report.faults["restart"] = cluster.restartCount
         report.faults["clean stop"] = cluster.stopCount
         report.faults["state given up"] = cluster.damagedCount

@@ -54,6 +54,7 @@ final class SimulatedCluster: @unchecked Sendable {
     private var version = releases.new.max
     let hasDrives: Bool
     private(set) var files: SimulatedStorageNodes?
+    private(set) var credentials: CredentialLedger?
     /// Present if the nodes manage their groups themselves.
     private(set) var memberships: MembershipChecker?
 
@@ -175,6 +176,7 @@ final class SimulatedCluster: @unchecked Sendable {
         if plan.isSelfManaged { groups[StateMachineFactory.map] = founders }
         if plan.isSelfManaged { memberships = MembershipChecker(self) }
         let founding = groups.mapValues { membership(of: $0) }
+        if plan.hasAccounts { credentials = CredentialLedger() }
         if plan.hasFiles { files = SimulatedStorageNodes(plan, simulator, network, record.shards) }
         for node in founders {
             node.founds = founding.filter { $0.value[node.id] != nil }
@@ -184,6 +186,7 @@ final class SimulatedCluster: @unchecked Sendable {
                 (node.host, node.tasks) = (nil, nil)
                 record.ended(node.id)
                 files?.ended(node.id)
+                credentials?.gateways[node.id.rawValue] = nil
                 if nodes.allSatisfy({ !$0.machine.isUp }) {
                     record.coverage.note(.allDownAtOnce)
                 }
@@ -311,6 +314,12 @@ final class SimulatedCluster: @unchecked Sendable {
                         host.assumeIsolated { $0.observer = watch }
                         node.host = host
                         begin(on: node, host, slots)
+                        if let credentials, let slots {
+                            let world = process.world(on: network)
+                            credentials.gateways[node.id.rawValue] = host.assumeIsolated {
+                                AccountGateway(on: $0, process, slots: slots, world: world)
+                            }
+                        }
                         if let files, let slots {
                             let world = process.world(on: network)
                             let gateway = host.assumeIsolated {

@@ -123,6 +123,13 @@ final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
             case .initCluster, .addShard, .setShardState, .setShardMembers, .removeShard,
                 .planMoves, .splitShard, .advanceMove, .abortMove:
                 continue
+            // The ledger of credentials has to know of every change to an account.
+            case .createAccount, .updateAccount, .setAccountStatus, .changeAccount, .setPassword,
+                .setSecondFactor, .revokeSessions, .createAccountToken, .revokeAccountToken,
+                .recordLogin:
+                if cluster.credentials != nil { continue }
+                return body
+            case .putSetting where cluster.credentials != nil: continue
             // A low limit would keep other moves waiting until the end of the run.
             case .putSetting(let put) where put.name == "slot.max-concurrent-moves": continue
             case .putSetting(let put) where put.name == Setting.replicaCount.name: continue

@@ -12,6 +12,7 @@ internal import World
 ///     moves true                      and slots move between them
 ///     self-managed true               and the nodes manage their groups themselves
 ///     files true                      callers work on files, with storage nodes
+///     accounts true                   users log in, and credentials are revoked
 ///     keys 1
 ///     value-bytes 400                 the minimum size of a value
 ///     leases                          leaders serve reads under leases
@@ -43,6 +44,7 @@ extension Plan {
         add("moves", \.hasMoves)
         add("self-managed", \.isSelfManaged)
         add("files", \.hasFiles)
+        add("accounts", \.hasAccounts)
         add("keys", \.keyCount)
         add("value-bytes", \.valueByteCount)
         if usesLeases { lines.append("leases") }
@@ -109,6 +111,7 @@ extension Plan {
         case "drives": hasDrives = try argument { Bool($0) }
         case "moves": hasMoves = try argument { Bool($0) }
         case "self-managed": isSelfManaged = try argument { Bool($0) }
+        case "accounts": hasAccounts = try argument { Bool($0) }
         case "files": hasFiles = try argument { Bool($0) }
         case "keys": keyCount = try count(1...1000)
         case "value-bytes": valueByteCount = try count(0...400)

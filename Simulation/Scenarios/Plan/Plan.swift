@@ -24,6 +24,8 @@ package struct Plan: Equatable, Sendable {
     package var isSelfManaged = false
     /// Callers upload and read files, and there are storage nodes with their own faults.
     package var hasFiles = false
+    /// In addition to `hasMoves`: users log in and manage credentials through each node.
+    package var hasAccounts = false
     /// The number of keys in each group.
     package var keyCount = 3
     /// The minimum size of a value. Large values cause early log compaction, and snapshots of many

@@ -29,6 +29,7 @@ package enum Scenario: String, CaseIterable, Sendable {
     case upgrades
     case files
     case traps
+    case accounts
 
     package var summary: String {
         switch self {
@@ -66,6 +67,8 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .upgrades:
             "Nodes of an older release are upgraded one by one, with a share of all other troubles."
         case .traps: "Entries crash the state machine, and the operator skips them; machines crash."
+        case .accounts:
+            "People log in while their tokens and passwords are revoked, with all other troubles."
         case .swarm: "Some of everything, differently with each seed."
         }
     }
@@ -74,7 +77,7 @@ package enum Scenario: String, CaseIterable, Sendable {
     private var isMixed: Bool {
         self == .swarm || self == .groups || self == .members || self == .quorum
             || self == .drives || self == .moves || self == .reconcilers || self == .backups
-            || self == .upgrades || self == .files
+            || self == .upgrades || self == .files || self == .accounts
     }
 
     private var mayUseLeases: Bool {
@@ -82,7 +85,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .crashes, .network, .members, .witnesses, .snapshots, .crowd, .leases, .swarm:
             true
         case .calm, .disks, .rot, .liars, .full, .wipes, .rollbacks, .groups, .quorum, .setbacks,
-            .idle, .drives, .moves, .reconcilers, .backups, .upgrades, .files, .traps:
+            .idle, .drives, .moves, .reconcilers, .backups, .upgrades, .files, .traps, .accounts:
             false
         }
     }
@@ -126,6 +129,13 @@ package enum Scenario: String, CaseIterable, Sendable {
             plan.hasMoves = true
             plan.groupCount = Int.random(in: 2...3, using: &random)
         }
+        if self == .accounts {
+            plan.hasDrives = true
+            plan.hasMoves = true
+            plan.hasAccounts = true
+            plan.groupCount = 2
+            plan.clients = [100, 100]
+        }
         if self == .setbacks {
             plan.hasDrives = true
             plan.hasFiles = seed % 3 == 0
@@ -165,7 +175,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             var loss = Fault(at: .seconds(3), .lose)
             loss.amount = Int.random(in: 0...999, using: &random)
             plan.faults.append(loss)
-        } else if self != .reconcilers, self != .files, draws(.members) {
+        } else if self != .reconcilers, self != .files, self != .accounts, draws(.members) {
             plan.spareCount = 2
             let interval = random.duration(in: .milliseconds(300)...(.seconds(3)))
             plan.add([.reshape, .reshape, .transfer, .stop], every: interval, &random)
