@@ -18,7 +18,7 @@ struct RemoteFile: Sendable {
     /// Nil if the file was uploaded in chunks by a client that stated no checksum.
     let checksum: Digest?
     /// The permission bits as the API writes them.
-    let modeText: String?
+    let mode: UInt32?
 
     /// Reads a file object of the API.
     init(_ json: JSONValue) throws {
@@ -44,7 +44,7 @@ struct RemoteFile: Sendable {
             let etag = json["etag"]?.string, etag.utf8.allSatisfy({ (33...126).contains($0) }),
             hex == nil || checksum != nil
         else { throw APIClient.Refused.malformed }
-        modeText = json["mode"]?.string
+        mode = json["mode"]?.string.flatMap { UInt32($0, radix: 8) }
         self.id = id
         self.version = version
         self.byteCount = byteCount

@@ -263,7 +263,7 @@ extension Transfers {
             else { return (file, .differs) }
             current = read.status
         }
-        guard current.modified == existing.modified, current.modeText == existing.modeText else {
+        guard current.modified == existing.modified, current.permissions == existing.mode else {
             var file = file
             file.status = current
             return (file, .attributesDiffer)
