@@ -300,6 +300,12 @@ let package = Package(
         tests(of: "Crypto", uses: ["COpenSSL", "World"]),
         tests(
             of: "Drive", uses: ["CommandSequences", "DriveModel", "KeyValue", "RocksDB", "Schema"]),
+        tests(
+            of: "Files",
+            uses: [
+                "Accounts", "Cluster", "Control", "ControlModel", "Identity", "Journal", "KeyValue",
+                "Raft", "Replication", "Requests", "Schema", "Storage", "VirtualWorld", "World",
+            ]),
         tests(of: "Histories"),
         tests(of: "HTTP", uses: ["COpenSSL", "Platform", "World"]),
         tests(
