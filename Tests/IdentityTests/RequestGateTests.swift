@@ -14,6 +14,7 @@ import World
         let admission: Admission
         let gate: RequestGate
         let lane: any Lane
+        private let busyUntil = Mutex(Instant(nanoseconds: 0))
         let counts = Mutex<[ClientID: Int]>([:])
 
         init(on lane: any Lane) {
@@ -46,10 +47,21 @@ import World
             }
         }
 
+        /// Takes this much time on a thread that serves all requests in order.
+        func compute(for time: Duration) async {
+            let now = lane.clock.now()
+            let end = busyUntil.withLock { end in
+                end = max(end, now) + time
+                return end
+            }
+            await lane.sleep(end - now)
+        }
+
         func request(of client: ClientID, _ work: () async throws -> Void) async throws {
             let ticket = try await gate.open(for: client)
             defer { ticket.close() }
             try await ticket.beginWork()
+            await compute(for: .microseconds(10))
             try await ticket.confirm(client)
             try await RequestTicket.$current.withValue(ticket) { try await work() }
         }
@@ -84,6 +96,30 @@ import World
             }
             #expect(counts[Self.bob, default: 0] > 90, "\(counts)")
             #expect(expected.contains(counts[Self.anna, default: 0]), "\(counts)")
+        }
+    }
+
+    @Test func `a few expensive requests at a time don't slow down a light client much`() {
+        func count(against parallelCount: Int) -> Int {
+            run { bench in
+                bench.repeating(1, as: Self.bob) {
+                    try await bench.request(of: Self.bob) {
+                        await bench.compute(for: .microseconds(500))
+                    }
+                    // The round trip to the client.
+                    await bench.lane.sleep(.microseconds(100))
+                }
+                bench.repeating(parallelCount, as: Self.anna) {
+                    try await bench.request(of: Self.anna) {
+                        await bench.compute(for: .milliseconds(5))
+                    }
+                }
+            }[Self.bob, default: 0]
+        }
+        let quiet = count(against: 0)
+        for parallelCount in [4, 16] {
+            let busy = count(against: parallelCount)
+            #expect(2 * busy > quiet, "\(parallelCount): \(busy) of \(quiet)")
         }
     }
 

@@ -83,6 +83,8 @@ struct FairQueue<Waiter: Sendable>: Sendable {
         return finished
     }
 
+    func held(by client: ClientID) -> Int { heldBy[client, default: 0] }
+
     func waitingCount(of client: ClientID) -> Int { queues[client]?.count ?? 0 }
 
     private func isWithinShare(_ amount: Int, of client: ClientID) -> Bool {

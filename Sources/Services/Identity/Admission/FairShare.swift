@@ -85,6 +85,8 @@ package final class FairShare: Sendable {
         }
     }
 
+    func held(by client: ClientID) -> Int { state.withLock { $0.held(by: client) } }
+
     func waitingCount(of client: ClientID) -> Int {
         state.withLock { $0.waitingCount(of: client) }
     }

@@ -11,8 +11,9 @@ internal import World
 ///    delay the users who are logged in there.
 /// 3. A client that is alone may use all of its slots. While others are active it gets an eighth,
 ///    because their requests queue behind its requests on the cluster's threads.
-/// 4. If a client floods the gateway while others are active, its slots rest after each request.
-///    The rest grows with the request's duration, so that expensive requests gain nothing.
+/// 4. While others are active, a client's slots rest after each request in two cases: the client
+///    floods the gateway, or it sends requests in parallel while the node is congested. The rest
+///    grows with the request's duration, so that expensive requests gain nothing.
 /// 5. A client that keeps being refused gets its refusals late, which limits their rate.
 package final class RequestGate: Sendable {
     private struct State {
@@ -23,14 +24,18 @@ package final class RequestGate: Sendable {
         var latest: (client: ClientID, time: Instant)?
         /// The last activity of any client other than `latest`.
         var previous: Instant?
+        /// The number of each client's requests that have a slot or wait for one.
+        var demand: [ClientID: Int] = [:]
+        var congestion = CongestionGauge()
     }
 
     /// The time for which a client counts as active after a request.
     private static let activeTime = Duration.milliseconds(500)
     /// More waiting requests than this are a flood. Clients of Cairn send far fewer at a time.
     private static let backlogMax = 32
-    private static let restFactorMax = 30
-    private static let restMax = Duration.seconds(1)
+    private static let restMax = Duration.seconds(10)
+    /// A rest is reconsidered this often, so that it ends soon after its reason.
+    private static let restStep = Duration.milliseconds(100)
     /// Refusals are prompt for a burst of 100, and then for 50 a second.
     private static let refusalInterval = Duration.milliseconds(20)
     private static let refusalBurst = 100
@@ -93,33 +98,73 @@ package final class RequestGate: Sendable {
     func takeSlot(for client: ClientID) async throws -> Slot {
         let requests = admission.requests
         let amount = areOthersActive(than: client) ? min(8, requests.limits.perClient) : 1
-        let lease = try await requests.acquire(amount, for: client)
-        return Slot(lease: lease, began: lane.clock.now())
+        changeDemand(of: client, by: 1)
+        do {
+            let lease = try await requests.acquire(amount, for: client)
+            return Slot(lease: lease, began: lane.clock.now())
+        } catch {
+            changeDemand(of: client, by: -1)
+            throw error
+        }
     }
 
     /// Frees the slot, after its rest if it needs one (invariant 4).
     func release(_ slot: Slot, of client: ClientID) {
-        let excess = admission.requests.waitingCount(of: client) - Self.backlogMax
-        guard excess > 0, areOthersActive(than: client) else { return slot.lease.release() }
-        let factor = min(1 + excess / 4, Self.restFactorMax)
-        let rest = min((lane.clock.now() - slot.began) * factor, Self.restMax)
-        Task(executorPreference: lane) { [lane] in
-            await lane.sleep(rest)
+        let isParallel = changeDemand(of: client, by: -1) > 0
+        let ended = lane.clock.now()
+        let work = ended - slot.began
+        guard isParallel, rest(of: client, after: work) > .zero else { return slot.lease.release() }
+        Task(executorPreference: lane) { [self] in
+            while case let left = rest(of: client, after: work) - (lane.clock.now() - ended),
+                left > .zero
+            {
+                await lane.sleep(min(left, Self.restStep))
+            }
             slot.lease.release()
         }
     }
 
-    func noteActivity(of client: ClientID) {
+    private func rest(of client: ClientID, after work: Duration) -> Duration {
+        guard areOthersActive(than: client) else { return .zero }
+        let excess = admission.requests.waitingCount(of: client) - Self.backlogMax
+        let forFlood = work * min((excess + 3) / 4, CongestionGauge.pressureMax)
+        let congestion = state.withLock { $0.congestion }
+        // Requests that take no longer than a few probes never rest for congestion.
+        let forCongestion =
+            (work - congestion.baseline * 4) * congestion.pressure(at: lane.clock.now())
+        return min(max(forFlood, forCongestion), Self.restMax)
+    }
+
+    /// Notes that a request is authenticated. It has had its slot since `began`.
+    func noteActivity(of client: ClientID, since began: Instant?) {
         let now = lane.clock.now()
+        // A busy client's requests queue behind its own. A light one may have a long poll besides.
+        let isLight = admission.openRequests.held(by: client) <= 2
         state.withLock { state in
             if let latest = state.latest, latest.client != client { state.previous = latest.time }
             state.latest = (client, now)
+            if let began, case .account = client, isLight {
+                state.congestion.add(probe: now - began, at: now)
+            }
+        }
+    }
+
+    /// Returns the new demand.
+    @discardableResult private func changeDemand(of client: ClientID, by change: Int) -> Int {
+        state.withLock { state in
+            let demand = state.demand[client, default: 0] + change
+            state.demand[client] = demand == 0 ? nil : demand
+            return demand
         }
     }
 
     private func areOthersActive(than client: ClientID) -> Bool {
-        let time = state.withLock { $0.latest?.client == client ? $0.previous : $0.latest?.time }
-        return time.map { lane.clock.now() - $0 < Self.activeTime } ?? false
+        let now = lane.clock.now()
+        return state.withLock { state in
+            if state.demand.count > (state.demand[client] == nil ? 0 : 1) { return true }
+            let time = state.latest?.client == client ? state.previous : state.latest?.time
+            return time.map { now - $0 < Self.activeTime } ?? false
+        }
     }
 }
 
@@ -159,7 +204,7 @@ package final class RequestTicket: Sendable {
 
     /// Charges the request to its real client, once authentication has found out who that is.
     package func confirm(_ client: ClientID) async throws {
-        gate.noteActivity(of: client)
+        gate.noteActivity(of: client, since: state.withLock { $0.slot?.began })
         guard client != self.client else { return }
         endWork()
         let open = try await gate.open(for: client).state.withLock { $0.open }
