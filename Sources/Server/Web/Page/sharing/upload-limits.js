@@ -15,7 +15,11 @@ export function uploadLimitFields() {
             step: "any",
         }),
         field("Number of files (optional)", { name: "fileCount", type: "number", min: 1 }),
-        h("p.hint", {}, "By default, a link accepts 10,000 files and half your storage, up to 10 GB."),
+        h(
+            "p.hint",
+            {},
+            "By default, a link accepts 10,000 files and half your storage, up to 10 GB.",
+        ),
     );
 }
 
