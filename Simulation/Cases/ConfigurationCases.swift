@@ -8,7 +8,7 @@ struct ConfigurationCases {
     /// For each member, the first entry it would be sent. Shows when its progress was created, and
     /// that promotion and demotion keep it.
     private var nextIndexes: [NodeID: Int] = [:]
-    /// Commands so far; stands for the leader's last index.
+    /// The number of commands so far, which stands in for the leader's last log index.
     private var commandCount = 0
 
     mutating func answer(_ command: Command) throws(CaseError) -> String {

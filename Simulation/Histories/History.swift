@@ -10,7 +10,8 @@ struct History {
         let answeredAt: UInt64?
         /// The value before the operation; nil if any will do.
         var required: Int?
-        /// A value that was not there before the operation: a compare-and-set failed.
+        /// A value that the register did not hold before the operation. Set for a failed
+        /// compare-and-set.
         var excluded: Int?
         /// The value after the operation; nil if the value is unchanged.
         var written: Int?

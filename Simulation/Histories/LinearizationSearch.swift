@@ -76,7 +76,9 @@ struct LinearizationSearch {
                     continue
                 }
                 appendReaders()
-                if isRelaxed, pendingReaderCounts[value] == 0 {  // Rule 3: the order is final.
+                // Rule 3: no pending operation requires the current value, so the order so far is
+                // final.
+                if isRelaxed, pendingReaderCounts[value] == 0 {
                     order.removeAll(keepingCapacity: true)
                     tried.removeAll(keepingCapacity: true)
                 }
@@ -123,7 +125,8 @@ struct LinearizationSearch {
         let overwritten = value
         append(call)
         value = written
-        // An append in the wrong position can be the last one that could write a required text.
+        // A text append that is ordered too early may leave no way to produce a text that a pending
+        // read requires.
         if let lost = ([overwritten] + operation.successors.values.sorted()).first(where: isLost) {
             if orderedCount > farthest.orderedCount {
                 farthest = (orderedCount, lastReaders[lost])

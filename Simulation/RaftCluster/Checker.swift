@@ -298,7 +298,8 @@ package struct Checker: Sendable {
                 refused[proposal.first] = answer.id
             }
         case .appended(let index, let term):
-            guard let proposal = proposals[answer.id] else { return nil }  // a membership change
+            // Membership changes aren't recorded as proposals.
+            guard let proposal = proposals[answer.id] else { return nil }
             guard let entry = entries[EntryID(index: index, term: term)],
                 entry.payload == .command(proposal.first)
             else { return "(9) \(answer.id) is not at \(index)/\(term)" }

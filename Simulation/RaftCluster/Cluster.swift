@@ -223,7 +223,8 @@ package struct Cluster: Sendable {
     }
 
     private mutating func install(_ description: SnapshotDescription, _ place: Int) {
-        if description.byteCount == 0 {  // a witness: all it needs is the description
+        // An empty snapshot is for a witness, which needs only the log position.
+        if description.byteCount == 0 {
             members[place].state = AppliedState(base: description.base)
         } else {
             guard let incoming = members[place].store.incoming, incoming.id == description.id,
@@ -346,7 +347,8 @@ package struct Cluster: Sendable {
 
     private mutating func noteRepair(_ place: Int) {
         if members[place].store.loss.through > .zero, members[place].replica?.abstains == false {
-            members[place].store.loss = LostLogEntries()  // the lost entries are restored
+            // The replica votes again, so it has recovered its lost entries.
+            members[place].store.loss = LostLogEntries()
         }
     }
 

@@ -4,7 +4,8 @@ package import Raft
 package struct Store: Hashable, Sendable {
     package var incarnation: Incarnation
     package private(set) var hardState = HardState()
-    /// The term of the last write. The promised term and vote may be newer.
+    /// The Raft term in the last complete write. A newer term may have been stored without its
+    /// entries.
     private var termWritten = Term.zero
     package private(set) var base: LogBase
     /// The entries after `base`.

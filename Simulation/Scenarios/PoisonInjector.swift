@@ -104,7 +104,8 @@ final class PoisonInjector: @unchecked Sendable {
         simulator.schedule(after: .zero) { [cluster, downtime] in
             if node.machine.process === process { cluster.kill(node, for: downtime) }
         }
-        // The rest of the job comes after the end of the process, and so has not happened.
+        // Simulate the crash: advance time past the end of the process, so that the rest of this
+        // job has no effect.
         simulator.spend(.milliseconds(1))
         throw StoreError(.failed, "simulated: a trap")
     }

@@ -116,7 +116,8 @@ final class SimulatedClient: @unchecked Sendable {
         valueByteCount = 0
         mayExpire = true
         random = cluster.simulator.draws(for: name)
-        // With many groups, there is no time for losses.
+        // The auditor's network loses no requests, because retries would take too long with many
+        // groups.
         requests = RequestTransport(for: name, in: cluster, lossProbability: 0)
     }
 
@@ -201,7 +202,7 @@ final class SimulatedClient: @unchecked Sendable {
             command.number, numberHighest[command.session] ?? 0)
     }
 
-    /// Runs beside the caller's other requests. The answer is ignored.
+    /// Renews the caller's session in the background, and ignores the answer.
     private func renewSession(with group: UInt64) {
         guard let command, command.group == group, let nodes = cluster.groups[group] else { return }
         nodes.randomElement(using: &random)?.host?.enter { [requests] in
@@ -317,7 +318,7 @@ final class SimulatedClient: @unchecked Sendable {
         }
     }
 
-    /// A few more than a session remembers.
+    /// How many answered requests are kept for repeating: a few more than a session remembers.
     private static let doneCountMax = Int(Sessions.windowCount) + 16
 
     /// Adds the unanswered operation to the history.

@@ -87,7 +87,8 @@ extension SimulatedCluster {
                     copy.isBlackout
                     ? host.lastSavedSequence(from: copy.node.id)
                     : host.lastReportedSequence(from: copy.node.id)
-                // One batch may have been on its way when the copy was made.
+                // Count only journal batches that are certainly newer than the disk copy. One batch
+                // may have been in progress during the copy.
                 if let sequence = copy.sequence, heard > sequence + 1 { copy.heardCount += 1 }
             }
         }
@@ -110,7 +111,7 @@ extension SimulatedCluster {
         let incarnation: Incarnation
         let disk: VirtualDisk.Image
         let device: InMemoryDisk.Image
-        /// The last batch of the journal, or a later one.
+        /// An upper bound on the sequence number of the last journal batch in the disk copy.
         var sequence: UInt64?
         var heardCount = 0
         let isBlackout: Bool

@@ -16,7 +16,7 @@ final class SimulatedCluster: @unchecked Sendable {
     let network: VirtualNetwork
     let founders: [Node]
     let nodes: [Node]
-    /// The groups, and the nodes that callers ask: present and recent members.
+    /// For each group, the nodes that callers send requests to: its present and recent members.
     private(set) var groups: [UInt64: [Node]] = [:]
     /// The groups that were removed.
     private(set) var removedGroups: [UInt64] = []

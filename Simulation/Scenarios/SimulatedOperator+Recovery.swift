@@ -63,7 +63,8 @@ extension SimulatedOperator {
     /// Waits for a moment at which no data is at risk. If the cluster never becomes idle, no nodes
     /// are lost.
     private func wait(_ loss: QuorumLoss, until deadline: Instant) {
-        // Check this first, or an entry could be committed after the statuses were taken.
+        // Check for waiting callers before collecting statuses, or an entry could be committed in
+        // between.
         let wasQuiet = cluster.callersWaiting == 0
         loss.statuses = [:]
         for node in loss.lost + loss.left {

@@ -149,7 +149,8 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
         // Invariant 6: no disk has leaked records.
         flaw = flaw ?? machines.leak()
         machines.stopMaintenance()
-        simulator.run(for: .seconds(5))  // the last answers of shards
+        // Let the shards' last answers arrive.
+        simulator.run(for: .seconds(5))
         simulator.end()
     }
 

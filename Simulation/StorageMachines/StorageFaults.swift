@@ -119,7 +119,7 @@ package final class StorageFaults: @unchecked Sendable {
             machine.disk.settings.byteCountMax = 0
         case 10 where machines.lost.count < Self.lostCountMax && machines.machine(victim) != nil:
             counts["storage node lost", default: 0] += 1
-            simulator.note("storage node \(victim) is lost for good")
+            simulator.note("storage node \(victim) is lost permanently")
             noteDamage()
             isToBeVerified = false
             machines.lose(victim)

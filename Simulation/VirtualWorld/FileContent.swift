@@ -169,7 +169,7 @@ final class FileContent {
         guard bit / 8 < bytes.count else { return }
         bytes[bit / 8] ^= 1 << UInt8(bit % 8)
         let sector = bit / 8 / Self.sectorSize
-        // The flip is on the disk itself: whichever version is kept, it is there.
+        // Mark the sector as clean, so that the flipped bit survives a power cut.
         dirty[sector] = nil
     }
 

@@ -277,7 +277,7 @@ internal import World
             try await end()
             return false
         }
-        // Writes taper off from here on, so stop counting gaps.
+        // The load stops now, so pauses between writes no longer count as outages.
         progress.count(false)
         await load.end()
         files?.end()

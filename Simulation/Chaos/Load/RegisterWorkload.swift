@@ -117,8 +117,8 @@ actor RegisterWorkload {
                 keys.append(KeyHistory("register_\(keys.count + 1000)"))
                 let key = keys.count - 1
                 await perform(.write(0), on: key, client, &process)
-                // Use the key only now: before its first removal, its value isn't the 0 that
-                // histories assume.
+                // Callers use a key only after its first removal. Histories assume that a key
+                // starts out missing.
                 makingCount -= 1
                 if keys[key].isMade { inUse.append(key) } else { await pause() }
                 continue

@@ -29,15 +29,17 @@ final class CredentialLedger: @unchecked Sendable {
 
         let kind: Kind
         let secret: String
-        /// The credential with which this one was obtained.
+        /// The credential that was presented to obtain this credential.
         let source: Credential?
-        /// For a token that nobody has tried to revoke: the account's count of revocations, if none
-        /// was pending at its creation.
+        /// The account's number of bulk revocations when the token was created. Nil if one was
+        /// pending then, or if a user has tried to revoke the token.
         var validAtCount: Int?
         private var isRevokedItself = false
-        /// An administrator has replaced this password. That ends all that was obtained with it.
+        /// Whether an administrator has reset this password, which revokes all credentials obtained
+        /// with it.
         private var isReset = false
-        /// The session that has replaced this password. It is the only one that outlives it.
+        /// The session that changed this password. All other credentials obtained with the password
+        /// are revoked.
         private weak var replacedBy: Credential?
 
         init(_ kind: Kind, _ secret: String, from source: Credential? = nil) {
@@ -46,7 +48,8 @@ final class CredentialLedger: @unchecked Sendable {
             self.source = source
         }
 
-        /// Also holds for a credential that was created while its source was being revoked.
+        /// A credential also counts as revoked if it was created while its source credential was
+        /// being revoked.
         var isRevoked: Bool {
             if kind == .session, let keeper = source?.replacedBy, keeper !== self { return true }
             return isRevokedItself
@@ -65,8 +68,8 @@ final class CredentialLedger: @unchecked Sendable {
     var gateways: [UInt64: AccountGateway] = [:]
     var accounts: [Account] = []
     var administratorToken: String?
-    /// A value that one gateway has sealed, and that all others must open.
+    /// A value that one gateway has encrypted, and that all other gateways must be able to decrypt.
     var sealed: [UInt8]?
-    /// How often each thing happened, for the report.
+    /// The number of events of each kind, for the run's report.
     var counts: [String: Int] = [:]
 }

@@ -22,7 +22,7 @@ final class SimulatedAccountUser: SimulatedCaller, @unchecked Sendable {
     var isStopping = false
     private(set) var answeredCount = 0
     private(set) var flaw: String?
-    /// The user gives up on a request after `patience`, so this never counts.
+    /// Always zero: this user abandons slow requests, so its waits aren't checked.
     let longestWait = Duration.zero
     private let cluster: SimulatedCluster
     private let ledger: CredentialLedger
@@ -253,7 +253,7 @@ final class SimulatedAccountUser: SimulatedCaller, @unchecked Sendable {
         -> Caller
     {
         if let caller = try await admit(token, authenticator) { return caller }
-        // Another user has set the administrator's password late.
+        // Another simulated user's late request has changed the administrator's password.
         ledger.administratorToken = nil
         throw CancellationError()
     }

@@ -145,7 +145,7 @@ final class BackupChecker: @unchecked Sendable {
 
     private func copyChunks(for manifest: BackupManifest, _ attempt: Attempt) throws {
         guard let files = cluster.files else {
-            // The files of this run have no bytes.
+            // This run stores no file contents, so record all chunks as absent.
             var manifest = manifest
             try attempt.archive.note(
                 absent: attempt.archive.chunks(of: manifest).sorted(), in: &manifest)

@@ -3,7 +3,7 @@ package import VirtualWorld
 /// States that runs should reach occasionally, over all seeds. The list in the code is the order of
 /// the report.
 package enum CoveragePoint: Int, CaseIterable, Sendable {
-    // Elections
+    // Events of leader elections.
     case election
     case electionInJoint
     case electionRepeated
@@ -19,7 +19,7 @@ package enum CoveragePoint: Int, CaseIterable, Sendable {
     case transferDone
     case transferFailed
     case transferUnderLoad
-    // Logs
+    // Events of log replication.
     case truncation
     case membershipTruncated
     case appendRejected
@@ -30,7 +30,7 @@ package enum CoveragePoint: Int, CaseIterable, Sendable {
     case logReadToApply
     case journalFull
     case promisedAhead
-    // Snapshots
+    // Events of snapshot transfers.
     case snapshotBuilt
     case snapshotOffered
     case snapshotPulledFromFollower
@@ -42,12 +42,12 @@ package enum CoveragePoint: Int, CaseIterable, Sendable {
     case snapshotInstalled
     case snapshotOverLongerLog
     case snapshotOntoDamagedLog
-    // Membership
+    // Events of membership changes.
     case jointCommitted
     case promotion
     case distrust
     case rebuildNeeded
-    // Requests
+    // Events of client requests.
     case readAtLeader
     case readAtFollower
     case readByLease
@@ -64,10 +64,10 @@ package enum CoveragePoint: Int, CaseIterable, Sendable {
     case answerFromSession
     case answerForgotten
     case commandTraced
-    // Idle groups
+    // Events of idle groups.
     case quiesced
     case woke
-    // Starts, damage and repair
+    // Events of node starts, disk damage and repair.
     case journalTailTorn
     case journalSectorsDamaged
     case journalBatchLost

@@ -34,7 +34,7 @@ final class SharedCheckerState: @unchecked Sendable {
         if self.flaw == nil { self.flaw = flaw }
     }
 
-    /// The group continues from its state at that index.
+    /// Rolls the checkers' records of a group back to a log index, from which the group continues.
     func setBack(_ group: UInt64, to index: LogIndex) {
         ledger.setBack(group, to: index)
         shards.setBack(group, to: index.rawValue)

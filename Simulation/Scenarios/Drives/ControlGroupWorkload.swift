@@ -58,7 +58,8 @@ final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
             ? [.set(Setting.replicaCount.name, UInt64(MembershipChecker.voterCountMax))] : []
         var initial = InitialClusterState.initial
         if plan.isSelfManaged {
-            // Otherwise the node would report it before the cluster has an administrator.
+            // Register the node with its real incarnation and version. Otherwise the node would
+            // report them before the cluster has an administrator.
             initial.node.incarnation = cluster.nodes[0].incarnation.rawValue
             initial.node.versionMax = MembershipChecker.versions.upperBound
         }
@@ -130,11 +131,12 @@ final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
                 if cluster.credentials != nil { continue }
                 return body
             case .putSetting where cluster.credentials != nil: continue
-            // A low limit would keep other moves waiting until the end of the run.
+            // Don't lower the limit on concurrent slot moves: moves would wait until the end of the
+            // run.
             case .putSetting(let put) where put.name == "slot.max-concurrent-moves": continue
             case .putSetting(let put) where put.name == Setting.replicaCount.name: continue
             case .resetSetting where cluster.memberships != nil: continue
-            // `MembershipChecker` changes the nodes that exist.
+            // Skip commands that change nodes, because `MembershipChecker` sends those.
             case .registerNode, .updateNode, .reportNode, .setNodeState, .forgetNode,
                 .addCertificate, .removeCertificate, .createToken, .revokeToken, .putZone,
                 .removeZone, .raiseVersion, .beginPlacement, .confirmPartitions,

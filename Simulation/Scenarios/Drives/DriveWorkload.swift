@@ -14,7 +14,8 @@ internal import World
 final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
     private enum Action: CustomStringConvertible {
         case command(GroupClient.Target, DriveCommand, [UInt8])
-        /// `unlike` is the known answer, if the query waits for a different one.
+        /// A query of a drive. With `unlike`, the query waits until its answer differs from those
+        /// bytes.
         case query(DriveQuery, unlike: [UInt8]? = nil)
         case table(SlotsQuery)
         case references(UInt64, ReferencesQuery)
@@ -53,7 +54,8 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
     private var group: UInt64 = 0
     private var operationCount = 0
     private var calledAt: UInt64 = 0
-    /// The last step that callers knew to be done when the current attempt began.
+    /// The sequence number of the last acknowledged command when the current attempt began. The
+    /// answer must not be older.
     private var knownStep: UInt64 = 0
     private let hasMoves: Bool
     private var survey: ReferenceCheckRun?

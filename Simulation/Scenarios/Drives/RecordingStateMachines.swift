@@ -54,7 +54,8 @@ struct RecordingStateMachines: StateMachine {
         }
         let answer = try machines.apply(bytes[...], index: index, time: time, to: &state)
         if case .transaction(let transaction) = command.body, !transaction.onlyReservesSpace {
-            // Gateways repeat a request in another group, and after they have created the drive.
+            // A command that is refused for a moved slot or a missing drive doesn't count as
+            // executed, because gateways retry it.
             let refused = decoded(DriveAnswer.self, answer)?.refused
             let isDone = refused?.isAboutSlot != true && refused?.code != .noDrive
             record.note(record.ledger.executed(bytes, at: index, isDone: isDone))

@@ -58,10 +58,10 @@ final class ShardChecker: @unchecked Sendable {
     private var slots: [UInt64: [UInt32: SlotRow]] = [:]
     /// The latest steps of slot moves that each group has executed.
     private var steps: [UInt64: [DriveCommandBody]] = [:]
-    /// The logs of groups that may be set back.
+    /// The logs of groups that the scenario may roll back to an earlier state.
     private var history: [UInt64: [Entry]] = [:]
     private let maySetBack: Bool
-    /// The latest time of any group, and its value at the last setback.
+    /// The latest time of any group, and that time when a group was last rolled back.
     private var timeLatest: UInt64 = 0
     private var timeSetBack: UInt64 = 0
     private(set) var flaw: String?
@@ -79,8 +79,8 @@ final class ShardChecker: @unchecked Sendable {
         var limits = Self.lowLimits
         // Long slot copies overlap with more changes, and short copies leave time for more moves.
         limits.exportedRowCount = plan.seed % 2 == 0 ? 3 : 12
-        // With the other seeds something expires every second, and that sweep also collects deleted
-        // data. Here a deletion has to trigger its own sweep.
+        // For a third of the seeds, expiry takes longer than the run, so a deletion has to trigger
+        // its own cleanup. With other seeds, frequent expiries trigger cleanups anyway.
         if plan.seed % 3 == 0 {
             limits.uploadTime = Self.hour
             limits.trashTime = Self.hour
@@ -88,7 +88,8 @@ final class ShardChecker: @unchecked Sendable {
             limits.versionAgeMax = Self.hour
         }
         if plan.hasFiles {
-            // The sum of these times is less than the storage nodes' `condemnedTime`.
+            // These two limits together must be less than the storage nodes' delay between marking
+            // and deleting a chunk (`condemnedTime`).
             limits.checkTimeMax = 3 * Self.second
             limits.clockSkewMax = Self.second
         }
@@ -179,7 +180,7 @@ final class ShardChecker: @unchecked Sendable {
             drive = delivery.drive
             let saidAt = saidAt[delivery.source]?[drive] ?? []
             let place = Int(delivery.sequence) - 1
-            // After a setback, a drive reuses sequence numbers for other deliveries.
+            // After a rollback, a drive reuses sequence numbers for other messages to other drives.
             if timeSetBack == 0, saidAt.indices ~= place, time < saidAt[place] {
                 note(
                     "at \(time), drive \(drive) hears what drive \(delivery.source) says at "
@@ -236,7 +237,7 @@ final class ShardChecker: @unchecked Sendable {
         if past[drive]?.count ?? 0 > Self.pastCountMax { past[drive]?.removeFirst() }
     }
 
-    /// The group continues from its state at that index; other groups are not affected.
+    /// Rolls the model of one group back to a log index, from which the group continues.
     func setBack(_ group: UInt64, to index: UInt64) {
         let kept = history.removeValue(forKey: group)?.prefix { $0.index <= index } ?? []
         (indexes[group], executed[group], slots[group]) = (nil, nil, nil)
@@ -317,8 +318,8 @@ final class ShardChecker: @unchecked Sendable {
                 return DriveAnswer(refused: DriveError(code: code))
             }
         case .clear(let clear):
-            // The other drive has the delivery by now, unless it was set back, and later ones still
-            // wait.
+            // A message may leave the outbox only after the target drive has it, unless a group was
+            // rolled back.
             let heard = models[clear.target]?.heard ?? unmade[clear.target]?.heard
             if clear.target != drive, timeSetBack == 0,
                 heard?[clear.drive]?.sequence ?? 0 < clear.sequence
@@ -363,7 +364,7 @@ final class ShardChecker: @unchecked Sendable {
         where state.model.agrees(with: answer, to: query) {
             return
         }
-        // Nothing was done yet, as far as callers knew.
+        // "No such drive" is a valid answer if no command had been acknowledged before the query.
         if step == 0, isNoDrive(answer) { return }
         note("\(query) got \(answer), which was right at no time since step \(step)")
     }

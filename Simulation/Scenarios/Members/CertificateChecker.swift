@@ -36,7 +36,8 @@ final class CertificateChecker {
                 renewal: CertificateRenewalScheduler(Self.sign(by: node)), life: node.life)
         defer { holders[node.id] = holder }
         if holder.life != node.life {
-            // The node has restarted, and knows only its certificate.
+            // The node has restarted, so it has its certificate but has forgotten its renewal
+            // schedule.
             holder = CertificateHolder(
                 renewal: CertificateRenewalScheduler(holder.renewal.age), life: node.life)
         }

@@ -208,7 +208,8 @@ final class MembershipChecker: @unchecked Sendable {
     func draw(_ model: Model) -> ControlCommandBody? {
         let gone = dead.filter { model.nodes[$0]?.state == .active }.sorted()
         guard cluster.healedAt == nil else {
-            // Without a replacement, this node keeps others from leaving.
+            // Drain a dead node first. While it has no replacement, it keeps other nodes from
+            // leaving.
             return gone.first.map { .state($0, .draining) }
         }
         strike(model)

@@ -5,7 +5,8 @@ struct NodeDowntimeTracker {
     private var awaySince: [UInt64: Instant] = [:]
     private var steadySince: [UInt64: Instant] = [:]
 
-    /// A short absence ends before a node counts as lost, and before a silent connection times out.
+    /// The limit for a short absence. Within it, the node doesn't count as lost and its connections
+    /// don't time out.
     private static let shortDuration: Duration = .seconds(2)
     /// An absence is remembered for longer than any change takes that it may have started.
     private static let memory: Duration = .seconds(10)

@@ -98,14 +98,15 @@ final class NodeRegistryClient: @unchecked Sendable {
         } catch { return .failure(error) }
     }
 
-    /// `before` lists the nodes at the start of the attempt.
+    /// Checks the answer to a request. `before` is the node table at the start of the attempt.
     private func take(_ result: Result<Answer, any Error>, _ before: [UInt64: ClusterNodeRow]) {
         guard let request, let after = model?.nodes else { return }
         let code =
             if case .failure(let error as ControlError) = result { error.code } else {
                 ControlErrorCode?.none
             }
-        // The outcome is unknown, or another attempt came between. The timer repeats the request.
+        // Ignore an unknown outcome, or a conflict with another attempt. The timer repeats the
+        // request.
         if case .failure(is Schema.Failure) = result { return }
         if code == .tooManyCertificates { return }
         let (isRight, name): (Bool, String)

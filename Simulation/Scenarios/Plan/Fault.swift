@@ -196,7 +196,8 @@ package struct Fault: Equatable, Sendable {
     func carryOut(on cluster: SimulatedCluster) {
         let network = cluster.network
         let named = nodes.filter { $0 <= cluster.nodes.count }.map { cluster.nodes[$0 - 1] }
-        guard named.count == nodes.count else { return }  // the plan no longer has these nodes
+        // Skip the fault if the plan was shrunk and no longer has its nodes.
+        guard named.count == nodes.count else { return }
         switch kind {
         case .crash: cluster.crash(named[0], for: duration)
         case .relapse:

@@ -42,18 +42,18 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .disks: "Disks stall and syncs fail."
         case .rot: "What lies on the disks of a minority goes bad, seen or unseen; machines crash."
         case .liars: "The disks of a minority lose, misdirect and forget what they said was done."
-        case .full: "Disks have no room, one, some or all of them, while machines crash."
+        case .full: "One, some or all disks are full, while machines crash."
         case .wipes: "Machines of a minority come back with empty disks, while others crash."
         case .rollbacks:
             "The disks of one node go back in time, alone or while all are down; links are cut."
         case .groups: "Groups are founded and removed, with a share of all other troubles."
         case .members: "Members join, leave and hand over, with a share of all other troubles."
-        case .quorum: "Most members of all groups are lost for good, or for long."
+        case .quorum: "Most members of all groups are lost permanently, or for a long time."
         case .setbacks:
             "Shards lose most members, and what only these had, while people share or save files."
         case .witnesses: "One member has no data; machines lose power, and nodes are cut off."
         case .idle:
-            "Callers fall silent, and then states go bad, and disks have no room for a while."
+            "Callers fall silent, and then states go bad, and disks are full for a while."
         case .drives: "Many people work on the drives of a few shards, with all other troubles."
         case .moves:
             "Drives move between shards while people work on them, with all other troubles."
@@ -115,7 +115,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             plan.groupCount = plan.hasMoves ? 3 : Int.random(in: 1...2, using: &random)
             plan.add([.kill], every: .seconds(4), &random)
             if seed % 3 == 0 { plan.add([.backup], every: .seconds(4), &random) }
-            // Gateways without replicas, which forward all requests.
+            // For half of the seeds, add gateways without replicas, which forward all requests.
             if !plan.hasMoves, seed % 2 == 0 { plan.spareCount = 2 }
         }
         if self == .backups {
@@ -156,19 +156,20 @@ package enum Scenario: String, CaseIterable, Sendable {
             plan.isSelfManaged = true
             plan.nodeCount = 1
             plan.spareCount = Int.random(in: 4...7, using: &random)
-            // Nodes need a few seconds each.
+            // Lengthen the run, because each change to a node takes a few seconds.
             plan.healAt = .seconds(24)
             plan.stopAt = .seconds(34)
             plan.endAt = .seconds(60)
         }
-        // A newly founded group holds a map.
+        // Runs with drives found no new groups, because a new group would hold a key-value map.
         if self != .quorum, !plan.hasDrives, draws(.groups) {
             plan.spareCount = 2
             let interval = random.duration(in: .milliseconds(300)...(.seconds(3)))
             plan.add([.found, .found, .remove], every: interval, &random)
         }
         if self == .quorum {
-            // No other operator changes happen meanwhile.
+            // Add spare nodes to replace lost members. The operator makes no other changes in this
+            // scenario.
             plan.spareCount = 2
             plan.groupCount = Int.random(in: 1...3, using: &random)
             if random.chance(0.3) { plan.nodeCount = 5 }
@@ -223,7 +224,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             if random.chance(0.25) { plan.add([.slow, .freeze], every: .seconds(3), &random) }
             if random.chance(0.2) {
                 plan.add([.leap], every: .seconds(2), &random)
-                // A single leaping clock must have no effect.
+                // Sometimes let only one node's clock jump ahead, which must have no effect.
                 if random.chance(0.5) { plan.keepFirstLeaper() }
             }
         }
@@ -399,7 +400,7 @@ extension Plan {
     /// repair itself without requests.
     private mutating func addSilence(_ random: inout SeededGenerator) {
         groupCount = Int.random(in: 1...4, using: &random)
-        // A single member has no peer that could wake it.
+        // Sometimes run a single node, whose idle groups have no peer that could wake them.
         if random.chance(0.3) { nodeCount = 1 }
         var pause = Fault(at: .seconds(5), .pause)
         pause.duration =

@@ -38,7 +38,7 @@ package enum Base64URL {
 
 /// Standard Base64, with or without padding (RFC 4648, section 4).
 package enum Base64 {
-    /// With padding.
+    /// Encodes bytes as standard Base64, with padding.
     package static func encode(_ bytes: [UInt8]) -> String {
         let letters = Base64URL.encode(bytes).map { $0 == "-" ? "+" : $0 == "_" ? "/" : $0 }
         return String(letters) + String(repeating: "=", count: (4 - letters.count % 4) % 4)

@@ -170,7 +170,8 @@ package final class InMemoryDisk: Sendable {
 
     /// Marks writes as durable if a flush that completed by `time` covers them.
     private static func settle(_ state: inout State, at time: UInt64) {
-        // Flushes of several lanes may overlap.
+        // Flushes on different threads may overlap, so take the latest start of all completed
+        // flushes.
         let beganAt = state.flushes.filter { $0.endedAt <= time }.map(\.beganAt).max()
         guard let beganAt else { return }
         state.flushes.removeAll { $0.endedAt <= time }

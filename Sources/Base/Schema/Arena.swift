@@ -85,7 +85,8 @@ extension Arena {
                 unsafe Unmanaged<Arena>.fromOpaque(arena.unsafelyUnwrapped)
                     ._withUnsafeGuaranteedRef { unsafe $0.take(byteCount) }
             },
-            free: { _, _ in },  // `reset` frees everything at once
+            // Single allocations aren't freed, because `reset` frees the whole arena.
+            free: { _, _ in },
             allocator_data: Unmanaged.passUnretained(self).toOpaque())
         return unsafe bytes.withUnsafeBytes { bytes in
             let start = unsafe bytes.baseAddress?.assumingMemoryBound(to: UInt8.self)

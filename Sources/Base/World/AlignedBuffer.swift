@@ -12,7 +12,7 @@ internal import Synchronization
     package let capacity: Int
     /// The number of filled bytes, counted from the start.
     package private(set) var byteCount = 0
-    /// Bytes at the end that don't count as free: see `withCapacityLimit`.
+    /// The number of bytes at the end of the buffer that `withCapacityLimit` currently hides.
     private var byteCountWithheld = 0
     private let pool: BufferPool?
 

@@ -79,7 +79,7 @@ extension WallTime {
         let dayOfYear = (153 * (month > 2 ? month - 3 : month + 9) + 2) / 5 + day - 1
         let dayOfEra = yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear
         let days = era * 146_097 + dayOfEra - 719_468
-        // A day that its month doesn't have would become one of the next month.
+        // Reject a day that the month doesn't have, such as February 30.
         guard Self.date(ofDay: days).2 == day else { return nil }
         let seconds = days * 86_400 + hour * 3600 + minute * 60 + second - offset
         // 64-bit nanoseconds overflow in the year 2262.

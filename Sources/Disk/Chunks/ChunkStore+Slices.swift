@@ -61,11 +61,14 @@ extension ChunkStore {
     package func writeSlice() throws(ChunkError) -> SlicedWriteOutcome {
         guard var write = sliced.take() else { return .givenUp }
         guard let volume = current, volume.number == write.place.volume, !write.isOvertaken else {
-            try discard(write.place)  // Rule 2: abandon the write.
+            // Rule 2: abandon the write if its volume was closed, or another write has stored the
+            // chunk.
+            try discard(write.place)
             return .givenUp
         }
         let isLast = write.offset == write.record.byteCount
-        let offset = isLast ? 0 : write.offset  // Rule 3: header last.
+        // Rule 3: the block with the record's header is written last.
+        let offset = isLast ? 0 : write.offset
         let slice = AlignedBuffer(
             capacity: isLast ? RecordHeader.blockByteCount : settings.sliceByteCount)
         write.offset += write.record.withBytes { slice.append($0.extracting(offset...)) }

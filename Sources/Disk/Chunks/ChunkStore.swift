@@ -77,7 +77,7 @@ package final class ChunkStore {
         self.settings = settings
         self.index = ChunkIndex(index)
         try recover()
-        // Without this, a machine in a crash loop would scan more at each start.
+        // Checkpoint after recovery, or a machine in a crash loop would scan more at each start.
         try checkpoint()
     }
 
@@ -163,7 +163,8 @@ package final class ChunkStore {
                 volume: volume.number, block: volume.position.blockCount, byteCount: 0)
             var changes = ChunkIndex.Changes()
             for removal in part { note(&changes, removal) }
-            changes.holes = part.map(\.place)  // Invariant 6: list pending holes.
+            // Invariant 6: the index lists each freed location until its hole is durable.
+            changes.holes = part.map(\.place)
             // The removal is durable after this. By invariant 3, recovery can safely punch the same
             // holes again.
             try finish([RemovalRecord.make(of: part, at: place)], changes)
@@ -409,7 +410,7 @@ package final class ChunkStore {
     func punch(_ place: ChunkLocation) throws(ChunkError) {
         do throws(FileError) {
             let file = try open(place.volume)
-            // Recovery cuts holes off the end of a volume.
+            // Skip a location past the end of the file, which crash recovery has already truncated.
             guard try place.range.lowerBound < file.byteCount() else { return }
             try file.punchHole(place.range)
             punched.insert(place)

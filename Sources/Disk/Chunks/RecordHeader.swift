@@ -25,7 +25,8 @@ struct RecordHeader: Equatable {
 
     static let byteCount = 72
     static let blockByteCount = AlignedBuffer.alignment
-    private static let magic: UInt64 = 0x6B68_636E_7269_6163  // "cairnchk"
+    /// The ASCII bytes "cairnchk", read as a little-endian number.
+    private static let magic: UInt64 = 0x6B68_636E_7269_6163
 
     var kind: Kind
     var place: ChunkLocation

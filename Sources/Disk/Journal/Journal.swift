@@ -101,7 +101,8 @@ package final class Journal {
         let sectorCount = batch.finish()
         try admit(BatchValidator(batch.directory, over: catalog), entryCount: batch.entryCount)
         if batch.entryCount > 0, isReserveInUse {
-            reclaimSegments(byteCountWritten: 0)  // otherwise only successful writes free segments
+            // Try to free segments now, because otherwise only successful writes free them.
+            reclaimSegments(byteCountWritten: 0)
             if isReserveInUse { throw full }
         }
         try makeSpace(for: sectorCount, holdsEntries: batch.entryCount > 0)
@@ -135,7 +136,8 @@ package final class Journal {
     }
 
     private func checkpointByteCountMax(for preview: BatchValidator, entryCount: Int) -> Int {
-        // New groups get the strictest limit, unless the batch removes at least as much as it adds.
+        // A batch that creates groups gets the lowest checkpoint size limit, unless it doesn't grow
+        // the checkpoint.
         if preview.createsGroups && preview.checkpointByteCount > 0 {
             return settings.checkpointByteCountMax
         }

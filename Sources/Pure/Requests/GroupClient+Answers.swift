@@ -11,7 +11,7 @@ extension GroupClient {
         _ answer: ClientAnswerBody, to ticket: UInt64, into effects: inout Effects
     ) {
         let caller = ticket >> Self.attemptBits
-        // An answer to an earlier attempt says nothing about this one.
+        // Ignore an answer to an earlier attempt of the request.
         guard let pending = requests[caller], pending.sentAt != nil,
             Self.ticket(caller, pending.attemptCount) == ticket
         else { return }
@@ -81,7 +81,8 @@ extension GroupClient {
         _ refusal: DriveError, to drive: UInt64, for caller: UInt64, into effects: inout Effects
     ) {
         guard let pending = requests[caller] else { return }
-        // Whatever happened to earlier attempts, nothing was done under this number.
+        // No attempt under this sequence number had an effect, so the command can take a new
+        // number.
         groups[pending.group]?.end(pending.command)
         requests[caller]?.command = CommandID(session: 0, number: 0)
         requests[caller]?.mayBeDone = false
@@ -99,7 +100,7 @@ extension GroupClient {
     /// Extracts a refusal that says that the drive's slot is frozen or elsewhere; nil if the shard
     /// serves the drive.
     private func slotRefusal(in answer: [UInt8], isCommand: Bool) -> DriveError? {
-        // Such a refusal is short, so don't spend time on decoding long answers.
+        // A "slot has moved" refusal is short, so don't spend time on decoding long answers.
         guard answer.count <= 64 else { return nil }
         var refusal: DriveError?
         if isCommand {

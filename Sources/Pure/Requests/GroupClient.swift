@@ -55,7 +55,7 @@ package struct GroupClient: Sendable {
     package enum Target: Hashable, Sendable {
         case group(UInt64)
         case drive(UInt64)
-        /// Whichever node receives the request.
+        /// The request is for whichever node receives it, not for a group.
         case node
     }
 
@@ -63,7 +63,7 @@ package struct GroupClient: Sendable {
         case command([UInt8], trace: RequestTrace? = nil)
         /// A linearizable read.
         case read([UInt8], wait: ClientWait? = nil)
-        /// Any other request. It must be safe to repeat.
+        /// A request that is neither a command nor a read. It must be safe to repeat.
         case other(ClientRequestBody)
     }
 

@@ -68,7 +68,7 @@ struct GroupQueue: Sendable {
         /// When the failures began at the current node.
         var since: Duration
         var until: Duration
-        /// The number of requests to send at `until`.
+        /// The number of requests to send when the backoff ends.
         var sendCount = 1
         var tryCount = 0
     }

@@ -24,8 +24,8 @@ package struct SlotMap: Sendable {
     }
 
     package mutating func take(_ answer: SlotsAnswer) {
-        // After `learn`, only a whole table is accepted, because changes can't correct learned
-        // slots.
+        // Once a refusal has updated a slot (`learn`), accept only a whole slot table. A list of
+        // changes couldn't correct that slot.
         guard answer.epoch >= epoch, epoch > 0 || !answer.runs.isEmpty else { return }
         let table = answer.runs.flatMap {
             Array(repeating: $0.shard, count: Int(min($0.slotCount, HashSlots.count)))

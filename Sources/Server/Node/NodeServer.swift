@@ -244,7 +244,8 @@ package final class NodeServer: Sendable {
         await maintenance.end()
         await storage.stop()
         native.stop()
-        try? await replicas.stop()  // `whenFailed` has already reported the error
+        // Ignore an error here, because `whenFailed` has already reported it.
+        try? await replicas.stop()
         spans?.end()
     }
 }

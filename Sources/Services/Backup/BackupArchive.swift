@@ -49,7 +49,8 @@ package struct BackupArchive: Sendable {
             do throws(BackupError) { backups.append((name, try manifest(name))) } catch {
                 switch error {
                 case .damaged: damaged.append(name)
-                case .noBackup: continue  // removed meanwhile
+                // Skip a backup that another process has removed since the listing.
+                case .noBackup: continue
                 default: throw error
                 }
             }

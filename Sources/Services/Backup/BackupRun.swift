@@ -124,7 +124,7 @@ package struct BackupRun: Sendable {
         var record: BackupGroup?
         var blocks: [BackupBlock] = []
         var digest = StateDigest()
-        /// Whether the record's last entry is known to be in the group's log.
+        /// Whether the last entry in the previous backup is known to still be in the group's log.
         var isJoined = false
         /// The number of consecutive answers without log entries.
         var emptyCount = 0
@@ -179,7 +179,8 @@ package struct BackupRun: Sendable {
         for record in previous.groups {
             parts[record.group] = Part(record: record, isStateDone: true)
         }
-        // A removed group is in no later log, but earlier moments need it.
+        // Take a full backup if the set of groups has changed: earlier points in time still need a
+        // removed group.
         if let other = Set(groups).symmetricDifference(parts.keys).min() {
             throw .needsStates(group: other)
         }
@@ -227,19 +228,22 @@ package struct BackupRun: Sendable {
             parts[group]?.time = mark.time
             let times = parts.values.compactMap(\.time)
             guard times.count == parts.count, let latest = times.max() else { return }
-            cut = latest  // Invariant 1: the cut is the latest time of all first marks.
+            // Invariant 1: the backup's point in time is the latest of the timestamps that the
+            // groups have just logged.
+            cut = latest
             phase = .fencing
             effects.asks += groups.map { .mark(group: $0, after: cut + 1) }
         case .fencing:
-            // Ignores a late answer to the first mark.
+            // Ignore a late answer to the first of the backup's two timestamp entries.
             guard mark.time > cut, parts[group]?.markIndex == nil else { return }
-            // Invariant 6: all pieces are from one epoch. Here the log has lost entries that it had
-            // before the mark.
+            // Invariant 6: a backup must not span a recovery of the group. Here the log has lost
+            // entries since the backup began.
             guard let through = parts[group]?.record?.through, mark.index > through else {
                 return end(
                     isLogOnly ? .needsStates(group: group) : .logChanged(group: group), &effects)
             }
-            parts[group]?.markIndex = mark.index  // Invariant 2: the second mark ends the log.
+            // Invariant 2: the second timestamp entry ends the group's log in the backup.
+            parts[group]?.markIndex = mark.index
             guard parts.values.allSatisfy({ $0.markIndex != nil }) else { return }
             phase = .counting
             effects.asks.append(.groups)
@@ -288,7 +292,8 @@ package struct BackupRun: Sendable {
         part.emptyCount = 0
         var entries = log.entries[...]
         if !part.isJoined {
-            // A node that was rolled back may have reached the same index again, in the same term.
+            // Compare checksums too: a node that was rolled back may have reached the same index
+            // again, in the same term.
             let isSame = record.throughSum.map { $0 == Self.fixedSum(of: first.payload) } ?? true
             guard first.term == record.throughTerm, isSame else {
                 return end(.needsStates(group: group), &effects)
@@ -296,7 +301,8 @@ package struct BackupRun: Sendable {
             part.isJoined = true
             entries.removeFirst()
         } else if Term(first.term).epoch != Term(record.throughTerm).epoch {
-            return end(.logChanged(group: group), &effects)  // Invariant 6: a single epoch.
+            // Invariant 6: a backup must not span a recovery of the group, which changes the epoch.
+            return end(.logChanged(group: group), &effects)
         }
         if let newest = entries.last {
             let blob = encoded(

@@ -56,7 +56,8 @@ package struct ScanOptions: Sendable {
             unsafe rocksdb_readoptions_set_iterate_upper_bound(
                 options, bounds.baseAddress?.advanced(by: lower.byteCount), upper.byteCount)
         }
-        // Without either of these, a family with prefixes may skip keys across them.
+        // Request total order or a prefix scan explicitly. With neither, RocksDB may skip keys
+        // between prefixes.
         unsafe rocksdb_readoptions_set_total_order_seek(options, scan.isWithinPrefix ? 0 : 1)
         unsafe rocksdb_readoptions_set_prefix_same_as_start(options, scan.isWithinPrefix ? 1 : 0)
         unsafe rocksdb_readoptions_set_fill_cache(options, scan.fillsCache ? 1 : 0)

@@ -185,7 +185,8 @@ final class ClusterConnection: ControlClient {
                     + "from each node's local data."
             )
         } catch ClientError.timedOut where timeout > .seconds(3) {
-            return (self, nil)  // only slow: the next request gets the full timeout
+            // The cluster may only be slow, so the next request gets the full timeout.
+            return (self, nil)
         }
     }
 

@@ -250,7 +250,7 @@ struct UserCommands {
             ]))
     }
 
-    /// Nil if no node has announced its web address yet.
+    /// The address of the cluster's web page. Nil if no node has announced one yet.
     private func pageAddress() async throws -> String? {
         if let page = settings[Self.page] {
             return page.hasSuffix("/") ? String(page.dropLast()) : page

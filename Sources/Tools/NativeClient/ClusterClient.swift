@@ -168,7 +168,7 @@ package actor ClusterClient {
     private var now: Duration { loop.clock.now() - Instant(nanoseconds: 0) }
 
     private func step(_ input: GroupClient.Input) {
-        // Ending a connection leads to another step.
+        // Move the effects out first, because closing a connection calls this method again.
         var effects = GroupClient.Effects()
         swap(&effects, &self.effects)
         requests.step(input, at: now, into: &effects)
@@ -247,7 +247,7 @@ package actor ClusterClient {
             place = addresses.firstIndex(of: runner.endpoint) ?? place
             endRace()
             step(.linked(node: 0))
-        // Another node may be more up to date.
+        // Keep trying other nodes after this refusal, because they may be more up to date.
         case .failure(.refused(let failure)) where failure.remedy != .none: lose(runner, failure)
         case .failure(let error): fail(error, isFinal: true)
         }

@@ -150,7 +150,9 @@ package struct ValidityPeriod: Hashable, Sendable {
         var critical: Int32 = 0
         let extensionValue = unsafe X509_get_ext_d2i(handle, NID_subject_alt_name, &critical, nil)
         guard let extensionValue = unsafe extensionValue else {
-            guard critical == -1 else {  // -1: absent; otherwise undecodable or duplicated
+            // OpenSSL reports -1 for an absent extension. Other values mean an undecodable or
+            // duplicated one.
+            guard critical == -1 else {
                 throw .malformed(what: "certificate", reason: "its alternative names are damaged")
             }
             return []

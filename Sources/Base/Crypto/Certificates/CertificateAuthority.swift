@@ -77,7 +77,8 @@ package final class CertificateAuthority: Sendable {
         let what = "create a certificate"
         let handle = try unsafe attempt(what) { unsafe X509_new() }
         unsafe self.handle = handle
-        try attempt(what) { unsafe X509_set_version(handle, 2) }  // counted from 0: version 3
+        // X.509 versions are counted from 0, so 2 means version 3.
+        try attempt(what) { unsafe X509_set_version(handle, 2) }
         try unsafe UnsignedCertificate.setSerial(handle)
         try attempt(what) {
             unsafe ASN1_TIME_set(X509_getm_notBefore(handle), validity.from.seconds) == nil ? 0 : 1
@@ -94,7 +95,8 @@ package final class CertificateAuthority: Sendable {
     /// the 20 bytes of RFC 5280.
     private static func setSerial(_ handle: OpaquePointer) throws(CryptoError) {
         var serial = try Random.bytes(count: 16)
-        serial[0] = serial[0] & 0x7f | 0x40  // all serial numbers have the same length
+        // Fix the top two bits, so that all serial numbers are positive and equally long.
+        serial[0] = serial[0] & 0x7f | 0x40
         let isSet = unsafe serial.withUnsafeBufferPointer { serial in
             let number = unsafe BN_bin2bn(serial.baseAddress, Int32(serial.count), nil)
             defer { unsafe BN_free(number) }

@@ -31,7 +31,8 @@ internal import COpenSSL
         do {
             let name = try DistinguishedName(commonName: commonName)
             try attempt("create a certificate request") {
-                unsafe X509_REQ_set_version(request, 0)  // PKCS#10 has only this version
+                // PKCS#10 has only version 0.
+                unsafe X509_REQ_set_version(request, 0)
                     & X509_REQ_set_subject_name(request, name.handle)
                     & X509_REQ_set_pubkey(request, key.handle)
             }

@@ -134,7 +134,8 @@ internal import COpenSSL
     ) {
         var position = 0
         while position < input.count {
-            let count = min(input.count - position, 1 << 30)  // OpenSSL counts in 32 bits
+            // Work in pieces, because OpenSSL takes 32-bit lengths.
+            let count = min(input.count - position, 1 << 30)
             var written: Int32 = 0
             let isDone = unsafe EVP_CipherUpdate(
                 context, output?.advanced(by: position).assumingMemoryBound(to: UInt8.self),

@@ -7,7 +7,8 @@ package enum Random {
         let isDone = unsafe bytes.withUnsafeMutableBytes { bytes in
             var position = 0
             while position < bytes.count {
-                let count = min(bytes.count - position, 1 << 30)  // OpenSSL counts in 32 bits
+                // Work in pieces, because OpenSSL takes 32-bit lengths.
+                let count = min(bytes.count - position, 1 << 30)
                 let target = unsafe bytes.baseAddress?.advanced(by: position)
                 guard unsafe RAND_bytes(target, Int32(count)) == 1 else { return false }
                 position += count

@@ -128,7 +128,8 @@ internal import COpenSSL
 
     package static func == (left: PublicKey, right: PublicKey) -> Bool {
         OpenSSLErrorQueue.clear()
-        defer { OpenSSLErrorQueue.clear() }  // keys of different kinds also queue an error
+        // Comparing keys of different kinds leaves an error in OpenSSL's queue.
+        defer { OpenSSLErrorQueue.clear() }
         return unsafe EVP_PKEY_eq(left.handle, right.handle) == 1
     }
 }

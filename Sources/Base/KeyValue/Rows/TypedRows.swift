@@ -55,7 +55,7 @@ extension TypedRows {
         _ body: (_ rest: ArraySlice<UInt8>, _ value: [UInt8]) throws(CommandFailure<Refusal>) ->
             Bool
     ) throws(CommandFailure<Refusal>) {
-        // A scan that finds nothing costs as much as a row.
+        // Charge one row to the read budget, even if the scan finds nothing.
         try countRead()
         var range = KeyRange(prefix: prefix)
         if let start {

@@ -27,7 +27,8 @@ package struct StoreID: Hashable, Sendable, CustomStringConvertible {
 struct SegmentHeader: Equatable {
     static let byteCount = AlignedBuffer.alignment
     static let versionKnown: UInt32 = 1
-    private static let magic: UInt64 = 0x6C6E_6A6E_7269_6163  // "cairnjnl"
+    /// The ASCII bytes "cairnjnl", read as a little-endian number.
+    private static let magic: UInt64 = 0x6C6E_6A6E_7269_6163
 
     var version = Self.versionKnown
     var store: StoreID

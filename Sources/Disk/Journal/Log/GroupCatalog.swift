@@ -71,7 +71,8 @@ struct GroupCatalog {
             update(group) { $0.truncate(from: index, &$1) }
         case .release(let group, let index) where groups[group] != nil:
             update(group) { $0.release(below: index, &$1) }
-        case .truncate, .release: break  // the group doesn't exist
+        // Ignore truncations and releases for a group that doesn't exist.
+        case .truncate, .release: break
         case .removed(let group): remove(group)
         case .entries, .restated, .group, .checkpointEnd:
             preconditionFailure("applied where the payload's offset is known")

@@ -85,7 +85,8 @@ struct GroupLog {
     func term(at index: UInt64) -> UInt64? {
         if index == baseIndex { return baseTerm }
         guard index > baseIndex, index <= lastIndex else { return nil }
-        var (low, high) = (0, runs.count)  // the run is in low..<high
+        // Binary search: the run of entries that contains the index is in `low..<high`.
+        var (low, high) = (0, runs.count)
         while high - low > 1 {
             let middle = (low + high) / 2
             if runs[middle].index <= index { low = middle } else { high = middle }

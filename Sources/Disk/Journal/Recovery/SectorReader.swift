@@ -77,7 +77,8 @@ struct SectorReader {
             }
             let taken = block.withBytes { window.append($0) }
             precondition(taken == block.byteCount, "the window is whole blocks")
-            if block.byteCountFree > 0 { break }  // the end of the file
+            // A short read means the end of the file.
+            if block.byteCountFree > 0 { break }
         }
     }
 }

@@ -26,7 +26,7 @@ struct LeaderState: Hashable, Sendable {
 
     /// Whether a membership change may be ready for its next step.
     var checksMembership = true
-    /// The log's last index at the two latest times when newcomers were measured.
+    /// The leader's last log index at the two latest checks of whether new members keep up.
     var lastBefore = LogIndex.zero
     var lastNow = LogIndex.zero
 

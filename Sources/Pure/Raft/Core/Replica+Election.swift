@@ -161,7 +161,8 @@ extension Replica {
     mutating func answerVote(
         _ request: VoteRequest, of message: Message, _ effects: inout Effects
     ) {
-        if isQuiescent { wake(&effects) }  // the sender has lost the leader, so check it too
+        // The sender has lost contact with the leader, so wake up and watch the leader too.
+        if isQuiescent { wake(&effects) }
         guard !abstains(from: request) else { return }
         func answer(_ isGranted: Bool) -> Message.Body {
             .voteAnswer(
@@ -258,7 +259,8 @@ extension Replica {
         leadership.lastNow = log.last
         trackMembers()
         appendOwn(first, &effects)
-        trackMembers()  // again, because the first entry may be a membership
+        // Update the peers again, because the leader's first entry may change the membership.
+        trackMembers()
         startHeartbeatRound(&effects)
     }
 

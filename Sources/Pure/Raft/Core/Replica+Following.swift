@@ -122,7 +122,8 @@ extension Replica {
 
     mutating func follow(_ heartbeat: Heartbeat, of message: Message, _ effects: inout Effects) {
         guard acceptLeader(message, &effects) else { return }
-        guard heartbeat.round >= leaderRound else { return }  // a later heartbeat came first
+        // Ignore a heartbeat that a later one has overtaken.
+        guard heartbeat.round >= leaderRound else { return }
         leaderRound = heartbeat.round
         commitFollowing(min(heartbeat.commit, verified))
         owesAcknowledgement = true

@@ -139,7 +139,8 @@ extension Replica {
             return member
         }
         for newcomer in target.voters.subtracting(voters) {
-            // The newcomer's probation begins.
+            // Restart the count of ticks for which the promoted member has kept up: its probation
+            // begins.
             if let position = position(of: newcomer) { peers[position].keptUpTicks = 0 }
         }
         let changes = configuration.changes(toVoters: target.voters, learners: target.learners)

@@ -136,7 +136,8 @@ extension Replica {
         if case .appended(let first, _) = outcome {
             let last = first + forwarded.count - 1
             guard last > commit else {
-                // The entry may have been handed out before this member learned its index.
+                // Answer "unknown", because the entry may have gone to the state machine before
+                // this member learned its index.
                 effects.answers.append(ProposalAnswer(id: id, outcome: .unknown))
                 return
             }

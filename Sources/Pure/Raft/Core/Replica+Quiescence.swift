@@ -35,7 +35,8 @@ extension Replica {
     mutating func followIntoQuiescence(_ heartbeat: Heartbeat, _ effects: inout Effects) {
         guard settings.quiescenceTicks > 0, heartbeat.commit == log.last, commit == log.last,
             log.durable == log.last, verified == log.last, readers.isEmpty, incoming == nil,
-            !proposals.awaitsAnswers  // forwarded proposals need ticks to time out
+            // Stay awake while proposals are forwarded, because they need ticks to time out.
+            !proposals.awaitsAnswers
         else { return }
         isQuiescent = true
         releaseBuilt(&effects)

@@ -87,7 +87,8 @@ extension Replica {
         if holdsLease { return finishRound(&effects) }
         startHeartbeatRound(&effects)
         readers.round = leadership.round
-        confirmRound(&effects)  // at once if this member is a quorum
+        // Confirm the reads at once if this member alone is a quorum.
+        confirmRound(&effects)
     }
 
     private mutating func confirmRound(_ effects: inout Effects) {

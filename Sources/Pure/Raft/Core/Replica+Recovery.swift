@@ -56,7 +56,8 @@ extension Replica {
         guard let appointment, isHardStateDurable else { return }
         self.appointment = nil
         guard appointment.term == term, role == .follower, leader == nil else { return }
-        // Its first entry is the new membership; everything before it is committed along with it.
+        // The appointed leader's first entry is the new membership. Committing it also commits all
+        // earlier entries.
         lead(with: .membership(appointment.membership), &effects)
         effects.notices.append(.recovered(appointment.report))
     }

@@ -240,7 +240,8 @@ extension Replica {
             withTermAtMost: rejection.hintTerm, upTo: rejection.hintIndex)
         let next = min(rejection.previousIndex, max(agreeing, log.base.index) + 1)
         if rejection.hintIndex < log.base.index {
-            // The logs may agree only before the base, and then only a snapshot helps.
+            // The two logs may agree only in the compacted part, and then the follower needs a
+            // snapshot.
             peers[position].probe(from: max(peer.match, rejection.hintIndex) + 1)
         } else {
             peers[position].probe(from: max(peer.match + 1, next))

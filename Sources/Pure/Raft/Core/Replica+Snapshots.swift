@@ -115,12 +115,14 @@ extension Replica {
     ) {
         guard buildingFrom != nil else { return }
         buildingFrom = nil
-        guard let byteCount else { return }  // the next offer builds it again
+        // The build has failed. The snapshot is built again when a member next needs it.
+        guard let byteCount else { return }
         guard let base = log.base(at: index), index <= applied else {
             guard index < log.base.index else {
                 return fail("a snapshot of \(index) was built, and \(applied) is applied")
             }
-            return  // the log was compacted past it meanwhile
+            // Drop the snapshot: the log was compacted past it during the build.
+            return
         }
         if let built { effects.snapshots.append(.release(built.description.id)) }
         built = BuiltSnapshot(description: SnapshotDescription(base: base, byteCount: byteCount))
@@ -255,7 +257,8 @@ extension Replica {
             self.incoming?.source = leader
             pullOrInstall(&effects)
         } else {
-            discardIncoming(&effects)  // the leader will offer another
+            // Abandon the incoming snapshot. The leader will offer another.
+            discardIncoming(&effects)
         }
     }
 

@@ -49,7 +49,8 @@ extension Replica {
         }
         guard number > writePersisted else { return }
         writePersisted = number
-        disk.probeAgeTicks = 0  // the disk has just answered
+        // A completed write shows that the disk works, just as a probe does.
+        disk.probeAgeTicks = 0
         if log.persisted(through: number) && role == .follower { owesAcknowledgement = true }
         promised(number, &effects)
     }

@@ -117,7 +117,7 @@ package struct Replica: Hashable, Sendable {
     package internal(set) var term: Term
     package internal(set) var vote: NodeID?
     var hardStateChanged = false
-    /// The log now begins after the applied state, and the next write must record that base.
+    /// Whether the next write must record that the log now begins after the applied state.
     var owesBase = false
     /// The write that made, or will make, `term` and `vote` durable.
     var hardStateWrite = WriteSequenceNumber(0)
@@ -211,7 +211,8 @@ package struct Replica: Hashable, Sendable {
 
     var loss: LostLogEntries
     var isRebuildNeeded = false
-    /// The member was a witness and has no state for that time.
+    /// Whether the member lacks the state machine's data, because it was a witness, which gets no
+    /// commands.
     var lacksState = false
     var incoming: IncomingSnapshot?
     /// The part of a snapshot that was already stored before the restart.
@@ -396,7 +397,8 @@ package struct Replica: Hashable, Sendable {
             case .acknowledge, .voteAnswer, .campaignNow:
                 // A refused pre-vote updates the term like any other answer.
                 becomeFollower(message.term, leader: nil, &effects)
-            case .voteRequest, .pullSnapshot, .missSnapshot: break  // their handlers check the term
+            // The handlers of these messages check the term themselves.
+            case .voteRequest, .pullSnapshot, .missSnapshot: break
             case .readRequest, .readAnswer, .propose, .proposalAnswer: break
             }
             return true
@@ -413,8 +415,10 @@ package struct Replica: Hashable, Sendable {
             }
             return false
         case .voteRequest, .pullSnapshot, .missSnapshot: return true
-        case .voteAnswer: return true  // from an older term; its round identifies the request
-        case .readRequest, .propose: return true  // the leader answers these in any term
+        // Accept a vote answer from an older term, because its round number identifies the request.
+        case .voteAnswer: return true
+        // The leader answers reads and proposals whatever the sender's term is.
+        case .readRequest, .propose: return true
         case .acknowledge, .campaignNow, .readAnswer, .proposalAnswer: return false
         }
     }

@@ -121,7 +121,8 @@ struct Log: Hashable, Sendable {
     /// the state.
     mutating func compact(to base: LogBase) {
         self.base = base
-        durable = max(durable, base.index)  // Invariant 1: base.index <= durable.
+        // Invariant 1: the durable index is never below the start of the log.
+        durable = max(durable, base.index)
         terms.compact(through: base.index, term: base.term)
         window.evict(through: base.index, keeping: 0)
         sizes.compact(through: base.index)
@@ -134,7 +135,8 @@ struct Log: Hashable, Sendable {
         terms = TermRuns(baseIndex: base.index, baseTerm: base.term, lastIndex: base.index)
         window.removeAll(next: base.index + 1)
         memberships = [IndexedMembership(index: base.membershipIndex, membership: base.membership)]
-        durable = base.index  // in the installed state, which a restart finds
+        // The snapshot's last entry counts as durable, because a restart finds the installed state.
+        durable = base.index
         // Invariant 3: a pending write covers no entry of the new log.
         for position in outstanding.indices { outstanding[position].last = .zero }
         sizes = LogSizeEstimator(

@@ -395,7 +395,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
         }
     }
 
-    /// Called on the host's lane.
+    /// Receives the answer to a request, on the thread of the `ReplicaHost`.
     func answered(_ ticket: UInt64, _ answer: Answer) {
         self.answer(ticket, answer.body)
     }

@@ -22,8 +22,8 @@ package import World
 /// 4. An unauthenticated request may become a command of the control group, and continues after its
 ///    connection closes. So all connections together have at most `unauthenticatedRequestCountMax` of them
 ///    pending.
-/// 5. Connections without an account get at most half of all slots, and the oldest makes room for a
-///    new one. So strangers who hold connections open can't keep administrators out.
+/// 5. Connections without an account get at most half of all slots, and a new one evicts the
+///    oldest. So unauthenticated clients that hold connections open can't keep administrators out.
 package final class NativeService: Sendable {
     static let version: UInt32 = 1
     static let waitingMax = 4096

@@ -94,7 +94,8 @@ package struct BackupExport {
             guard case .stat(let answer) = try drive.ask(.stat(query), applier) else { return }
             start = answer.info
         } catch let error as DriveError where error.code == .noDrive {
-            return  // The user has never used the drive.
+            // The account has no drive yet, so there is nothing to export.
+            return
         } catch let error as DriveError where error.code == .noItem {
             return counts.failures.append(
                 "\(name): there was no \(path) at that time; try an earlier one")

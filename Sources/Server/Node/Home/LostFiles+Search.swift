@@ -17,7 +17,8 @@ extension LostFiles {
                 do {
                     try search(root, of: drive, for: missing, applier)
                 } catch let error as DriveError where error.code == .noDrive {
-                    break  // The user has never used the drive.
+                    // The account has no drive yet, so it has no lost files.
+                    break
                 } catch let error as DriveError {
                     unsearched.append("\(drive.ownerName): \(error)")
                 }

@@ -120,12 +120,12 @@ package struct NodeRecord: Equatable, Sendable {
             store: StoreID(high: store.high, low: store.low), isFounder: isFounder, peers: peers)
         self.hasStarted = hasStarted
         self.isRemoved = isRemoved
-        // The field is absent in records from before a cluster's first version upgrade.
+        // `clusterVersion` is absent in records from before a cluster's first version upgrade.
         clusterVersion = value["clusterVersion"]?.integer.flatMap { UInt32(exactly: $0) } ?? 1
         self.clientAddresses = clientAddresses
-        // The field is absent in older records.
+        // `nodeLast` is absent in records that older releases wrote.
         if let last = value["nodeLast"]?.string.flatMap({ UInt64($0) }) { nodeLast = NodeID(last) }
-        // The field is absent in older records.
+        // `former` is absent in records that older releases wrote.
         if case .array(let items)? = value["former"]?.content {
             for item in items {
                 guard

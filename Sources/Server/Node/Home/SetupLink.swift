@@ -11,7 +11,7 @@ internal import World
 /// temporary password that an administrator sets later never brings the link back.
 package struct SetupLink: Sendable {
     static let fileName = "setup-pending"
-    /// Stands in the file for an account without a password.
+    /// The text that `setup-pending` has in place of a hash if the account has no password.
     private static let noPassword = "none"
 
     private let folder: DataFolder
@@ -47,7 +47,8 @@ package struct SetupLink: Sendable {
         }
         let lines = [Self.line(for: found.credentials.password), Self.line(for: verifier)]
         try SmallFile.write(lines.joined(separator: "\n") + "\n", to: path)
-        // The revision protects a password that the user sets at this moment.
+        // The command names the account's revision, so it can't overwrite a password that the user
+        // sets at this moment.
         let account = found.account
         try await control.command(
             .setPassword(

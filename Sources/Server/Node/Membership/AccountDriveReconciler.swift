@@ -62,7 +62,7 @@ actor AccountDriveReconciler {
             page = try await audit(before: last.sequence)
         }
         guard let latest = changes.first else { return }
-        // The default quota may have changed.
+        // A changed setting may be the default quota, so check all accounts.
         if changes.contains(where: { [.settingSet, .settingReset].contains($0.row.kind) }) {
             try await settleAll()
         }

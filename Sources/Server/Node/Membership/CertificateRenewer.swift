@@ -49,13 +49,15 @@ actor CertificateRenewer {
         // An operator may have replaced the certificate already.
         guard plan.age.isDue(at: clock.wallTime()) else { return false }
         let request = try SigningRequest(key: certificates.key)
-        let issued = try admission.sign(request, for: node)  // Invariant 1: sign locally.
+        // Invariant 1: a node with the CA's key signs its own certificate.
+        let issued = try admission.sign(request, for: node)
         if let issued {
             certificates.certificate = issued.text
         } else {
             certificates.certificate = try await peerCalls.renew(request, at: addresses)
         }
-        _ = try TLS(certificates.credentials)  // Invariant 2: test before replacing.
+        // Invariant 2: test the new certificate before it replaces the old one.
+        _ = try TLS(certificates.credentials)
         try folder.write(certificate: certificates.certificate)
         try reload()
         plan.age = try CertificateRenewalTimes(certificate: certificates.certificate)

@@ -59,7 +59,7 @@ package final class Replicas: Sendable {
         setup.clusterVersion = record.clusterVersion
         setup.peers = record.peers
         setup.nodeLast = record.nodeLast
-        // The control group has a member on each node.
+        // Raise the member limit, because the control group has a member on each node.
         setup.settings.raft.memberCountMax = 64
         let cluster = record.cluster
         setup.peerName = { ClusterCertificateAuthority.peerName(of: $0, in: cluster) }
@@ -204,7 +204,7 @@ private final class OpenStoreHolder: Sendable {
     var figures: [String: Double] { store.withLock { $0 }?.figures() ?? [:] }
 }
 
-/// The callers that wait for an answer from the host, by ticket.
+/// The callers that wait for an answer from the `ReplicaHost`, by request number.
 private final class PendingCalls: ResponseReceiver {
     private struct State {
         var next: UInt64 = 0

@@ -106,7 +106,8 @@ package struct GroupReconciler: Sendable {
 
     package enum Input: Sendable {
         case look(View)
-        /// In this case and the next two, nil means that there was no answer.
+        /// Answers from the control group. In this case and the next two, nil means that no answer
+        /// came.
         case nodes(NodesAnswer?)
         case shards(ShardsAnswer?)
         case settings(SettingsAnswer?)
@@ -211,7 +212,8 @@ package struct GroupReconciler: Sendable {
         } else if view.replicas[StateMachineFactory.control] == nil {
             steps.append(.create(StateMachineFactory.control, isFirst: false))
         }
-        for step in steps where !underWay.contains(step) {  // Invariant 5: no duplicate steps.
+        // Invariant 5: a step that is in progress isn't started again.
+        for step in steps where !underWay.contains(step) {
             underWay.append(step)
             effects.steps.append(step)
         }
@@ -279,7 +281,8 @@ package struct GroupReconciler: Sendable {
             var node = ClusterView.Node(item)
             guard node.id != own else { return node }
             let heard = heard[node.id] ?? view.now
-            self.heard[node.id] = heard  // silence counts from the first check
+            // A node that was never heard from counts as silent since the first check.
+            self.heard[node.id] = heard
             node.isLost = view.now - heard >= lostTime
             node.isAway = node.isLost || view.now - heard >= settings.awayTime
             return node

@@ -96,7 +96,7 @@ package enum MembershipPlanner {
         var readers: NodeSet = []
         let away: NodeSet
         let behind: NodeSet
-        /// The leader, which never removes itself.
+        /// This node, which leads the group and never removes itself.
         let own: NodeID
 
         func hasMajority(of voters: NodeSet) -> Bool {

@@ -82,7 +82,8 @@ package struct NodeRegistry: Sendable {
         }
         // A node that joined a cluster recovered without this node is unknown here, not removed.
         guard number < nodeNext else { throw ControlError(code: .noNode, subject: number) }
-        return .removed  // its row was deleted, too
+        // The number was assigned once, so the node was removed and its row deleted.
+        return .removed
     }
 
     /// Records a certificate that a node has signed for itself.

@@ -53,7 +53,8 @@ package struct VoterAssignment {
     ) -> NodeSet {
         let fit = nodes.values.filter { $0.hostsGroups && $0.isFit }
         let well = NodeSet(fit.filter { !$0.isLost }.map(\.id))
-        let chosen = NodeSet(homes.intersection(well).prefix(countMax))  // Invariant 5: pins first.
+        // Invariant 5: the nodes that an operator has chosen for the group come first.
+        let chosen = NodeSet(homes.intersection(well).prefix(countMax))
         var assigned = present.intersection(well)  // Invariant 1: current voters stay.
         for node in chosen.subtracting(assigned) { take(node, &assigned, isLoad) }
         while assigned.count > countMax, let worst = worst(of: assigned, except: chosen) {

@@ -118,7 +118,8 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
     private var now: Duration { lane.clock.now() - Instant(nanoseconds: 0) }
 
     private func step(_ input: GroupClient.Input) {
-        // The host refuses some requests at once, which leads to another step.
+        // Move the effects out first: the host refuses some requests at once, which calls this
+        // method again.
         var effects = GroupClient.Effects()
         swap(&effects, &self.effects)
         requests.step(input, at: now, into: &effects)

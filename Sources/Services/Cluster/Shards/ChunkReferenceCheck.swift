@@ -13,7 +13,7 @@ package import Schema
 package struct ChunkReferenceCheck {
     package enum Input: Sendable {
         case begin
-        /// In this case and the next, nil means that there was no answer.
+        /// Answers to the queries. In this case and the next, nil means that no answer came.
         case table(SlotsAnswer?)
         case references(shard: UInt64, ReferencesAnswer?)
     }
@@ -61,7 +61,8 @@ package struct ChunkReferenceCheck {
                 areReferenced[place] = true
             }
             if waiting.isEmpty { effects.table = SlotsQuery() }
-        case .table(nil), .references: effects.outcome = .unknown  // Invariant 3: no answer.
+        // Invariant 3: if any request gets no answer, the result is unknown.
+        case .table(nil), .references: effects.outcome = .unknown
         }
     }
 

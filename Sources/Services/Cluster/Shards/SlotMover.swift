@@ -234,10 +234,10 @@ package struct SlotMover {
         case (.takeIn, .importing) where isOurs:
             works[move]?.position = slot.position
             export(move, into: &effects)
-        // The destination still has rows from an earlier move.
+        // The destination shard still has rows from an earlier move, which must be cleared first.
         case (.takeIn, .clearing): clearCopy(move, into: &effects)
         case (.freeze, .frozen) where isOurs: advance(move, to: .frozen, into: &effects)
-        // The slot may have left again in a later move.
+        // The step is also done if a later move has already taken the slot from the destination.
         case (.serve, _) where slot.state == .serving && isOurs || slot.move > move:
             self.step(move, .handOver, into: &effects)
         case (.handOver, .clearing) where isOurs: self.step(move, .clear, into: &effects)
@@ -258,7 +258,8 @@ package struct SlotMover {
         into effects: inout Effects
     ) {
         switch (work.state, slot.state) {
-        // The source has discarded the changes that one piece covered.
+        // Export again, because the source shard has discarded the changes that the last piece
+        // covered.
         case (.begun, .leaving), (.begun, .frozen), (.frozen, .frozen):
             export(move, into: &effects)
         case (_, .clearing):

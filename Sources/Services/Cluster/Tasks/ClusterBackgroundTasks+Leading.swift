@@ -20,7 +20,8 @@ extension ClusterBackgroundTasks: ReplicaHostHooks, ResponseReceiver {
         }
     }
 
-    /// The map group has no tasks, and requests would keep it awake.
+    /// Schedules a check of the group's tasks. Skips the key-value group, which has no tasks and
+    /// should stay idle.
     private func checkSoon(_ group: UInt64) {
         if group != StateMachineFactory.map { due.insert(group) }
     }
@@ -37,7 +38,8 @@ extension ClusterBackgroundTasks: ReplicaHostHooks, ResponseReceiver {
         sendDueNotifications()
         let (tick, isStopping) = host.assumeIsolated { ($0.tick, $0.isStopping) }
         guard !isStopping else { return due = [] }
-        // A busy group changes with every tick, and each check costs a few reads.
+        // Don't check on every tick: a busy group changes all the time, and each check costs a few
+        // reads.
         guard tick >= checkTick else { return }
         checkTick = tick + Self.checkTicks
         reconcile()
@@ -110,7 +112,8 @@ extension ClusterBackgroundTasks: ReplicaHostHooks, ResponseReceiver {
         case .due, .sweep: swept(group, question, bytes)
         case .deliveries:
             var found: DeliveriesAnswer?
-            // An answer from another epoch can't be attributed to a delivery series.
+            // Ignore the outbox page if the group was recovered since the request, because a
+            // recovery may reuse sequence numbers.
             if let bytes, led[group]?.epoch == epoch(of: group),
                 case .deliveries(let answer) = decoded(ShardQueryAnswer.self, bytes)?.answer
             {

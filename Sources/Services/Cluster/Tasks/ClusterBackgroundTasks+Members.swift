@@ -79,7 +79,8 @@ extension ReplicaHost {
                 membershipIndex: status.membershipIndex,
                 led: ClusterView.Group(status, reached: reached))
         }
-        // The reconciler leaves these alone: they are neither missing nor in service.
+        // Report replicas that are being created, removed or rebuilt as healthy, so that the
+        // reconciler leaves them alone.
         for group in unavailable {
             replicas[group] = GroupReconciler.View.Replica(hasLeader: true, members: [])
         }

@@ -87,7 +87,7 @@ package actor ClusterBackgroundTasks {
     var due: Set<UInt64> = []
     /// Groups to check again after a failure, and when.
     var again: [UInt64: Int] = [:]
-    /// Pending requests, by ticket.
+    /// Pending requests, by request number.
     var asked: [UInt64: PendingRequest] = [:]
     var isRefreshingSlots = false
     /// The tick at which due groups are checked next.
@@ -130,7 +130,7 @@ package actor ClusterBackgroundTasks {
         return statistics
     }
 
-    /// A new number for a ticket or a leadership.
+    /// Returns a unique number, to identify a request or a period of leadership.
     func nextNumber() -> UInt64 {
         numberLast += 1
         return numberLast

@@ -106,7 +106,7 @@ private final class PeerConnectionHandler: ConnectionHandler {
 }
 
 extension ReplicaHost {
-    /// The limit for the messages in one round. It keeps a frame well below the connection's limit.
+    /// The size limit for the Raft messages in one frame, well below the connection's limit.
     private static let byteCountRoundMax = 1 << 20
     private static let unauthenticatedCountMax = 64
 
@@ -194,7 +194,8 @@ extension ReplicaHost {
             step(group, .unreachable(node))
             if groups[group]?.core.leader == node { step(group, .wake) }
         }
-        // This fails as long as the peer is a member of a group.
+        // Forget a peer without a known address. That fails, harmlessly, while the peer is a member
+        // of a group.
         if peers[node]?.endpoint == nil { try? dropPeer(node) }
     }
 
@@ -242,7 +243,7 @@ extension ReplicaHost {
                 take(accepted.remembered, from: dialled)
                 becomeReady(dialled)
             case .round:
-                // Ignores rounds before the handshake. A correct peer never sends any.
+                // Ignore Raft messages before the handshake. A correct peer never sends any.
                 guard let (node, peer) = sender(on: link) else { return }
                 peer.heardTick = tickNow
                 let round = try coder.decode(Round.self, from: body)
@@ -364,7 +365,8 @@ extension ReplicaHost {
         peers[node]?.dialDelayTicks = 1
         if let link = peers[node]?.link {
             sendDate(on: link)
-            sendRound([], on: link)  // reports this node's status
+            // Send an empty batch of messages, whose header reports this node's status.
+            sendRound([], on: link)
         }
         hooks?.linked(node)
         // The peer may have restarted and be looking for its leaders. Waking its groups avoids
@@ -523,8 +525,8 @@ extension ReplicaHost {
                     from: message.from, to: message.to, incarnation: message.incarnation,
                     term: message.term, body: .propose(id, commands))
             }
-            // The core passes a pull on without its options, so the host keeps them during the
-            // step.
+            // Raft's snapshot request has no field for the transfer options, so the host keeps them
+            // while Raft handles the request.
             if case .snapshotPull(let pull) = wire.body { pullTerms = SnapshotPullOptions(pull) }
             step(group, .receive(message))
             pullTerms = SnapshotPullOptions()

@@ -26,7 +26,7 @@ struct ForwardedRequests {
     /// connection never drops a request.
     static let byteCountMax = 4 << 20
 
-    /// Requests in flight, by the ticket that was sent to the peer.
+    /// Requests in flight, by the request number that was sent to the peer.
     var sent: [UInt64: (request: Request, peer: NodeID, deadlineTick: Int)] = [:]
     var byteCount = 0
 }
@@ -85,7 +85,7 @@ extension ReplicaHost {
                 .refused(request.halt ?? RequestRefusal.noGroup(request.group).failure))
         }
         let ticket = nextNumber()
-        // Half of the usual time leaves the client enough to ask another peer.
+        // Wait only half of the request timeout, so that the client has time to ask another peer.
         forwarding.sent[ticket] = (request, peer, tickNow + settings.requestTicks / 2)
         forwarding.byteCount += request.body.byteCount
         send(
@@ -103,7 +103,8 @@ extension ReplicaHost {
             request.peerCountLeft -= 1
             if failure.reason == .halted { request.halt = failure }
             if failure.remedy == .askAnotherNode || failure.reason == .halted {
-                if request.peerCountLeft > 0 { return forward(request) }  // Invariant 3: next peer.
+                // Invariant 3: after a refusal, try the next peer at once.
+                if request.peerCountLeft > 0 { return forward(request) }
                 return request.whenAnswered(.refused(request.halt ?? failure))
             }
         }

@@ -29,9 +29,9 @@ struct RequestRelay {
         let client: any ResponseReceiver
     }
 
-    /// Requests sent to peers, by the ticket that was sent with them.
+    /// Requests sent to peers, by the request number that was sent with them.
     var sent: [UInt64: Request] = [:]
-    /// Requests received from peers, by this node's own ticket.
+    /// Requests received from peers, by a request number that this node assigns.
     var received: [UInt64: (node: NodeID, ticket: UInt64)] = [:]
     /// The preferred peer for each group.
     var peers: [UInt64: NodeID] = [:]

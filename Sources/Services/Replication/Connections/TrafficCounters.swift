@@ -1,6 +1,6 @@
 /// Counts a node's traffic with its peers, for metrics.
 struct TrafficCounters {
-    /// The rounds sent to peers, and the groups' messages in them.
+    /// The frames sent to peers, and the Raft messages in them.
     private(set) var sentRoundCount = 0
     private(set) var sentMessageCount = 0
     private(set) var byteCountSent = 0

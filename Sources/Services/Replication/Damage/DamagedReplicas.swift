@@ -1,6 +1,6 @@
 /// The damaged replicas of a node, and how far the repair of each has come (`ReplicaHost.fence`).
 struct DamagedReplicas {
-    /// A replica whose core was dropped, and that waits for the journal.
+    /// A damaged replica whose Raft state machine was stopped, and that waits for the journal.
     struct RetiringReplica {
         let isWiped: Bool
         /// The applier skips all further jobs of the replica.
@@ -9,9 +9,9 @@ struct DamagedReplicas {
 
     /// Replicas that are out of service because of damage.
     private(set) var fenced: Set<UInt64> = []
-    /// The number of times that a replica was fenced for repair.
+    /// The number of times that a damaged replica was taken out of service for repair.
     private(set) var repairCount = 0
-    /// Fenced replicas that wait for the journal.
+    /// Damaged replicas that are out of service and wait for the journal.
     var retiring: [UInt64: RetiringReplica] = [:]
     /// The damage of groups that have stopped applying entries, while it is unknown whether another
     /// copy exists.
@@ -25,7 +25,7 @@ struct DamagedReplicas {
 
     mutating func fence(_ group: UInt64) { fenced.insert(group) }
 
-    /// Returns whether the replica was fenced.
+    /// Returns whether the replica was out of service for repair.
     mutating func unfence(_ group: UInt64) -> Bool { fenced.remove(group) != nil }
 
     mutating func countRepair() { repairCount += 1 }

@@ -21,12 +21,12 @@ struct JournalPosition {
 
     mutating func advance(to sequence: UInt64) { self.sequence = sequence }
 
-    /// Compares the journal with a peer's mark of it. After a rollback, records the loss and
-    /// returns the sequence number at which the journal ends.
+    /// Compares the journal with the position that a peer remembers. After a rollback, records the
+    /// loss and returns the sequence number at which the journal ends.
     mutating func detectRollback(_ remembered: JournalMark) -> UInt64? {
         guard let found, remembered.incarnation == found.incarnation else { return nil }
         let own = remembered.life == found.life ? max(sequence, found.sequence) : found.sequence
-        // No journal reaches 2^47 batches, so such a mark is invalid.
+        // No journal reaches 2^47 batches, so such a position is invalid.
         guard remembered.sequence > own, remembered.sequence < 1 << 47 else { return nil }
         self.found?.sequence = remembered.sequence
         disownedThrough = remembered.sequence

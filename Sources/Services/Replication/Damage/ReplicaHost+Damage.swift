@@ -35,7 +35,9 @@ extension ReplicaHost {
         damaged.countRepair()
         if damage.isDiskFault { disk.noteDamage(at: tick) }
         tell(.fenced(group: group, damage))
-        damaged.fence(group)  // first, so that a caller that retries at once is told to wait
+        // Mark the replica as damaged before failing its requests, so that a caller that retries at
+        // once is told to wait.
+        damaged.fence(group)
         dropReplica(group)
         damaged.retiring[group] = DamagedReplicas.RetiringReplica(
             isWiped: damage.affectsState, isGivenUp: isGivenUp)
@@ -120,7 +122,8 @@ extension ReplicaHost {
         for waiter in waiters { waiter.client.answered(waiter.ticket, .unknown) }
     }
 
-    /// Step 3: starts the new core once both lanes have finished with the replica.
+    /// The last step of a repair: restarts the replica once the journal and the store are ready for
+    /// it.
     func reopen(_ group: UInt64, _ restart: InitialState) {
         guard damaged.unfence(group) else { return }
         var restart = restart

@@ -33,9 +33,8 @@ extension ReplicaHost {
         peers[node]?.life = found.map { ($0.incarnation, $0.life) }
     }
 
-    /// Records the sequence number from a peer's round. The handshake doesn't update the mark: the
-    /// mark of an earlier process must stay until the peer has received it. The peer sends no round
-    /// before that.
+    /// Records the journal position that a peer reports with its Raft messages. The handshake
+    /// doesn't update the position, because a restarted peer must first receive the old one.
     func hear(_ sequence: UInt64?, from node: NodeID) {
         guard let sequence, let life = peers[node]?.life else { return }
         if let mark = peers[node]?.mark, mark.life == life.life, mark.sequence > sequence { return }
@@ -43,7 +42,7 @@ extension ReplicaHost {
             incarnation: life.incarnation, life: life.life, sequence: sequence)
     }
 
-    /// Checks a peer's mark of this node's journal for a rollback.
+    /// Checks for a rollback, given the position of this node's journal that a peer remembers.
     func take(_ remembered: JournalMark?, from node: NodeID) {
         guard let remembered, let own = journalPosition.detectRollback(remembered) else { return }
         tell(.rolledBack(found: own, remembered: remembered.sequence, by: node))
@@ -53,7 +52,7 @@ extension ReplicaHost {
 
     // MARK: Saved marks, for a restart of the whole cluster
 
-    /// Saves the peers' journal marks when they are due and have changed. Called on every tick.
+    /// Saves the peers' journal positions when they are due and have changed. Called on every tick.
     func saveMarks() {
         guard savedMarks.startIfDue(at: tick, every: settings.markTicks) else { return }
         let marks = peers.compactMapValues(\.mark)
@@ -84,8 +83,8 @@ enum PeerJournalPositionsFile {
         try file.write(words, to: files)
     }
 
-    /// Returns no marks if the file is missing, damaged or of another version. The marks are only
-    /// an extra safeguard.
+    /// Returns no positions if the file is missing, damaged or of another version. They are only an
+    /// extra safeguard.
     static func read(from files: any FileSystem) throws(FileError) -> [NodeID: JournalMark] {
         guard case .words(let words) = try file.read(from: files) else { return [:] }
         var marks: [NodeID: JournalMark] = [:]

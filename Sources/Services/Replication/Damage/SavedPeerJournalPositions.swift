@@ -1,7 +1,7 @@
 internal import Raft
 internal import Schema
 
-/// The marks of the peers' journals as last saved to disk, and the schedule for saving them.
+/// The peers' journal positions as last saved to disk, and the schedule for saving them.
 struct SavedPeerJournalPositions {
     private var marks: [NodeID: JournalMark]
     private var isSaving = false
@@ -13,19 +13,20 @@ struct SavedPeerJournalPositions {
 
     subscript(node: NodeID) -> JournalMark? { marks[node] }
 
-    /// Returns whether it is time to look for changed marks, and if so schedules the next look.
+    /// Returns whether it is time to check for changed journal positions, and if so schedules the
+    /// next check.
     mutating func startIfDue(at tick: Int, every intervalTicks: Int) -> Bool {
         !isSaving && schedule.startIfDue(at: tick, every: intervalTicks)
     }
 
-    /// Returns false if these marks are saved already.
+    /// Starts a save. Returns false if these journal positions are saved already.
     mutating func beginSaving(_ current: [NodeID: JournalMark]) -> Bool {
         guard current != marks else { return false }
         isSaving = true
         return true
     }
 
-    /// `saved` is nil if the write has failed.
+    /// Ends a save of the journal positions. `saved` is nil if the write has failed.
     mutating func endSaving(_ saved: [NodeID: JournalMark]?) {
         isSaving = false
         if let saved { marks = saved }

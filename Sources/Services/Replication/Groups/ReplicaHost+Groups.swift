@@ -85,7 +85,8 @@ extension ReplicaHost {
 
     func done(_ task: GroupLifecycleTask, _ outcome: GroupLifecycleTask.Outcome) {
         switch (task, outcome) {
-        case (_, .tryAgain): logQueue.append(task)  // retried at the next tick
+        // The journal is full, so retry the task at the next tick.
+        case (_, .tryAgain): logQueue.append(task)
         case (.forget(let numbers, let through), .done):
             removed.forget(numbers, through: through)
             isForgettingRemoved = false

@@ -21,7 +21,9 @@ package enum Answer: Equatable, Sendable {
             case .tooManySessions: .refused(.tooManySessions(max: Sessions.countMax))
             case .malformed: .refused(.malformed)
             case .skipped: .refused(.skipped)
-            case .inconsistent: .unknown  // healthy replicas may have applied the command
+            // This replica's rows are inconsistent, but healthy replicas may have applied the
+            // command.
+            case .inconsistent: .unknown
             }
     }
 }
@@ -91,7 +93,7 @@ package enum RequestRefusal: Error, Equatable, Sendable, CustomStringConvertible
     }
 }
 
-/// Receives the answers to requests. Called on the host's lane, once for each ticket.
+/// Receives the answers to requests. Called on the host's thread, once for each request.
 package protocol ResponseReceiver: AnyObject, Sendable {
     func answered(_ ticket: UInt64, _ answer: Answer)
 }

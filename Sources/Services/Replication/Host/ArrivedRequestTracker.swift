@@ -1,5 +1,4 @@
-/// Tracks the requests that have arrived since the last round. Each group keeps the requests
-/// themselves (`Requests`).
+/// Tracks which groups have received requests since the host last processed a batch.
 struct ArrivedRequestTracker {
     private var groups: Set<UInt64> = []
     /// The total size of the new commands.

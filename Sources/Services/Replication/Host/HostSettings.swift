@@ -75,7 +75,7 @@ package struct HostSettings: Sendable {
     package var scrubByteCount = 1 << 20
     /// Ticks between two state checks. Each check reads the whole state of the next group.
     package var checkTicks = 1200
-    /// Ticks between saves of the peers' journal marks. Unchanged marks aren't saved again.
+    /// Ticks between saves of the peers' journal positions. Unchanged positions aren't saved again.
     package var markTicks = 1200
 
     package init() {

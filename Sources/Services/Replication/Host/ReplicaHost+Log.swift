@@ -115,8 +115,8 @@ extension ReplicaHost {
                 note(.durable, through: slot.ask { $0.durableIndex }, of: slot)
             }
         }
-        // Each retry on a full journal reports the same promises. They are skipped, because each
-        // step would trigger another retry.
+        // Skip terms and votes that Raft already knows are durable. A full journal reports them on
+        // each retry, and passing them on would trigger another retry.
         for (group, number) in done.left.promised
         where groups[group]?.ask({ $0.writePromised < number }) ?? false {
             step(group, .promised(number))

@@ -9,7 +9,7 @@ struct Requests {
         let deadlineTick: Int
     }
 
-    /// Commands that have arrived since the last round.
+    /// Commands that have arrived and aren't proposed yet.
     var commands: [[UInt8]] = []
     var commandWaiters: [Waiter] = []
     var readers: [PendingRead] = []
@@ -258,7 +258,8 @@ extension ReplicaHost {
                 }
                 let before = slot.requests.appended.updateValue(
                     (term, waiter), forKey: index + offset)
-                // An earlier term's entry at this index is gone, or will be.
+                // The entry that an earlier term had at this index is being replaced, so its caller
+                // gets "unknown".
                 if let before { self.answer(slot, before.waiter, .unknown) }
             }
         case .refused(let refusal):

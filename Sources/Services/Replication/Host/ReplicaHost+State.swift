@@ -123,7 +123,8 @@ extension ReplicaHost {
             guard damaged.noteInconsistency(reason, of: group) else { break }
             tell(.inconsistent(group: group, reason: reason))
         case .damaged(let group, .withheld, _):
-            // Replaying the log would fail in the same way.
+            // The log of a former witness lacks commands, so replaying it would fail again.
+            // Rebuild the replica from its peers.
             rebuild(group)
         case .damaged(let group, let damage, let isGivenUp):
             fence(group, damage, isGivenUp: isGivenUp)

@@ -7,7 +7,7 @@ package struct HostStatistics: Sendable {
     package struct Peer: Sendable {
         package let node: NodeID
         package let isConnected: Bool
-        /// Queued bytes wait for the end of the round; unsent bytes wait for the socket.
+        /// Queued bytes wait to be batched into a frame; unsent bytes wait for the socket.
         package let byteCountQueued: Int
         package let byteCountUnsent: Int
         /// The round-trip time, as measured by the kernel. Nil if there is no connection.
@@ -73,7 +73,7 @@ extension ReplicaHost {
         return statistics
     }
 
-    /// The number of times that a replica was fenced for repair.
+    /// The number of times that a damaged replica was taken out of service for repair.
     package var fencedCount: Int { damaged.repairCount }
 
     /// The number of finished checks of a group's state.
@@ -89,7 +89,7 @@ extension ReplicaHost {
 
     // MARK: Stages of commands
 
-    /// Records a command's arrival time. The clock is read once for all commands of a round.
+    /// Records a command's arrival time. The clock is read once for all commands of a batch.
     func begin(_ slot: Group) {
         guard meter != nil, slot.requests.commands.isEmpty else { return }
         slot.stopwatch.received = world.clock.now()

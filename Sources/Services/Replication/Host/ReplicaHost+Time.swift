@@ -5,7 +5,7 @@ package import World
 extension ReplicaHost {
     func timePassed() {
         guard !hasFailed else { return }
-        // This comes first, because the work below may call `endIdlePause`.
+        // Count the timer's ticks first, because the work below may call `endIdlePause`.
         ticker.fired()
         let diskStateBefore = disk.reported
         let health = checkDisk()

@@ -304,7 +304,8 @@ package actor ReplicaHost {
         slot.entryByteCount = byteCount
     }
 
-    /// Queues the effects of a step until the end of the round.
+    /// Queues the effects of a Raft step, to be carried out in one batch with those of other
+    /// groups.
     private func gather(_ group: UInt64) {
         if let violation = effects.violation {
             return fail(.brokenInvariant, "group \(group): \(violation)")

@@ -49,7 +49,8 @@ struct RemovedGroups: Sendable {
 
     mutating func remove(_ group: UInt64) { numbers.remove(group) }
 
-    /// The lower half of the numbers if there are more than `countMax`, otherwise none.
+    /// The removed groups that needn't be remembered individually: the lower half of their numbers,
+    /// if there are more than `countMax`.
     func dispensable(countMax: Int) -> [UInt64] {
         numbers.count > countMax ? Array(numbers.sorted().prefix((countMax + 1) / 2)) : []
     }

@@ -90,7 +90,8 @@ extension LogWriter {
         _ batch: Batch
     ) throws -> InitialState {
         while true {
-            batch.removeAll()  // discards leftovers of an attempt that ran out of space
+            // Discard the records of an earlier attempt that ran out of space.
+            batch.removeAll()
             var restart = InitialState(
                 id: origin.identity.node, incarnation: origin.identity.incarnation,
                 seed: origin.random.next())
@@ -142,7 +143,9 @@ extension LogWriter {
             keptBase.index > restart.applied.index,
             keptBase.index.rawValue == log.baseIndex
         {
-            restart.applied = keptBase  // a witness has no state beside its log
+            // A witness has no state machine, so the start of its log serves as its applied
+            // position.
+            restart.applied = keptBase
         }
         let applied = restart.applied
         let last = LogIndex(log.lastIndex)

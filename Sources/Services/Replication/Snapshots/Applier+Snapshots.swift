@@ -75,7 +75,8 @@ extension Applier {
                 try store.write(batch)
             }
             step.offset += SnapshotFile.blockHeaderByteCount + body.count
-            installing[number] = step  // resumes here if the store fills up
+            // Save the progress, so that the installation resumes here if the store fills up.
+            installing[number] = step
         }
         return false
     }

@@ -45,7 +45,7 @@ struct LocalSnapshotBlocks: Sendable {
         guard start == offset else { return SnapshotPullOptions() }
         guard let keyLast else { return SnapshotPullOptions(blockCountMax: 1) }
         make(after: keyLast, byteCountMax: byteCountMax, blockByteCount: blockByteCount)
-        // No blocks means that the position is past the end of the local state.
+        // Without local blocks to compare, request the rest of the snapshot in full.
         guard !blocks.isEmpty else { return SnapshotPullOptions() }
         var terms = SnapshotPullOptions(blockCountMax: 1 << min(missCount, 6))
         for block in blocks {
@@ -111,7 +111,9 @@ struct LocalSnapshotBlocks: Sendable {
         do throws(SnapshotFile.Damaged) {
             try SnapshotFile.forEachPair(of: Array(body)) { key, _ in keyLast = Array(key) }
         } catch {
-            offset = nil  // verification will find the damage
+            // Stop reusing local blocks. The verification of the whole snapshot will find the
+            // damage.
+            offset = nil
         }
     }
 }

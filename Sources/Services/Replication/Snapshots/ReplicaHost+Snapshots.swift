@@ -52,7 +52,7 @@ extension ReplicaHost {
         case .built(let group, let index, let byteCount):
             step(group, .snapshotBuilt(index, byteCount: byteCount))
         case .verified(let group, let description):
-            // Runs after the apply jobs that were queued earlier.
+            // Install the verified snapshot after the entries that are already queued for applying.
             if groups[group] != nil { enqueue(.install(group, description)) }
         case .checked: stateChecks.finish()
         case .compared(let group, let place, let terms):

@@ -263,12 +263,14 @@ package actor SnapshotManager {
             let file = try folder.files.open(
                 folder.incoming(group, id), OpenMode(.createIfMissing))
             let byteCount = try file.byteCount()
-            guard byteCount == offset else { return byteCount }  // Invariant 2: append only.
+            // Invariant 2: ignore a piece that doesn't begin at the end of the file.
+            guard byteCount == offset else { return byteCount }
             var bytes = piece.bytes
             if piece.heldByteCount > 0 {
+                // Ignore a piece that answers a request from before this process started.
                 guard let blocks = held[group], blocks.id == id,
                     let own = blocks.bytes(at: offset, byteCount: piece.heldByteCount)
-                else { return byteCount }  // the pull came from an earlier process
+                else { return byteCount }
                 bytes = own + bytes
             }
             do throws(FileError) {

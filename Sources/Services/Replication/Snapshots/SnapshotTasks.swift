@@ -101,7 +101,7 @@ struct StateScrub: SnapshotTask {
             guard isAtEnd else { return nil }
             guard digest == StateDigest(source.applied.digest) else { return .digestDiffers }
             let row = try source.snapshot.read(GroupKeys(group: group).applied)
-            // The row doesn't exist before the first entry.
+            // The row with the applied index doesn't exist before the first entry is applied.
             guard row == encoded(source.applied) || row == nil && source.base.index == .zero else {
                 return .placeDiffers
             }
@@ -109,7 +109,8 @@ struct StateScrub: SnapshotTask {
         } catch let error as StoreError where error.kind == .corrupt {
             return .damaged(.stateUnreadable(reason: error.reason))
         } catch {
-            return .checked  // the store has failed, which its writer will report
+            // The store itself has failed, which the next write to it will report.
+            return .checked
         }
     }
 }

@@ -561,12 +561,13 @@ package actor Applier {
     private func writeOut() throws(StoreError) -> Bool {
         do {
             try writeAside()
-            // Not `forgetAsideIfWritten`: `flush` may hold the lock again, with nothing to write.
-            // Old changes that stayed set aside would hide the newer ones written here.
+            // Drop the written changes without testing the lock, which `flush` may hold again with
+            // nothing to write. If kept, they would hide the newer changes written here.
             forgetAside()
             let ahead = groups.keys.sorted().filter { groups[$0]?.isAhead == true }
             guard !ahead.isEmpty else {
-                isFull = false  // an assumption, which the next write tests
+                // Assume that the store has space again. The next write tests that.
+                isFull = false
                 byteCountPending = 0
                 return true
             }

@@ -310,7 +310,7 @@ package struct SessionTable: Sendable {
     /// Empties the cache. Sessions are reloaded on use.
     mutating func removeAll() { sessions = [:] }
 
-    // This method and the next change a session in place, to avoid copying its answers.
+    // Updates a session's last-seen time in place, to avoid copying its stored answers.
 
     mutating func see(_ session: UInt64, time: UInt64) {
         sessions[session]?.lastSeen = time

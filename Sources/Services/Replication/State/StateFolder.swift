@@ -44,7 +44,8 @@ struct StateFolder: Sendable {
                 store: try openStore(), notice: isMissing ? .storeMissing : nil,
                 isLost: isMissing || names.contains(Self.lossName))
         } catch {
-            guard error.kind == .corrupt else { throw error }  // Invariant 2: only damage.
+            // Invariant 2: only a damaged store is set aside, not a locked or full one.
+            guard error.kind == .corrupt else { throw error }
             try createMarker(Self.lossName)  // Invariant 1: record the loss first.
             let (folder, byteCount) = try setAside()
             let notice = NodeEvent.storeSetAside(
@@ -60,7 +61,7 @@ struct StateFolder: Sendable {
             for number in try asideNumbers().dropLast() { try remove(Self.asideName(number)) }
             try remove(Self.lossName)
             try files.syncFolder(".")
-        } catch {}  // the next start tries again
+        } catch {}  // If the cleanup fails, the next start tries again.
     }
 
     private func createMarker(_ path: String) throws(FileError) {

@@ -55,7 +55,7 @@ extension StorageClient {
         let owners = view.current.owners(of: id.partition)
         guard
             owners.count(where: { states[$0] == nil }) < PlacementView.writeQuorum(of: owners),
-            // Unlike the query above, this one fails if the placement has changed.
+            // Query the owners again with a call that fails if the chunk placement has changed.
             let stored = try? await storedByteCounts(of: [id], until: deadline),
             self.view?.epoch == view.epoch
         else { return nil }

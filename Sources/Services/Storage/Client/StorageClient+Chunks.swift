@@ -33,7 +33,8 @@ extension StorageClient {
             do throws(StorageError) {
                 return try await store(chunk, by: view, until: deadline)
             } catch {
-                // The placement has changed, and this node learns of it in a moment.
+                // Retry only if an owner knows a newer chunk placement, which this node will learn
+                // in a moment.
                 guard error.kind == .refused(.stale), now < deadline else { throw error }
                 if self.view?.epoch == view.epoch { await newView(until: deadline) }
             }
@@ -85,7 +86,8 @@ extension StorageClient {
             // The buffer is still being sent to others, and its replica on disk gets another
             // header.
             let capacity = ChunkBuffer.capacity(for: chunk.byteCount)
-            // The number of copies is bounded, because each original is charged to somebody.
+            // Allocate outside the pool if necessary. Memory stays bounded, because each original
+            // buffer counts against a limit.
             let buffer = pool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity)
             let copy = ChunkBuffer(chunk.id, in: buffer)
             _ = chunk.withBytes { copy.append($0) }
@@ -260,7 +262,8 @@ extension StorageClient {
         // The length may come from a client, and a part of a chunk must not be stored under the
         // whole chunk's hash.
         guard chunk.matchesHash else { throw .malformed }
-        _ = chunk.checksum  // computed here, and not on the disk's lane
+        // Compute the checksum now, so that the disk's thread doesn't have to.
+        _ = chunk.checksum
         return chunk
     }
 

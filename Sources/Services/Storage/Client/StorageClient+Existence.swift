@@ -228,7 +228,9 @@ private final class ReplicaTally: @unchecked Sendable {
             if isEnough(chunk.holders | silent),
                 let failure = failures.first(where: { chunk.bits(of: $0.key) != 0 })
             {
-                throw failure.value  // Rule 2: unknown is not missing.
+                // Rule 2: fail if too few owners have answered, instead of reporting the chunk as
+                // missing.
+                throw failure.value
             }
             return nil
         }

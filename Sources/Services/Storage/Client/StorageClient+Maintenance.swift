@@ -27,7 +27,8 @@ extension StorageClient {
         return digests
     }
 
-    /// The number of each condemnation; 0 for chunks that aren't stored there.
+    /// Marks chunks for deletion on a node. Returns a number for each mark, which the deletion must
+    /// present; 0 for chunks that aren't stored there.
     func condemn(
         _ chunks: [Digest], at node: UInt64, _ epoch: UInt64
     ) async throws(StorageError) -> [UInt64] {
@@ -87,7 +88,8 @@ extension StorageClient {
         guard let view else { return [:] }
         return await gather(Set(view.addresses.keys)) { (client, node) -> Bool? in
             do throws(StorageError) {
-                // The answer comes from memory, so only a disk that is out of service fails it.
+                // Send an empty query, which is answered from memory and fails only if the disk is
+                // out of service.
                 let deadline = client.now + .seconds(2)
                 _ = try await client.byteCounts(of: [], at: node, view.epoch, deadline)
                 return false

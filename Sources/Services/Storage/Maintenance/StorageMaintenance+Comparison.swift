@@ -51,7 +51,8 @@ extension StorageMaintenance {
         var differing = partitions.filter(differ)
         if !differing.isEmpty {
             await pause(.seconds(1))
-            digests = await client.digests(of: owners)  // Rule 1: compare twice.
+            // Rule 1: compare the digests again, because uploads in flight cause brief differences.
+            digests = await client.digests(of: owners)
             differing = differing.filter(differ)
         }
         guard !isStopped, digests[own] != nil, await client.view?.epoch == view.epoch else {
@@ -67,7 +68,8 @@ extension StorageMaintenance {
             }
             guard let next = larger?.owners(of: partition) else { continue }
             let counts = (owners + next).map { Int(digests[$0]?[partition].count ?? 0) }
-            uncopiedCount += (counts.max() ?? 0) - (counts.suffix(next.count).min() ?? 0)  // Rule 5
+            // Rule 5: while the cluster grows, count the chunks that the next owners still lack.
+            uncopiedCount += (counts.max() ?? 0) - (counts.suffix(next.count).min() ?? 0)
         }
         backlogs.comparison = differing.isEmpty ? nil : await backlog(in: differing, digests)
         belowTargetCount += await getMissing(
@@ -107,7 +109,9 @@ extension StorageMaintenance {
                 let all = lists.values.reduce(into: [:]) { $0.merge($1) { one, _ in one } }
                 for (id, byteCount) in all {
                     let copyCount = lists.values.count { $0[id] != nil }
-                    if copyCount < 2, known[id] == nil, await hasDeleted(id) {  // Rule 4
+                    // Rule 4: don't fetch a deleted chunk from a single owner, which has missed the
+                    // deletion.
+                    if copyCount < 2, known[id] == nil, await hasDeleted(id) {
                         if view.collector(of: partition) == client.own { garbage.strays.insert(id) }
                         continue
                     }

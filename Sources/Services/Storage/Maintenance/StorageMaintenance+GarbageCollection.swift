@@ -54,7 +54,8 @@ extension StorageMaintenance {
             await waitForNextCollection()
             guard !isStopped, let view = await client.view else { continue }
             let leaving = view.leavingNodes
-            garbage.silent = await leaving.subtracting(client.digests(of: leaving).keys)  // Rule 6
+            // Rule 6: garbage collection doesn't wait for unreachable nodes that are leaving.
+            garbage.silent = await leaving.subtracting(client.digests(of: leaving).keys)
             garbage.found = []
             await condemnGarbage(view)
             garbage.suspected = garbage.found
@@ -100,7 +101,9 @@ extension StorageMaintenance {
             view.collector(of: chunk.partition) == client.own
         }
         func owners(of chunk: Digest) -> [UInt64] {
-            guard isCollector(chunk) else { return [client.own] }  // Rule 7: local replica only.
+            // Rule 7: a node that isn't the partition's garbage collector deletes only its own
+            // replica.
+            guard isCollector(chunk) else { return [client.own] }
             return Set(view.owners(of: chunk)).subtracting(garbage.silent).sorted()
         }
         let own = chunks.filter {
@@ -152,7 +155,8 @@ extension StorageMaintenance {
                 let deleted = condemned.chunks.indices.filter {
                     !areReferenced[$0] && numbers[$0] != 0
                 }
-                // An owner that doesn't answer keeps them until the next search.
+                // An owner that doesn't answer keeps its replicas until the next search for
+                // garbage.
                 try? await client.delete(
                     deleted.map { (condemned.chunks[$0], numbers[$0]) }, at: owner, view.epoch)
             }

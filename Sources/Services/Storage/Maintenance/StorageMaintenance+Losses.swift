@@ -24,7 +24,8 @@ extension StorageMaintenance {
         var backoff = Self.pollInterval
         while !isStopped {
             guard let view = await client.view, countedView?.hasSameTables(as: view) == true,
-                statistics.belowTargetCount == 0  // Rule 1: the owners agree.
+                // Rule 1: search for lost chunks only once all owners hold the same chunks.
+                statistics.belowTargetCount == 0
             else {
                 await pause(Self.pollInterval)
                 continue
@@ -39,7 +40,8 @@ extension StorageMaintenance {
             (missing, searchedTable, backoff) = (found, view.current, Self.pollInterval)
             statistics.searched = began
             await pause(found.isEmpty ? settings.lossInterval : soon) { latest in
-                self.isSearchDue || latest.current != view.current  // Rule 4
+                // Rule 4: search again as soon as this node's partitions change.
+                self.isSearchDue || latest.current != view.current
             }
         }
     }
@@ -74,7 +76,8 @@ extension StorageMaintenance {
             }
             guard !absent.isEmpty else { continue }
             guard let areInFiles = await groups.areInFiles(absent) else { return nil }
-            found.formUnion(zip(absent, areInFiles).filter(\.1).map(\.0))  // Rule 3
+            // Rule 3: chunks of unfinished uploads don't count as lost.
+            found.formUnion(zip(absent, areInFiles).filter(\.1).map(\.0))
         }
         return await client.view?.current == view.current ? found : nil
     }
@@ -85,6 +88,7 @@ extension StorageMaintenance {
         guard view.current.owners(of: id.partition).allSatisfy({ states[$0] != nil }) else {
             return nil
         }
-        return states.values.allSatisfy { $0.byteCount == nil && $0.deleted == nil }  // Rule 2
+        // Rule 2: a deleted chunk isn't lost while its bytes are retained.
+        return states.values.allSatisfy { $0.byteCount == nil && $0.deleted == nil }
     }
 }

@@ -60,7 +60,8 @@ extension StorageMaintenance {
         // do: a replica that this node has from before may be condemned.
         let known = owners.compactMap { digests[$0]?[partition] }
         if known.count >= listCountMissing, known.allSatisfy({ $0.count == 0 }) { return true }
-        // Thousands of lists in a row would delay users.
+        // Throttle under user load, because listing thousands of partitions in a row would delay
+        // requests.
         if await client.isBusy { await pace(0, isThrottled: true) }
         var lists: [[Digest: Int]] = []
         // All owners are asked, because the disk of one may be new and still incomplete.

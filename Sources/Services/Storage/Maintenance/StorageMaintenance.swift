@@ -97,7 +97,8 @@ package actor StorageMaintenance {
     var backlogs: (comparison: Backlog?, placement: Backlog?)
     var garbage = GarbageCollectorState()
     var scrubPace = ScrubPace.usual
-    /// The time up to which each budget is used, by whether its work yields to user requests.
+    /// For each bandwidth budget, the time until which it is spent. The key says whether the work
+    /// yields to user requests.
     private var budgetsUsedUntil: [Bool: Instant] = [:]
 
     private static let interval = Duration.seconds(1)

@@ -9,7 +9,7 @@ package import World
 /// `@unchecked Sendable`: used in the node's isolation only.
 final class InboundStorageConnection: @unchecked Sendable {
     let link: any MessageConnection
-    /// The chunks that are being received, by ticket.
+    /// The chunks that are being received, by request number.
     var arriving: [UInt64: ChunkBuffer] = [:]
     /// The chunks that are being sent, interleaved piece by piece.
     var leaving: [OutgoingChunk] = []
@@ -126,7 +126,8 @@ extension StorageNode {
             }
         case .digest:
             answer(ticket, caller) { (node) throws(StorageError) in
-                // Older writers are refused from this epoch on, so the digests have all that they stored.
+                // Read the epoch first. Writers with an older placement are already refused, so the
+                // digests include all their chunks.
                 let epoch = node.epoch
                 let digests = try await node.confirmedDigests()
                 return .digests(ChunkDigests(digests: digests.encoded, epoch: epoch))

@@ -209,7 +209,9 @@ package actor StorageNode {
         do throws(ChunkError) {
             if let chunk = try await reader.read(id, pool, inSlices: inSlices) { return chunk }
             if revives, let chunk = try await reader.read(id, pool, evenIfDeleted: true) {
-                try? await disk.write([copy(of: chunk)])  // may fail on a full disk
+                // Store the deleted chunk again. The read succeeds even if that fails on a full
+                // disk.
+                try? await disk.write([copy(of: chunk)])
                 return chunk
             }
         } catch {

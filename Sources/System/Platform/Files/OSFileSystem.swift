@@ -38,7 +38,8 @@ package final class OSFileSystem: FileSystem {
             // Some file systems (tmpfs, overlays) don't support direct access. The same reads and
             // writes then go through the page cache.
             guard code == EINVAL else { throw FileError("open", full, code: code) }
-            flags &= ~O_EXCL  // the failed attempt may have created the file
+            // Retry without O_EXCL, because the failed attempt may have created the file.
+            flags &= ~O_EXCL
         }
         let (file, code) = openOnce(path, flags)
         guard file >= 0 else { throw FileError("open", full, code: code) }
@@ -65,7 +66,9 @@ package final class OSFileSystem: FileSystem {
         defer { unsafe closedir(stream) }
         var names: [String] = []
         while true {
-            errno = 0  // the only way to tell the end from an error
+            // `readdir` returns nil both at the end and on an error, and only `errno` tells them
+            // apart.
+            errno = 0
             guard let entry = unsafe readdir(stream) else { break }
             let name = unsafe withUnsafePointer(to: &entry.pointee.d_name) { field in
                 unsafe field.withMemoryRebound(to: CChar.self, capacity: 256) { text in

@@ -199,7 +199,9 @@ package import World
                 return inbox.wantsWake
             }
             if hasSlept && !mustWait && !isStopping {
-                hasSlept = false  // invariant 4: run a second round of jobs
+                // Invariant 4: after a sleep, run jobs a second time, because the first jobs often
+                // schedule more.
+                hasSlept = false
                 continue
             }
             hasSlept = mustWait

@@ -18,7 +18,8 @@ package final class FolderLock: Sendable {
             throw FileError("open", path, code: errno)
         }
         guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {
-            let code = errno  // `deinit` closes the file
+            // The descriptor needn't be closed here, because `deinit` closes it.
+            let code = errno
             guard code == EWOULDBLOCK else {
                 throw FileError("lock", path, code: code)
             }

@@ -103,7 +103,8 @@ internal import World
             event?.remove()
             if timer == nil { timer = loop.makeTimer { [unowned self] in event?.add() } }
             timer?.arm(after: Self.exhaustedDelay)
-        default: break  // no connection is pending, or its client has left
+        // No connection is pending, or its client has already left.
+        default: break
         }
     }
 

@@ -203,7 +203,9 @@ internal import World
         switch state {
         case .shaking: continueHandshake()
         case .open:
-            if isPaused {  // TLS needed to read before it could write
+            // Reading is paused, so this event only means that TLS had to read before it could
+            // write.
+            if isPaused {
                 readable?.remove()
             } else {
                 receive()
@@ -476,7 +478,8 @@ internal import World
         release()
         listener?.ended(self, reason, isRefused: !isOpened)
         handler?.streamClosed(self, reason: reason)
-        loop.dismiss(self)  // invariant 3: the events are released first
+        // Invariant 3: the loop releases the stream last, after the events that point to it.
+        loop.dismiss(self)
     }
 
     func loopWillStop() { release() }

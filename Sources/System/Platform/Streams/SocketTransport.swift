@@ -93,7 +93,8 @@ enum IOResult {
     /// Makes closing discard unsent bytes and reset the connection, so that the peer doesn't
     /// mistake its input for complete.
     func resetOnClose() {
-        var option: (isOn: Int32, seconds: Int32) = (1, 0)  // C's `struct linger`
+        // This tuple has the layout of C's `struct linger`.
+        var option: (isOn: Int32, seconds: Int32) = (1, 0)
         unsafe setsockopt(descriptor, SOL_SOCKET, SO_LINGER, &option, 8)
     }
 

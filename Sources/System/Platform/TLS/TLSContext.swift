@@ -52,8 +52,10 @@ internal import World
         // A resumed session would skip the check of the peer's certificate.
         control(SSL_CTRL_SET_SESS_CACHE_MODE, Int(SSL_SESS_CACHE_OFF))
         unsafe SSL_CTX_set_num_tickets(context, 0)
-        let noTicket = UInt64(1) << 14  // SSL_OP_NO_TICKET, a macro with a cast
-        let noRenegotiation = UInt64(1) << 30  // SSL_OP_NO_RENEGOTIATION, also a macro
+        // SSL_OP_NO_TICKET is a macro with a cast, which Swift can't import.
+        let noTicket = UInt64(1) << 14
+        // SSL_OP_NO_RENEGOTIATION is a macro that Swift can't import.
+        let noRenegotiation = UInt64(1) << 30
         unsafe SSL_CTX_set_options(context, noTicket | noRenegotiation)
         // Writes are retried from a queue that grows and moves; idle connections keep no buffers.
         control(

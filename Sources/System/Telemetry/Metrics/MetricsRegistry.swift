@@ -121,7 +121,8 @@ private func isName(_ name: String, mayHaveColons: Bool) -> Bool {
     guard let first = name.utf8.first, !(48...57).contains(first) else { return false }
     return name.utf8.allSatisfy { byte in
         switch byte {
-        case 48...57, 65...90, 95, 97...122: true  // 0-9 A-Z _ a-z
+        // These are the ASCII digits, letters and the underscore.
+        case 48...57, 65...90, 95, 97...122: true
         case 58: mayHaveColons
         default: false
         }

@@ -295,8 +295,8 @@ struct RecoverCommand {
         }
     }
 
-    /// Groups stop waiting for the node. The node stays a member, and so learns of the new epoch
-    /// when it returns.
+    /// Drains a lost node, so that groups stop waiting for it. It stays a member, and so learns of
+    /// the recovery if it returns.
     private func drain(_ node: UInt64) async throws {
         guard try await cluster.node("\(node)").row.state == .active else { return }
         try await cluster.control(

@@ -80,8 +80,8 @@ struct TokenCommands {
         let create = CreateToken(
             hash: FixedBytes(array: hash), roles: given, useCount: UInt32(useCount),
             expires: now + UInt64(lifetime.nanoseconds), notes: notes)
-        // Do this first: a failure after creating the token would leave a token that nobody has
-        // seen.
+        // Look up the address first: a failure after creating the token would leave a token that
+        // nobody has seen.
         let seedAddress = try await seedAddress()
         let step =
             "create a token that lets \(useCount) nodes join until \(date(create.expires))"

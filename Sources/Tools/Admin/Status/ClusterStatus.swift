@@ -187,7 +187,9 @@ struct ClusterStatus: Sendable {
         for item in shards where item.row.state == .starting {
             guard var group = groups[item.shard] else { continue }
             group.isStarting = true
-            if group.voters.isEmpty {  // as reported by members that await the first leader
+            // Members report no voters until the shard's first leader is elected, so use the
+            // control group's list.
+            if group.voters.isEmpty {
                 group.voters = item.row.members.map(\.node)
                 group.answering = group.voters.filter { voter in
                     nodes.contains { $0.number == voter && $0.report != nil }

@@ -3,7 +3,7 @@ internal import Control
 internal import Placement
 internal import Schema
 
-/// Forecasts, for dry runs, how much data a change of the storage nodes would replica.
+/// Forecasts, for dry runs, how much data a change of the storage nodes would copy.
 struct RebalanceForecast {
     /// Returns nil if the change moves no data.
     static func forecast(

@@ -4,7 +4,7 @@ internal import JSON
 internal import Schema
 
 extension StorageSummary {
-    /// Nil if no repair is in progress.
+    /// Describes the progress of chunk repair. Nil if no repair is in progress.
     var progressText: String? {
         guard missingCount > 0 else { return nil }
         let byteCountEach =
@@ -18,7 +18,8 @@ extension StorageSummary {
                 ?? "")
     }
 
-    /// Nil once the count and the search have finished.
+    /// Says which checks of the chunks are unfinished. Nil once the search for lost chunks has
+    /// finished.
     private var unknownText: String? {
         guard searched == nil else { return nil }
         return isCounted
@@ -26,7 +27,7 @@ extension StorageSummary {
             : "not known yet whether all chunks are fully replicated: the nodes are still counting"
     }
 
-    /// Nil if nothing is lost.
+    /// Describes the lost chunks. Nil if there are none.
     var lossText: String? {
         guard !lost.isEmpty else { return nil }
         let count = lost.count < 100 ? "\(lost.count)" : "at least 100"
