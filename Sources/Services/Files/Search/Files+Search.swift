@@ -17,7 +17,7 @@ extension Files {
         var anywhere = filter
         anywhere.folder = nil
         guard anywhere != SearchFilter() else {
-            throw ServiceError(.invalid, "search_empty", "give a search term, such as `?q=NAME`")
+            throw ServiceError(.invalid, "search_empty", "give words to search for, or a filter")
         }
         var question = try Self.question(for: filter)
         question.user = try await account(filter.modifiedBy, caller)?.rawValue
