@@ -76,6 +76,12 @@ import Testing
         let upload = try run(begin(60_000_000, stored: 10), as: Self.owner)
         let refused = try #require(try shard.apply([begin(60_000_000)]).refused)
         #expect(refused.description.contains("unfinished uploads have reserved 60000000 bytes"))
+        let open = try run(begin(nil, stored: 5), as: Self.owner)
+        let more = try shard.apply([
+            .reserveSpace(ReserveSpace(upload: open, byteCount: Self.quota))
+        ])
+        #expect(more.refused?.reserved == 60_000_000)
+        try run(.cancelUpload(CancelUpload(upload: open)), as: Self.owner)
         shard.time += Self.hour / 10
         #expect(try reservedAfterSweep() == 10)
         try run(.reserveSpace(ReserveSpace(upload: upload, byteCount: 0)), as: Self.owner)

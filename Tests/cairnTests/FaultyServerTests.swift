@@ -186,7 +186,8 @@ import Testing
             guard request.target == "files/batch" else {
                 return Answer(status: count == 0 ? 503 : 201, body: Self.file("c"))
             }
-            let second = count == 0 ? #"{"error":{"status":503}}"# : Self.file("b")
+            let busy = #"{"name":"b","error":{"status":503,"code":"no_leader","message":""}}"#
+            let second = count == 0 ? busy : Self.file("b")
             return Answer(body: #"{"results":[\#(Self.file("a")),\#(second)]}"#)
         }) { shell, gateway in
             _ = try shell.output("printf 0123456789 | tee a b >c; cairn put a b /; cairn put c")

@@ -37,7 +37,9 @@ extension Transaction {
         try chargeLink(mark.limitingLink, byteCount: stored - before, fileCount: 0)
         let wanted = isOwner && mark.isIncremental != true ? size ?? stored : stored
         if wanted > mark.byteCountReserved {
-            try reserve(wanted - mark.byteCountReserved)
+            // The upload reserves anew, so that a refusal names only other uploads' reservations.
+            drive.byteCountReserved -= mark.byteCountReserved
+            try reserve(wanted)
             mark.byteCountReserved = wanted
         }
         if stored > before { try requireFewAbandoned() }
