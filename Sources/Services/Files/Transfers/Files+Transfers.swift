@@ -42,7 +42,7 @@ extension Files {
                     return Transfer(status: .complete(item))
                 }
             } catch let error as DriveError
-                where error.code == .copyTooLarge || error.code == .transactionTooLarge
+                where [.copyTooLarge, .transactionTooLarge, .readLimit].contains(error.code)
             {}
         }
         return try await begin(source, parent, name, isMove: false, Precondition(), caller)

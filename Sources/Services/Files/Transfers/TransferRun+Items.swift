@@ -60,7 +60,8 @@ extension TransferRun {
         return children.map { copies[$0.entry.item] }
     }
 
-    /// Creates the items in one command. If some exist already or are gone, it handles each alone.
+    /// Creates the items in one command. It handles each alone if some exist already or are gone, or
+    /// if the command is too large.
     private func place(
         _ drafts: [Draft], into folder: UInt64, _ copies: inout [UInt64: UInt64]
     ) async throws {
@@ -72,7 +73,7 @@ extension TransferRun {
                 results = results.dropFirst(draft.details == nil ? 1 : 2)
             }
         } catch let error as DriveError
-            where [.nameTaken, .noItem, .transactionTooLarge].contains(error.code)
+            where [.nameTaken, .noItem, .transactionTooLarge, .readLimit].contains(error.code)
         {
             for draft in drafts {
                 let number = draft.info.entry.item
