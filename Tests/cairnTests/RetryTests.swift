@@ -171,7 +171,8 @@ import Testing
         #expect(
             try fixture.send(request, key: key, node: 1, headers: headers) == first, "\(request)")
         var words = request.split(separator: " ", maxSplits: 2)
-        words[1] += (words[1].contains("?") ? "&" : "?") + "on_conflict=fail"
+        // Every operation accepts this parameter, and ignores it without a link.
+        words[1] += (words[1].contains("?") ? "&" : "?") + "key=other"
         let other = try fixture.send(words.joined(separator: " "), key: key, headers: headers)
         #expect(other.isKeyReused, "\(request): \(other)")
         #expect(try fixture.state() == state, "\(request)")
@@ -183,7 +184,10 @@ import Testing
         try fixture.learn(fixture.send(Self.token, key: "1", node: 1))
         let token = fixture.filled("{token}")
         #expect(try fixture.send("GET me", token: token).status == 200)
-        #expect(try fixture.send(Self.token, key: "1", token: token).isKeyReused)
+        let login = try fixture.send(
+            fixture.filled(#"POST login {"name":"anna","password":"{own}"}"#))
+        let session = try #require(login.json["token"]?.string)
+        #expect(try fixture.send(Self.token, key: "1", token: session).isKeyReused)
         #expect(try !fixture.send(Self.token, key: "1", token: fixture.zoe).body.contains(token))
         let search = try Child(
             "/bin/grep", ["-rqF", token, fixture.cluster.folder], variables: [:], reading: .errors)
@@ -381,7 +385,7 @@ import Testing
                 let answer = try send("GET " + path)
                 #expect(answer.status == 200, "\(path): \(answer)")
                 // These values decrease in the background, some time after a file is deleted.
-                return answer.body.replacing(/"(used|file_count)":\d+/, with: "")
+                return answer.body.replacing(/"(used|metadata|file_count)":\d+/, with: "")
                     // Sealing makes each cursor different.
                     .replacing(/"(sync_)?cursor":"[^"]*"/, with: "")
             }
