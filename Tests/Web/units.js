@@ -13,6 +13,8 @@ import { Listing } from "../../Sources/Server/Web/Page/list/listing.js";
 import { Selection } from "../../Sources/Server/Web/Page/list/selection.js";
 import { modificationTime, parseCaptureTime } from "../../Sources/Server/Web/Page/uploads/exif.js";
 import { PhotoListing } from "../../Sources/Server/Web/Page/photos/photo-listing.js";
+import { placeOf } from "../../Sources/Server/Web/Page/navigation/places.js";
+import { thumbnailURL } from "../../Sources/Server/Web/Page/api/client.js";
 import { batchFiles } from "../../Sources/Server/Web/Page/uploads/send-files.js";
 import { uniqueName } from "../../Sources/Server/Web/Page/uploads/remote-folders.js";
 
@@ -429,4 +431,13 @@ Deno.test("the cluster is called healthy only on evidence, and the worst problem
         titles({}, { ...stuck, chunks_lost: 1 }, down),
         "Critical: some file data is unreadable | 1 chunk unreadable | Waiting",
     );
+});
+
+Deno.test("a search sends only the parameters that the API knows", () => {
+    const url = new URL("https://cairn.test/drive/search?q=a+b&mime=image%2F&view=1-2&utm_id=x");
+    assertEqual(placeOf(url), { kind: "search", query: "q=a+b&mime=image%2F" });
+});
+
+Deno.test("the thumbnail of an item without a version is that of the current one", () => {
+    assertEqual(thumbnailURL({ file_id: "1-2" }), "/api/v1/files/1-2/thumbnail?size=medium");
 });

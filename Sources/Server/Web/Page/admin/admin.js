@@ -129,7 +129,7 @@ customElements.define(
             const items = [];
             let cursor = "";
             do {
-                const query = cursor && `?cursor=${cursor}`;
+                const query = cursor && `?cursor=${encodeURIComponent(cursor)}`;
                 const page = await this.host.api("GET", `admin/${name}${query}`);
                 items.push(...page.items);
                 cursor = page.cursor;

@@ -70,9 +70,10 @@ export function downloadURL(item, version) {
     return `/api/v1/files/${item.file_id}/download${query && "?"}${query}`;
 }
 
-export function thumbnailURL(item) {
-    const query = [`version=${item.version}`, state.access].filter(Boolean).join("&");
-    return `/api/v1/files/${item.file_id}/thumbnail?${query}`;
+// The items of "Shared with me" have no `version`, and get the thumbnail of the current one.
+export function thumbnailURL(item, size = "medium") {
+    const query = [`size=${size}`, item.version && `version=${item.version}`, state.access];
+    return `/api/v1/files/${item.file_id}/thumbnail?${query.filter(Boolean).join("&")}`;
 }
 
 export function zipURL(items) {

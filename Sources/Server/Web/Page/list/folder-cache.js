@@ -21,8 +21,7 @@ export function listingOf(place) {
         const path = kind.path(place);
         const load = async (query) => {
             const url = `${path}${path.includes("?") ? "&" : "?"}${query}`;
-            const spansDrives = place.kind === "search" || place.kind === "starred";
-            const response = await (spansDrives ? loadFullPage(url) : api("GET", url));
+            const response = await (place.kind === "photos" ? api("GET", url) : loadFullPage(url));
             if (place.kind === "trash" && !response.has_more) {
                 response.items = response.items.concat(await sharedTrash());
             }
@@ -71,6 +70,7 @@ async function loadFullPage(url) {
     let response = await api("GET", url);
     const key = response.results ? "results" : "items";
     while (response.has_more && response[key].length < limit) {
+        query.delete("page");
         query.set("cursor", response.cursor);
         query.set("limit", limit - response[key].length);
         const next = await api("GET", `${path}?${query}`);

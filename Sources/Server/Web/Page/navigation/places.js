@@ -94,6 +94,10 @@ export const placeKinds = {
     admin: { title: "Administration", icon: "server", route: "GET admin/status" },
 };
 
+const searchParameters = new Set([
+    ...["q", "type", "mime", "owner", "tag", "folder_id", "min_size", "max_size"],
+    ...["modified_by", "modified_after", "modified_before"],
+]);
 const folderPattern = /^\/drive\/folder\/([^/]+)$/;
 const linkPattern = /^\/s\/([^/]+)(?:\/folder\/([^/]+))?$/;
 
@@ -105,9 +109,15 @@ export function placeOf(location) {
     const folder = folderPattern.exec(path);
     if (folder) return { kind: "folder", id: folder[1] };
     const kind = path.split("/")[2];
-    if (kind === "search") return { kind, query: location.search.slice(1) };
+    if (kind === "search") return { kind, query: searchQueryOf(location) };
     if (kind in placeKinds && kind !== "folder") return { kind };
     return { kind: "folder", id: "root" };
+}
+
+// The API refuses unknown parameters, and a URL may have others, such as the viewer's `view`.
+function searchQueryOf(location) {
+    const all = [...new URLSearchParams(location.search)];
+    return String(new URLSearchParams(all.filter(([name]) => searchParameters.has(name))));
 }
 
 export function urlOf(place) {

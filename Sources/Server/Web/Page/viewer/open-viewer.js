@@ -40,7 +40,7 @@ export async function view(item, onclose = () => {}) {
             return state.isConnected;
         },
         urlOf: downloadURL,
-        previewOf: (shown) => `${thumbnailURL(shown)}&size=large`,
+        previewOf: (shown) => thumbnailURL(shown, "large"),
         canWrite: canWriteHere(),
         announce,
         download: (shown) => download([shown]),
