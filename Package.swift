@@ -68,8 +68,8 @@ let package = Package(
             "cairn", at: "Sources/Program/cairn",
             uses: [
                 "Accounts", "Admin", "Backup", "CommandLine", "Commands", "Gateway", "HTTP",
-                "Identity", "JSON",
-                "NativeClient", "Node", "Platform", "Replication", "Schema", "Telemetry", "World",
+                "Identity", "JSON", "NativeClient", "Node", "Platform", "Replication", "Schema",
+                "Telemetry", "World",
             ]),
         program("schema-generator", at: "Sources/Program/SchemaGenerator"),
         .plugin(
@@ -106,9 +106,8 @@ let package = Package(
             "Gateway", in: "Server",
             uses: [
                 "APIModel", "Coding", "Control", "Crypto", "Files", "HTTP", "Identity", "JSON",
-                "Node",
-                "Platform", "Replication", "REST", "Schema", "Telemetry", "Thumbnails", "Web",
-                "World",
+                "Node", "Platform", "Replication", "REST", "Schema", "Telemetry", "Thumbnails",
+                "Web", "World",
             ]),
         // A protocol only translates. It can't import the state machines or their schema.
         module(
@@ -206,8 +205,8 @@ let package = Package(
         support(
             "Chaos", at: "Simulation/Chaos",
             uses: [
-                "Client", "Cluster", "Crypto", "Histories", "JSON", "NativeClient", "Platform",
-                "RandomDraws", "Schema", "World",
+                "APIModel", "Client", "Cluster", "Crypto", "Histories", "NativeClient",
+                "Platform", "RandomDraws", "Schema", "World",
             ], excluding: ["WrongClock"], rules: outerRules),
         support(
             "ControlModel", at: "Simulation/ControlModel",

@@ -1,7 +1,7 @@
+internal import APIModel
 internal import Client
 internal import Crypto
 internal import Glibc
-internal import JSON
 internal import Platform
 internal import RandomDraws
 internal import Synchronization
@@ -45,12 +45,12 @@ final class FileWorkload: Sendable {
             let made = try await trial.tool(["admin", "user", "add", "person-\(number)", "--json"])
             let parts = made.split(separator: "\"password\":\"")
             guard parts.count == 2 else { throw ChaosFailure("no password for a user: \(made)") }
-            let login = object([
-                ("name", .string("person-\(number)")),
-                ("password", .string(String(parts[1].prefix { $0 != "\"" }))),
-                ("new_password", .string("correct horse \(number)")),
-            ])
-            guard let token = try nobody.ask("POST", "login", login)["token"]?.string else {
+            let login = API.LogIn {
+                $0.name = "person-\(number)"
+                $0.password = String(parts[1].prefix { $0 != "\"" })
+                $0.newPassword = "correct horse \(number)"
+            }
+            guard let token = try nobody.call(login).token else {
                 throw ChaosFailure("user \(number) can't log in")
             }
             tokens.append(token)
@@ -105,7 +105,8 @@ final class FileWorkload: Sendable {
                 draws.chance(50) ? 20_000 : draws.chance(20) ? 9_000_000 : 900_000)
             let content = content(byteCount, &draws)
             do {
-                _ = try client.send("PUT", "folders/root/files/\(name)", .bytes(content))
+                let upload = API.UploadFile { ($0.folder, $0.name) = ("root", name) }
+                try client.call(upload, body: .bytes(content))
                 files[name] = unsafe SHA256.digest(of: content.span.bytes)
                 state.withLock { $0.saveCount += 1 }
             } catch {
@@ -138,7 +139,7 @@ final class FileWorkload: Sendable {
                 state.withLock { $0.flaws.append("\(name) is gone") }
                 return true
             }
-            let bytes = try client.send("GET", "files/\(id)/download").body
+            let bytes = try client.send(API.DownloadFile { $0.id = id }).body
             let isRight = unsafe SHA256.digest(of: bytes.span.bytes) == digest
             state.withLock { state in
                 state.readCount += 1

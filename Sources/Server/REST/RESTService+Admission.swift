@@ -46,7 +46,7 @@ extension RESTService {
         record.operation = route.name
         record.kind = route.definition.rawBodies.isEmpty ? .interactive : .upload
         record.item =
-            ["id", "file_id", "folder_id"].compactMap { parameters[$0].flatMap { ItemID($0) } }
+            ["file_id", "folder_id"].compactMap { parameters[$0].flatMap { ItemID($0) } }
             .first
         if let refusal = Self.refusal(ofBodyOf: request) { return refusal }
         try requireService()

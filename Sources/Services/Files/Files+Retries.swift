@@ -36,7 +36,7 @@ extension Files {
         let question = RequestQuery(request: request.id, digest: request.digest)
         do {
             guard case .request(let found) = try await query(.request(question), in: drive, caller)
-            else { throw DriveError(code: .malformed) }
+            else { throw ServiceError.unexpectedAnswer }
             return found.answer
         } catch let error as DriveError where error.code == .noDrive { return nil }
     }

@@ -95,7 +95,8 @@ package struct Files: Sendable {
         }
     }
 
-    private func changeOnce(_ transaction: DriveTransaction) async throws -> DriveAnswer {
+    /// Sends a transaction as it is: the caller may be read-only, and no drive is created.
+    func changeOnce(_ transaction: DriveTransaction) async throws -> DriveAnswer {
         let answer = try await groups.command(
             drive: transaction.drive, .transaction(transaction), until: deadline)
         if let refused = answer.refused { throw refused }

@@ -99,15 +99,6 @@ package final class APIClient: @unchecked Sendable {
 
     // MARK: Requests
 
-    @discardableResult
-    package func ask(
-        _ method: String, _ path: String, _ body: JSONValue? = nil
-    ) throws -> JSONValue {
-        let bytes = body.map { HTTPConnection.Body.bytes(Array($0.text.utf8)) } ?? .none
-        return try Self.value(
-            of: send(method, path, bytes, body == nil ? [] : ["Content-Type: application/json"]))
-    }
-
     package static func value(of response: HTTPConnection.Response) throws -> JSONValue {
         guard !response.body.isEmpty else { return JSONValue(.null) }
         return try JSONValue(

@@ -22,7 +22,8 @@ struct APITokenCommands {
                     + "create or revoke tokens, or change your password.",
                 examples: [
                     Example(
-                        "cairn api-token create backup --read-only", "Prints a token for CAIRN_TOKEN.")
+                        "cairn api-token create backup --read-only",
+                        "Prints a token for CAIRN_TOKEN.")
                 ], arguments: [name],
                 sections: [
                     HelpSection("Options", [isReadOnly]), confirmation, FileCommands.connection,
@@ -69,7 +70,7 @@ struct APITokenCommands {
 
     private func revoke() throws {
         try call(API.RevokeToken { $0.token = settings[Self.id] }, confirming: \.confirmation)
-        settings.say("Revoked.", object([("done", .boolean(true))]))
+        settings.sayDone("Revoked.")
     }
 
     /// Sends the request, and adds each factor that the server demands.

@@ -98,7 +98,7 @@ struct AnnotationCommands {
                 settings.say("", try client.call(add).json)
             } else if let deleted {
                 try client.call(API.DeleteComment { ($0.item, $0.comment) = (id, deleted) })
-                settings.say("", object([("done", .boolean(true))]))
+                settings.sayDone()
             } else {
                 show(try client.list(API.ListComments { $0.item = id }))
             }

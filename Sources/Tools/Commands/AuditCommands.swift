@@ -1,7 +1,6 @@
 internal import APIModel
 internal import Client
 internal import CommandLine
-internal import JSON
 internal import World
 
 /// The command that shows a drive's audit trail, or the access log of a public link.
@@ -26,14 +25,16 @@ struct AuditCommands {
     private static func list(_ settings: Settings) throws {
         let client = try FileCommands.client(settings)
         let limit = settings[limit]
-        // One entry beyond the limit tells whether there are more.
         let found =
             if let id = settings[link] {
                 try client.list(API.ListLinkLog { $0.id = id }, limit: limit + 1)
             } else {
                 try client.list(API.ListAuditTrail(), limit: limit + 1)
             }
-        let (events, hasMore) = (Array(found.prefix(limit)), found.count > limit)
+        settings.sayList(found, limit: limit, text: table)
+    }
+
+    private static func table(of events: [API.AuditEvent]) -> String {
         var table = Table(["time", "who", "from", "action", "item", "details"])
         for event in events {
             let details = [
@@ -45,10 +46,6 @@ struct AuditCommands {
                 event.itemName ?? "", details.compactMap(\.self).joined(separator: ", "),
             ])
         }
-        settings.say(
-            table.text, object([("items", events.json.content), ("has_more", .boolean(hasMore))]))
-        if hasMore, !settings[Terminal.json] {
-            Terminal.say("There are more than \(limit) entries; raise --limit to see them.\n")
-        }
+        return table.text
     }
 }

@@ -289,6 +289,6 @@ enum FileCommands {
         let login = try login(settings)
         try APIClient(login).call(API.LogOut())
         if login.name != nil { UserConfigFolder().removeLogin() }
-        settings.say("Logged out.", object([("done", .boolean(true))]))
+        settings.sayDone("Logged out.")
     }
 }

@@ -156,12 +156,8 @@ struct SearchCommands {
         _ elements: [Element], as name: String = "items", advice: String = "raise --limit",
         text: ([Element]) throws -> String
     ) throws {
-        let limit = settings[Self.limit]
-        let (shown, hasMore) = (Array(elements.prefix(limit)), elements.count > limit)
-        settings.say(try text(shown), object([(name, shown.json.content), ("has_more", .boolean(hasMore))]))
-        if hasMore, !settings[Terminal.json] {
-            Terminal.say("There are more than \(limit) results; \(advice).\n")
-        }
+        try settings.sayList(
+            elements, limit: settings[Self.limit], as: name, advice: advice, text: text)
     }
 
     /// Each line begins with a path that other commands accept. Another user's item goes by its ID.
@@ -179,7 +175,7 @@ struct SearchCommands {
 
 extension API.Notification {
     fileprivate var sentence: String {
-        let (user, item) = (userName ?? "Somebody", "\"\(name ?? "")\"")
+        let (user, item) = (userName ?? "A user", "\"\(name ?? "")\"")
         return switch kind {
         case .shared: "\(user) shared \(item) with you"
         case .commented: "\(user) commented on \(item)"

@@ -32,7 +32,7 @@ struct TreeCommands {
 
     func emptyTrash() throws {
         try client.call(API.EmptyTrash())
-        settings.say("", object([("done", .boolean(true))]))
+        settings.sayDone()
     }
 
     func describeAccount() throws {
@@ -132,7 +132,7 @@ struct TreeCommands {
             }
         }
         operands.finish()
-        settings.say("", object([("done", .boolean(true))]))
+        settings.sayDone()
     }
 
     func restore() throws {

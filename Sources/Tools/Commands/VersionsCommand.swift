@@ -29,8 +29,7 @@ enum VersionsCommand {
         guard [restore, keep, unkeep, delete].count(where: { settings[$0] != nil }) <= 1 else {
             throw FileCommandError("use only one of --restore, --keep, --unkeep and --delete")
         }
-        let client = try APIClient(FileCommands.login(settings))
-        client.refreshGateways()
+        let client = try FileCommands.client(settings)
         let path = settings[FileCommands.one]
         try FileCommandError.cannot("access the versions of \"\(path)\"") {
             let file = try client.item(at: path).id
@@ -49,7 +48,7 @@ enum VersionsCommand {
             } else {
                 return list(try client.versions(ofFile: file), settings)
             }
-            settings.say("", object([("done", .boolean(true))]))
+            settings.sayDone()
         }
     }
 

@@ -78,6 +78,8 @@ extension API {
         package var checksum: Digest?
         package var conditions = ConditionFields()
 
+        static let mediaTypeSummary =
+            "A symbolic link is a file of the type `inode/symlink`, whose content is its target."
         static let modeSummary =
             "POSIX permission bits in octal, such as `0644`. Setuid, setgid and sticky bits are "
             + "dropped. They are stored for clients, and don't affect access."
@@ -91,10 +93,7 @@ extension API {
                     "file_id", \.file, "Saves a new version of this file. Replaces name and folder."
                 ),
                 .optional("modified_at", \.modified),
-                .optional(
-                    "mime_type", \.mediaType,
-                    "A symbolic link is a file of the type `inode/symlink`, whose content is its "
-                        + "target."),
+                .optional("mime_type", \.mediaType, mediaTypeSummary),
                 .optional("mode", \.mode, modeSummary),
                 .optional("checksum", \.checksum, "SHA-256 of the file, in hex digits."),
             ] + Field.embedding(\.conditions, ConditionFields.fields)
@@ -196,7 +195,7 @@ extension API {
         ]
     }
 
-    /// An object without members.
+    /// An empty object, in place of a file that the caller may not see.
     package struct Hidden: APIObject {
         package init() {}
         package static let fields: [Field<Self>] = []

@@ -72,17 +72,10 @@ extension API {
                 .optional("tags", \.tags, "Replaces all tags. Up to 32 tags of 64 bytes."),
                 .optional("starred", \.isStarred, "Only you see your star."),
                 .optional("modified_at", \.modified),
-                .optional(
-                    "mime_type", \.mediaType,
-                    "A symbolic link is a file of the type `inode/symlink`, whose content is its "
-                        + "target."),
-                .optional("mode", \.mode, modeSummary),
+                .optional("mime_type", \.mediaType, FileFields.mediaTypeSummary),
+                .optional("mode", \.mode, FileFields.modeSummary),
             ] + Field.embedding(\.conditions, ConditionHeaders.fields)
     }
-
-    private static let modeSummary =
-        "POSIX permission bits in octal, such as `0644`. Setuid, setgid and sticky bits are "
-        + "dropped. They are stored for clients, and don't affect access."
 
     package struct CreateFolder: APIOperation {
         package typealias Output = Item
@@ -98,7 +91,7 @@ extension API {
         package static let fields: [Field<Self>] = [
             .required("name", \.name),
             .defaulted("parent_folder_id", \.parent, "Defaults to your root folder."),
-            .optional("modified_at", \.modified), .optional("mode", \.mode, modeSummary),
+            .optional("modified_at", \.modified), .optional("mode", \.mode, FileFields.modeSummary),
         ]
     }
 

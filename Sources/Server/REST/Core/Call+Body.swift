@@ -6,7 +6,7 @@ internal import World
 // Reads JSON bodies within the client's share of memory.
 extension Call {
     private static let bodyByteCountMax = 1 << 20
-    /// Nobody answers for an anonymous request's memory. Logins are far smaller than this.
+    /// An anonymous body is charged to no account, so it must be small. Logins are far smaller.
     private static let anonymousBodyByteCountMax = 4 << 10
     /// Bodies up to this size aren't charged, so they never wait for the client's transfers. The
     /// limit on open requests bounds their sum.

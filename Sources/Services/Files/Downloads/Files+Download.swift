@@ -41,9 +41,7 @@ extension Files {
         let transaction = DriveTransaction(
             drive: drive.rawValue, actor: caller.actor,
             operations: [DriveOperation(action: .countDownload(CountDownload()))])
-        let answer = try await groups.command(
-            drive: drive.rawValue, .transaction(transaction), until: deadline)
-        if let refused = answer.refused { throw refused }
+        _ = try await changeOnce(transaction)
     }
 
     /// The maximum number of chunks in one query to a storage node.

@@ -113,8 +113,8 @@ struct FeedReader: Sendable {
     private mutating func addSharedDrives(since: UInt64?) async throws {
         let followed = Set(cursor.entries.map(\.drive))
         let new = shared.drives.filter { !followed.contains($0) }
-        let room = FeedCursor.sharedDriveCountMax + 1 - cursor.entries.count
-        isPartial = !shared.isComplete || new.count > room
+        let freeCount = FeedCursor.sharedDriveCountMax + 1 - cursor.entries.count
+        isPartial = !shared.isComplete || new.count > freeCount
         for drive in new.prefix(FeedCursor.sharedDriveCountMax)
         where cursor.entries.count <= FeedCursor.sharedDriveCountMax {
             do {
@@ -131,11 +131,11 @@ struct FeedReader: Sendable {
     private func position(in drive: DriveID, since: UInt64?) async throws -> FeedPosition {
         var query = ChangesQuery.end
         query.since = since
-        let answer = try await ask(query, in: drive)
+        let answer = try await queryFeed(query, in: drive)
         return FeedPosition(sequence: answer.sequenceSeen, time: answer.timeSeen)
     }
 
-    private func ask(_ query: ChangesQuery, in drive: DriveID) async throws -> ChangesAnswer {
+    private func queryFeed(_ query: ChangesQuery, in drive: DriveID) async throws -> ChangesAnswer {
         var query = query
         query.sharedItem = shared[drive].last?.item.number
         guard case .changes(let answer) = try await files.query(.changes(query), in: drive, caller)
@@ -150,7 +150,7 @@ struct FeedReader: Sendable {
             let query = ChangesQuery(
                 after: position.sequence, countMax: UInt32(clamping: request.limit - changes.count),
                 timeSeen: position.time, wantsPaths: true)
-            let answer = try await ask(query, in: drive)
+            let answer = try await queryFeed(query, in: drive)
             // Another account can mark its changes with any device.
             let others = answer.changes.filter {
                 request.device == nil || $0.change.device != request.device

@@ -13,7 +13,7 @@ package struct ItemComment: Sendable {
     package let replyTo: UInt64?
 }
 
-// Comments. They name their authors, so guests can neither read nor write them.
+// Comments show the names of their authors, so guests can neither read nor write comments.
 extension Files {
     /// Lists an item's comments, oldest first.
     package func comments(

@@ -51,7 +51,7 @@ extension Files {
     private func list(
         _ question: ListQuery, skipping offset: Int, in drive: DriveID, _ caller: Caller
     ) async throws -> ListAnswer {
-        func ask(_ question: ListQuery) async throws -> ListAnswer {
+        func fetch(_ question: ListQuery) async throws -> ListAnswer {
             guard case .list(let answer) = try await query(.list(question), in: drive, caller)
             else { throw ServiceError.unexpectedAnswer }
             return answer
@@ -60,7 +60,7 @@ extension Files {
         while rest > Limits.skippedCountMax {
             var step = question
             (step.skippedCount, step.countMax) = (Limits.skippedCountMax - 1, 1)
-            let answer = try await ask(step)
+            let answer = try await fetch(step)
             guard let position = answer.cursor, offset < answer.childCount else {
                 return ListAnswer(childCount: answer.childCount, visibleCount: answer.visibleCount)
             }
@@ -68,6 +68,6 @@ extension Files {
             rest -= Int(Limits.skippedCountMax)
         }
         if rest > 0 { question.skippedCount = UInt32(rest) }
-        return try await ask(question)
+        return try await fetch(question)
     }
 }

@@ -185,5 +185,5 @@ extension Files {
 extension ServiceError {
     package static let onlyForLinks = ServiceError(
         .invalid, "bad_field",
-        "only a link can be upload-only, have a password or a download limit, or be disabled")
+        "only a link can be upload-only, have a password or limits, or be disabled")
 }

@@ -247,7 +247,7 @@ extension TransferRun {
                     .beginUpload(begin), in: targetDrive, caller, request: base.part(attempt)
                 ).upload ?? 0
             do {
-                let answer = try await files.ask(
+                let answer = try await files.queryUpload(
                     UploadQuery(upload: number), in: targetDrive, caller)
                 return (number, answer.upload.pageCount)
             } catch let error as DriveError where error.code == .noUpload {}

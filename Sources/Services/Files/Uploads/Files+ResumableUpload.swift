@@ -29,12 +29,13 @@ package struct DeclaredChunks: Sendable {
             case let sum = lengths.reduce(0, +),
             sum == rest
                 ? hasMore != true
-                : sum < rest && hasMore != false && hashes.count == Files.pageCount
+                : sum < rest && hasMore != false && hashes.count == Files.chunkCountPerPage
         else {
             throw ServiceError(
                 .invalid, "bad_chunks",
                 "the chunks don't add up to `size`; without `chunk_sizes`, all but the last have "
-                    + "\(size) bytes, and each page but the last has \(Files.pageCount) chunks")
+                    + "\(size) bytes, and each page but the last has \(Files.chunkCountPerPage) chunks"
+            )
         }
         return Array(zip(hashes, lengths))
     }
@@ -86,8 +87,10 @@ extension Files {
         let (number, pageCount) = try await findOrBegin(begin, in: file.drive, caller)
         let id = UploadID(drive: file.drive, number: number)
         var missing: [Digest] = []
-        for (page, start) in stride(from: 0, to: chunks.count, by: Self.pageCount).enumerated() {
-            let part = Array(chunks[start...].prefix(Self.pageCount))
+        for (page, start) in stride(from: 0, to: chunks.count, by: Self.chunkCountPerPage)
+            .enumerated()
+        {
+            let part = Array(chunks[start...].prefix(Self.chunkCountPerPage))
             missing += try await declare(part, page: page, of: id, isNew: page >= pageCount, caller)
         }
         return ResumableUpload(id: id, missing: missing)
@@ -123,20 +126,21 @@ extension Files {
             throw DriveError(
                 code: .uploadPage, value: UInt64(page), limit: UInt64(manifest.pageCount))
         }
-        guard (1...Self.pageCount).contains(declared.hashes.count) else {
-            throw ServiceError(.invalid, "bad_chunks", "a page has 1 to \(Self.pageCount) chunks")
+        guard (1...Self.chunkCountPerPage).contains(declared.hashes.count) else {
+            throw ServiceError(
+                .invalid, "bad_chunks", "a page has 1 to \(Self.chunkCountPerPage) chunks")
         }
         let start = Int(clamping: found.start ?? manifest.byteCount)
         let chunks = try declared.list(rest: Int(clamping: mark.size ?? 0) - start, hasMore: nil)
         let isNew = page == manifest.pageCount
         if isNew, page >= Self.freePageCount {
-            guard start >= page * Self.pageCount * Self.averageChunkByteCountMin else {
+            guard start >= page * Self.chunkCountPerPage * Self.averageChunkByteCountMin else {
                 throw ServiceError(
                     .invalid, "bad_chunks",
                     "a file with this many chunks needs chunks of at least "
                         + "\(Self.averageChunkByteCountMin) bytes on average; use larger chunks")
             }
-            if let count = mark.missingCount, count >= Self.freePageCount * Self.pageCount {
+            if let count = mark.missingCount, count >= Self.freePageCount * Self.chunkCountPerPage {
                 throw DriveError(code: .chunksMissing, value: UInt64(count))
             }
         }
@@ -164,7 +168,7 @@ extension Files {
                 // Another attempt of this request has declared the page in the meantime.
             }
         }
-        let found = try await ask(
+        let found = try await queryUpload(
             UploadQuery(upload: id.number, page: UInt32(page)), in: id.drive, caller)
         guard found.chunks == encoded else {
             throw ServiceError(
@@ -206,7 +210,7 @@ extension Files {
         _ question: UploadQuery, in drive: DriveID, _ caller: Caller
     ) async throws -> (UploadAnswer, UploadMark) {
         if caller.isReadOnly { throw ServiceError.readOnly }
-        let found = try await ask(question, in: drive, caller)
+        let found = try await queryUpload(question, in: drive, caller)
         guard let mark = found.upload.upload, mark.label != nil else {
             throw DriveError(code: .noUpload, value: question.upload)
         }

@@ -8,7 +8,7 @@ internal import World
 // Uploads in one request, and the steps that all kinds of upload share.
 extension Files {
     /// The number of chunks in a full page of an upload.
-    package static let pageCount = 1_024
+    package static let chunkCountPerPage = 1_024
 
     /// Saves the source's bytes as a file. Rights, conditions and space are checked before the
     /// first byte is read, unless the file is small enough to travel in its command.
@@ -100,7 +100,7 @@ extension Files {
 
     // MARK: Pages of chunks
 
-    func ask(_ question: UploadQuery, in drive: DriveID, _ caller: Caller) async throws
+    func queryUpload(_ question: UploadQuery, in drive: DriveID, _ caller: Caller) async throws
         -> UploadAnswer
     {
         guard case .upload(let answer) = try await query(.upload(question), in: drive, caller)

@@ -113,7 +113,7 @@ extension Files {
             .invalid, "checksum_mismatch",
             "the chunk order differs from the one declared at the start")
         // All pages but the last are full.
-        var order = completion.chunks?.dropFirst(Int(first) * Self.pageCount)
+        var order = completion.chunks?.dropFirst(Int(first) * Self.chunkCountPerPage)
         for page in min(first, pageCount)..<pageCount {
             let limits = Self.checkedPageCounts
             if page - first >= (clock.now() < end ? limits.upperBound : limits.lowerBound) {
@@ -140,7 +140,7 @@ extension Files {
         onPage page: UInt32, of id: UploadID, _ caller: Caller
     ) async throws -> [(id: Digest, byteCount: Int)] {
         let question = UploadQuery(upload: id.number, page: page)
-        return ChunkList.decoded(try await ask(question, in: id.drive, caller).chunks ?? [])
+        return ChunkList.decoded(try await queryUpload(question, in: id.drive, caller).chunks ?? [])
     }
 
     /// Invariant 3: returns the checksum if the chunks have it, and nil if they are too many or too

@@ -23,7 +23,7 @@ package struct UnfinishedUpload: Sendable {
 
 // Listing and cancelling uploads, and asking for content that needs no upload.
 extension Files {
-    /// Lists the uploads into a drive. Its owner sees all of them, and other users see their own.
+    /// Lists the uploads into a drive. The owner sees all, and other users see their own.
     package func uploads(
         in drive: DriveID, page: PageRequest, for caller: Caller
     ) async throws -> Page<UnfinishedUpload> {

@@ -140,7 +140,7 @@ final class StreamedUpload {
             if tasks.count >= files.settings.chunkCountAtOnce {
                 try await tasks.removeFirst().value
             }
-            if undeclared.count == Files.pageCount || isSlow { try await declarePage() }
+            if undeclared.count == Files.chunkCountPerPage || isSlow { try await declarePage() }
         } catch { try await deferRefusal(error) }
     }
 
@@ -231,7 +231,7 @@ final class StreamedUpload {
         let copy = try await files.change(.beginUpload(begin), in: file.drive, caller).upload ?? 0
         do {
             for page in 0..<pageCount {
-                let found = try await files.ask(
+                let found = try await files.queryUpload(
                     UploadQuery(upload: upload, page: page), in: drive, caller)
                 let add = AddChunks(upload: copy, page: page, chunks: found.chunks ?? [])
                 _ = try await files.change(.addChunks(add), in: file.drive, caller)

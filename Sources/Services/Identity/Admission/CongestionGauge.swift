@@ -7,7 +7,7 @@ internal import World
 /// as other requests. So whatever it takes beyond its shortest recent time is queueing.
 struct CongestionGauge {
     static let pressureMax = 40
-    /// Without probes for this long, nobody is there to suffer from congestion.
+    /// Without probes for this long, no light client is active, so congestion is ignored.
     private static let probeLifetime = Duration.seconds(2)
     /// The baseline follows the cluster when a leader moves, within two of these periods.
     private static let baselinePeriod = Duration.seconds(60)

@@ -54,7 +54,7 @@ struct FairQueue<Waiter: Sendable>: Sendable {
         if amount > limits.perClient || queue.count > limits.waitingPerClient {
             refuse(at: queue.count - 1, of: client)
         } else if waitingCount > limits.waitingTotal {
-            // The longest queue makes room, and among equals the one with the latest arrival.
+            // The longest queue drops a request. A tie goes to the queue with the latest arrival.
             let longest = queues.max {
                 ($0.value.count, $0.value.last?.ticket ?? 0)
                     < ($1.value.count, $1.value.last?.ticket ?? 0)
@@ -93,7 +93,7 @@ struct FairQueue<Waiter: Sendable>: Sendable {
         return amount <= 2 * limits.perClient - heldByLinks[drive, default: 0]
     }
 
-    /// The client that holds least, of those whose first request is within their share.
+    /// Returns the client that holds least, among the clients whose first request fits their share.
     private func nextClient() -> ClientID? {
         queues.lazy.filter { isWithinShare($0.value[0].amount, of: $0.key) }
             .min {

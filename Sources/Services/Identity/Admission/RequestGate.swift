@@ -11,10 +11,10 @@ internal import World
 ///    delay the users who are logged in there.
 /// 3. A client that is alone may use all of its slots. While others are active it gets an eighth,
 ///    because their requests queue behind its requests on the cluster's threads.
-/// 4. While others are active, a client's slots rest after each request in two cases: the client
-///    floods the gateway, or it sends requests in parallel while the node is congested. The rest
-///    grows with the request's duration, so that expensive requests gain nothing.
-/// 5. A client that keeps being refused gets its refusals late, which limits their rate.
+/// 4. While others are active, a client's slots cool down after each request in two cases: the
+///    client floods the gateway, or it sends requests in parallel while the node is congested. The
+///    cooldown grows with the request's duration, so that expensive requests gain nothing.
+/// 5. Error responses to a client that causes many of them are delayed, which limits their rate.
 package final class RequestGate: Sendable {
     private struct State {
         /// The owners of recently valid credentials, by the credentials' hash.
@@ -34,8 +34,8 @@ package final class RequestGate: Sendable {
     /// More waiting requests than this are a flood. Clients of Cairn send far fewer at a time.
     private static let backlogMax = 32
     private static let restMax = Duration.seconds(10)
-    /// A rest is reconsidered this often, so that it ends soon after its reason.
-    private static let restStep = Duration.milliseconds(100)
+    /// A cooldown is recomputed this often, so that it ends soon after the congestion does.
+    private static let cooldownStep = Duration.milliseconds(100)
     /// Refusals are prompt for a burst of 100, and then for 50 a second.
     private static let refusalInterval = Duration.milliseconds(20)
     private static let refusalBurst = 100
@@ -108,28 +108,30 @@ package final class RequestGate: Sendable {
         }
     }
 
-    /// Frees the slot, after its rest if it needs one (invariant 4).
+    /// Frees the slot, after its cooldown if it needs one (invariant 4).
     func release(_ slot: Slot, of client: ClientID) {
         let isParallel = changeDemand(of: client, by: -1) > 0
         let ended = lane.clock.now()
         let work = ended - slot.began
-        guard isParallel, rest(of: client, after: work) > .zero else { return slot.lease.release() }
+        guard isParallel, cooldown(of: client, after: work) > .zero else {
+            return slot.lease.release()
+        }
         Task(executorPreference: lane) { [self] in
-            while case let left = rest(of: client, after: work) - (lane.clock.now() - ended),
+            while case let left = cooldown(of: client, after: work) - (lane.clock.now() - ended),
                 left > .zero
             {
-                await lane.sleep(min(left, Self.restStep))
+                await lane.sleep(min(left, Self.cooldownStep))
             }
             slot.lease.release()
         }
     }
 
-    private func rest(of client: ClientID, after work: Duration) -> Duration {
+    private func cooldown(of client: ClientID, after work: Duration) -> Duration {
         guard areOthersActive(than: client) else { return .zero }
         let excess = admission.requests.waitingCount(of: client) - Self.backlogMax
         let forFlood = work * min((excess + 3) / 4, CongestionGauge.pressureMax)
         let congestion = state.withLock { $0.congestion }
-        // Requests that take no longer than a few probes never rest for congestion.
+        // Requests that take no longer than a few probes get no cooldown for congestion.
         let forCongestion =
             (work - congestion.baseline * 4) * congestion.pressure(at: lane.clock.now())
         return min(max(forFlood, forCongestion), Self.restMax)

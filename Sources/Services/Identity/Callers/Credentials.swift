@@ -1,4 +1,4 @@
-/// What a request presents to prove who sent it, whatever its protocol.
+/// The token and the link that a request presents, in any protocol.
 package struct Credentials: Sendable {
     /// A session token or an API token.
     package var token: String?

@@ -27,7 +27,7 @@ package struct FailedLogin: Sendable {
 // the control group refuses while the account is locked. The group orders these commands, so
 // parallel guesses through all gateways get no more answers than guesses in a row.
 extension Authenticator {
-    /// The factors that a request presents, and what it wants to do with them.
+    /// The password and the code that a request presents, and how they are checked.
     struct Attempt {
         let password: String
         var code: String?

@@ -15,21 +15,21 @@ struct ChunkedFile: Sendable {
 // Resumable uploads. The chunks are declared page by page, and each page's missing chunks are sent
 // before the next page. A later run repeats the same requests, and so finds the same upload.
 extension Transfers {
-    private static let pageCount = 1_024
+    private static let chunkCountPerPage = 1_024
 
     /// Returns the saved file, or nil for an upload-only link.
     func upload(_ file: ChunkedFile) async throws -> API.Item? {
         let start = API.StartUpload {
             ($0.upload.file, $0.upload.size) = (file.fields, file.source.status.byteCount)
-            $0.upload.chunks.hashes = file.chunks.prefix(Self.pageCount).map(\.hash)
-            $0.upload.hasMore = file.chunks.count > Self.pageCount
+            $0.upload.chunks.hashes = file.chunks.prefix(Self.chunkCountPerPage).map(\.hash)
+            $0.upload.hasMore = file.chunks.count > Self.chunkCountPerPage
         }
         let begun = try await run { try $0.call(start) }
         do {
-            for first in stride(from: 0, to: file.chunks.count, by: Self.pageCount) {
-                let chunks = file.chunks[first...].prefix(Self.pageCount)
+            for first in stride(from: 0, to: file.chunks.count, by: Self.chunkCountPerPage) {
+                let chunks = file.chunks[first...].prefix(Self.chunkCountPerPage)
                 let page = API.DeclareChunks {
-                    ($0.upload, $0.page) = (begun.id, first / Self.pageCount)
+                    ($0.upload, $0.page) = (begun.id, first / Self.chunkCountPerPage)
                     $0.chunks.hashes = chunks.map(\.hash)
                 }
                 let answer = first == 0 ? begun : try await run { try $0.call(page) }
@@ -83,9 +83,11 @@ extension Transfers {
         var request = API.CompleteUpload { $0.upload = upload }
         while true {
             let response = try client.send(request)
-            let json = try APIClient.value(of: response)
-            guard response.status == 202 else { return try API.SavedFile(json: json, .ignore).item }
-            request.cursor = try API.UnfinishedCompletion(json: json, .ignore).cursor
+            guard response.status == 202 else {
+                return try APIClient.output(API.SavedFile.self, of: response).item
+            }
+            let unfinished = try APIClient.output(API.UnfinishedCompletion.self, of: response)
+            request.cursor = unfinished.cursor
         }
     }
 }
