@@ -89,8 +89,9 @@ function nodeState({ state, reachable: isReached, problems }) {
 }
 
 function ledGroupsText({ led_groups: groups, led_group_count: count }) {
-    const names = groups.slice(0, listedGroupCountMax)
-        .map(({ group, kind }) => (kind === "shard" ? `file metadata (shard ${group})` : groupNames[kind]));
+    const names = groups.slice(0, listedGroupCountMax).map(({ group, kind }) =>
+        kind === "shard" ? `file metadata (shard ${group})` : groupNames[kind]
+    );
     const rest = count > names.length ? ` and ${count - names.length} more` : "";
     return capitalized(names.join(", ") || "–") + rest;
 }
