@@ -88,7 +88,7 @@ import World
         #expect(counts[Self.anna, default: 0] > 3_000, "\(counts)")
     }
 
-    @Test func `a busy client makes room for another, and a flooding one loses its turn`() {
+    @Test func `a busy client yields to another, and a flooding one loses its turn`() {
         for (parallelCount, expected) in [(16, 350...450), (200, 1...60)] {
             let counts = run { bench in
                 bench.send(1, as: Self.bob)

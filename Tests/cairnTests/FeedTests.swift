@@ -196,7 +196,7 @@ import Testing
         try group("leave", "staff", "bob")
         #expect(try feed.next() == ["delete \(file)"])
 
-        // The cursor has no room to list this many shares.
+        // The cursor has no space to list this many shares.
         for number in 0..<33 { _ = try scene.share(scene.anna.save("\(number)", in: "root")) }
         #expect(try feed.next().last == "rescan \(scene.drive)-1")
         #expect(try feed.next() == [] && feed.cursor.count < 300)

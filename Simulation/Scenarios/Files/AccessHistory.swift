@@ -12,7 +12,7 @@ final class AccessHistory {
     /// `@unchecked Sendable`: the whole simulation runs on one thread.
     final class Entry: @unchecked Sendable, CustomStringConvertible {
         enum State {
-            /// A change is in flight, or its outcome is unknown for good.
+            /// A change is in flight, or its outcome will never be known.
             case unknown
             case open
             case closed
