@@ -71,7 +71,7 @@ private final class ServerProcesses {
             [
                 "server", "--data", "\(folder.path)/\(node)", "--client-listen",
                 "127.0.0.1:0", "--node-listen", "127.0.0.1:\(nodePorts[node])",
-                "--native-listen", addresses[node].description, "--storage-listen",
+                "--admin-listen", addresses[node].description, "--storage-listen",
                 "127.0.0.1:0",
             ] + flags, output: "\(folder.path)/\(node).log")
     }

@@ -21,7 +21,7 @@ class Node(contextlib.ExitStack):
         super().__init__()
         self.folder = self.enter_context(tempfile.TemporaryDirectory(dir="/var/tmp"))
         self.data, self.log = f"{self.folder}/data", Path(self.folder, "log")
-        kinds = "client", "node", "native", "storage", "metrics"
+        kinds = "client", "node", "admin", "storage", "metrics"
         self.process = subprocess.Popen(
             [CAIRN, "server", "--data", self.data, "--client-plain", *(f"--{kind}-listen=127.0.0.1:0" for kind in kinds)],
             stdout=subprocess.DEVNULL, stderr=self.enter_context(self.log.open("w")), env=VARIABLES)

@@ -87,7 +87,7 @@ import Testing
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let old = try server.made("token")
-            let address = "127.0.0.1:\(try server.port(of: "native"))"
+            let address = "127.0.0.1:\(try server.port(of: "admin"))"
             let recover = { (user: String, data: String) in
                 try Run([
                     "admin", "user", "recover", user, "--data", data, "--address", address,
@@ -173,7 +173,7 @@ import Testing
             let join = { (flags: [String]) in
                 try RunningServer(
                     RunningCluster.freeAddresses() + [
-                        "--join", "127.0.0.1:\(try server.port(of: "native"))",
+                        "--join", "127.0.0.1:\(try server.port(of: "admin"))",
                         "--token", String(word),
                     ] + flags, folder: other)
             }
@@ -312,7 +312,7 @@ import Testing
             let made = try first.cairn("admin", "node", "add", "--json").output
             let start = try #require(made.range(of: "cairn-join-"))
             let token = String(made[start.lowerBound...].prefix { $0 != "\"" })
-            let port = try first.port(of: "native")
+            let port = try first.port(of: "admin")
             let second = try RunningServer(
                 RunningCluster.freeAddresses() + ["--join", "127.0.0.1:\(port)", "--token", token],
                 folder: two)

@@ -93,14 +93,14 @@ import Testing
                 return run.output
             }
             let made = try back(up: ["--new"])
-            #expect(made.contains(#""chunksNew":3"#), "\(made)")
+            #expect(made.contains(#""chunks_new":3"#), "\(made)")
             let moment = try value(of: "backup", in: made)
             let second = try write(5_000_000, to: "film")
             #expect(try anna.cairn("rm", "/photos/2026/note", "--permanent").code == 0)
             try FileManager.default.removeItem(atPath: photos + "/note")
             let log = try back(up: ["--log-only"])
-            #expect(log.contains(#""chunksNew":2"#), "\(log)")
-            #expect(try back().contains(#""chunksNew":0"#))
+            #expect(log.contains(#""chunks_new":2"#), "\(log)")
+            #expect(try back().contains(#""chunks_new":0"#))
             let whole = try Run(["admin", "backup", "verify", "--backups", backups])
             #expect(whole.code == 0, "\(whole.output)")
             #expect(server.stop() == 0)
@@ -197,7 +197,7 @@ import Testing
                     "cairn",
                     [
                         "admin", "backup", "create", "--backups", backups, "--new", "--address",
-                        "127.0.0.1:\(try server.port(of: "native"))",
+                        "127.0.0.1:\(try server.port(of: "admin"))",
                     ], variables: ["CAIRN_ADMIN_TOKEN": try server.made("token")], reading: .errors)
                 let line = child.readLine()
                 #expect(line?.contains("Waiting for another command") == true, "\(line ?? "")")

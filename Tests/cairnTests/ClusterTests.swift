@@ -101,7 +101,7 @@ import Testing
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let token = try server.made("token")
-            let port = try server.port(of: "native")
+            let port = try server.port(of: "admin")
             #expect(server.stop() == 0)
             let run = try Run(
                 ["admin", "status", "--address", "127.0.0.1:\(port)"],

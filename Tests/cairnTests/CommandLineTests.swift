@@ -84,7 +84,7 @@ import Testing
             (["--client-tls-key", "k"], "set both or none of them"),
             (["--join", "127.0.0.1:7402"], "a node that joins needs a token"),
             (["--node-listen", "0.0.0.0:7401"], "listens on all addresses needs --advertise"),
-            (["--native-listen=127.0.0.1:7401"], "an address can be listed in only one of them"),
+            (["--admin-listen=127.0.0.1:7401"], "an address can be listed in only one of them"),
             (["--client-listen=127.0.0.1:7401"], "an address can be listed in only one of them"),
         ] as [([String], String)])
     func `keys that contradict each other stop the start`(_ flags: [String], _ reason: String)

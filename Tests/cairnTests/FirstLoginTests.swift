@@ -39,7 +39,7 @@ import World
 
             let made = try server.cairn(
                 "admin", "user", "add", "ada", "--web-url", url + "/", "--json")
-            let link = try value(of: "loginLink", in: made.output)
+            let link = try value(of: "login_link", in: made.output)
             #expect(link.hasPrefix(url + "/welcome#"))
             let code = String(link.split(separator: "#")[1])
             #expect(try ask("login/link", [("code", code)])["name"]?.string == "ada")
@@ -57,7 +57,7 @@ import World
             #expect(over.contains("ask an administrator for a new link"))
             let reset = try server.cairn("admin", "user", "password", "ada", "--json")
             let second = String(
-                try value(of: "loginLink", in: reset.output).split(separator: "#")[1])
+                try value(of: "login_link", in: reset.output).split(separator: "#")[1])
             #expect(try refusal(second) == nil)
             for other in [code, "99-abcd-efgh", "ada", second + "x", "99" + second] {
                 #expect(try refusal(other) == over)
@@ -72,7 +72,7 @@ import World
             let set = SetPassword(
                 account: account, password: try PasswordHash.make(old, isTemporary: true))
             let admin = try ClusterClient(
-                [Endpoint(host: "127.0.0.1", port: try server.port(of: "native"))],
+                [Endpoint(host: "127.0.0.1", port: try server.port(of: "admin"))],
                 token: AccessToken(parsing: server.made("token")), timeout: .seconds(10),
                 on: EventLoop(name: "admin", mayBlock: true))
             let command = ControlCommand(actor: 0, body: .setPassword(set))

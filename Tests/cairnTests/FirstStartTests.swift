@@ -12,7 +12,7 @@ import Testing
 
         init(_ data: String, port: Substring = "0", _ flags: [String] = []) throws {
             files = data + "-\(UInt32.random(in: 0 ... .max))"
-            let listeners = ["node", "native", "storage"].flatMap {
+            let listeners = ["node", "admin", "storage"].flatMap {
                 ["--\($0)-listen", "127.0.0.1:0"]
             }
             child = try Child(
@@ -188,7 +188,7 @@ import Testing
             let add = try #require(steps.first { $0.contains("cairn admin user add") })
             let added = try shell.output(String(add).replacing("NAME", with: "anna") + " --json")
             let login = try #require(steps.first { $0.contains("cairn login") })
-            let link = try value(of: "loginLink", in: added)
+            let link = try value(of: "login_link", in: added)
             _ = try shell.output(
                 String(login).replacing("https://127.0.0.1:7400", with: "'\(link)'")
                     + " --new-password 'correct horse'")

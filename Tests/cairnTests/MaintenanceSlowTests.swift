@@ -120,7 +120,7 @@ import World
     @Test func `a disabled administrator loses its connections at once`() async throws {
         try await withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let address = Endpoint(host: "127.0.0.1", port: try server.port(of: "native"))
+            let address = Endpoint(host: "127.0.0.1", port: try server.port(of: "admin"))
             let loop = try EventLoop(name: "client", mayBlock: true)
             let token = try AccessToken(parsing: try server.made("token"))
             let admin = try ClusterClient([address], token: token, on: loop)
@@ -245,7 +245,7 @@ import World
             let cluster = try RunningCluster(1, in: folder)
             let made = try cluster.cairn("token", "create", "--uses", "100", "--json").output
             let text = try value(of: "token", in: made)
-            let door = Endpoint(host: "127.0.0.1", port: try cluster.servers[0].port(of: "native"))
+            let door = Endpoint(host: "127.0.0.1", port: try cluster.servers[0].port(of: "admin"))
             let loop = try EventLoop(name: "joining", mayBlock: true)
             // These nodes are never started: an admitted node already counts towards the limit.
             for number in 2...Int(ControlLimits().presentNodeCountMax) {
@@ -258,7 +258,7 @@ import World
             }
             let next = try Run([
                 "server", "--data", folder + "/next", "--join", "\(door)", "--token", text,
-                "--node-listen", "127.0.0.1:\(try freePort())", "--native-listen",
+                "--node-listen", "127.0.0.1:\(try freePort())", "--admin-listen",
                 "127.0.0.1:\(try freePort())", "--client-listen", "127.0.0.1:0",
                 "--storage-listen", "127.0.0.1:0",
             ])
@@ -350,7 +350,7 @@ import World
             let cluster = try RunningCluster(2, in: folder)
             let loop = try EventLoop(name: "client", mayBlock: true)
             let addresses = try cluster.servers.map {
-                Endpoint(host: "127.0.0.1", port: try $0.port(of: "native"))
+                Endpoint(host: "127.0.0.1", port: try $0.port(of: "admin"))
             }
             let admin = try ClusterClient(
                 addresses, token: try AccessToken(parsing: cluster.servers[0].made("token")),

@@ -54,7 +54,7 @@ import Testing
             // too.
             for _ in 0..<300
             where groups.components(separatedBy: "[1,2,3]").count < 4
-                || groups.contains(#""isSettled":false"#)
+                || groups.contains(#""is_settled":false"#)
             {
                 groups = try three.cairn(at: [0], "admin", "group", "list", "--json").output
                 Thread.sleep(forTimeInterval: 0.1)

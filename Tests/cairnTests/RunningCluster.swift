@@ -33,7 +33,7 @@ final class RunningCluster {
     static func freeAddresses() throws -> [String] {
         [
             "--node-listen", "127.0.0.1:\(try freePort())",
-            "--native-listen", "127.0.0.1:\(try freePort())",
+            "--admin-listen", "127.0.0.1:\(try freePort())",
         ]
     }
 
@@ -42,7 +42,7 @@ final class RunningCluster {
         let next = "\(folder)/\(servers.count + 1)"
         try FileManager.default.createDirectory(
             atPath: next, withIntermediateDirectories: true)
-        let port = try servers[0].port(of: "native")
+        let port = try servers[0].port(of: "admin")
         servers.append(
             try RunningServer(
                 Self.freeAddresses() + flags + ["--join", "127.0.0.1:\(port)", "--token", token],
@@ -54,7 +54,7 @@ final class RunningCluster {
     }
 
     private func addresses(of nodes: [Int]) throws -> String {
-        try nodes.map { "127.0.0.1:\(try servers[$0].port(of: "native"))" }.joined(separator: ",")
+        try nodes.map { "127.0.0.1:\(try servers[$0].port(of: "admin"))" }.joined(separator: ",")
     }
 
     /// Runs a command as the administrator, against all nodes or the zero-based `nodes`.
@@ -104,7 +104,7 @@ final class RunningCluster {
     private func listenFlags(of node: Int) throws -> [String] {
         [
             "--node-listen", "127.0.0.1:\(try servers[node].port(of: "nodes"))",
-            "--native-listen", "127.0.0.1:\(try servers[node].port(of: "native"))",
+            "--admin-listen", "127.0.0.1:\(try servers[node].port(of: "admin"))",
         ]
     }
 

@@ -35,7 +35,7 @@ final class RunningServer {
             + ["--metrics-listen", "127.0.0.1:0"] + (isPlain ? ["--client-plain"] : [])
             + (flags.contains("--storage-listen") ? [] : ["--storage-listen", "127.0.0.1:0"])
             + (flags.contains("--node-listen")
-                ? [] : ["--node-listen", "127.0.0.1:0", "--native-listen", "127.0.0.1:0"]) + flags
+                ? [] : ["--node-listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"]) + flags
         child = try Child("/bin/sh", arguments, variables: variables, reading: .errors)
         lines = LogLines(of: child)
         _ = lines.first { $0.contains(part) }
@@ -61,7 +61,7 @@ final class RunningServer {
             words,
             variables: [
                 "CAIRN_ADMIN_TOKEN": try token ?? made("token"),
-                "CAIRN_ADDRESS": "127.0.0.1:\(try port(of: "native"))",
+                "CAIRN_ADDRESS": "127.0.0.1:\(try port(of: "admin"))",
             ])
     }
 

@@ -78,10 +78,10 @@ import Testing
             let token = try value(
                 of: "token", in: nodes.cairn("token", "create", "--json").output)
             #expect(try nodes.cairn("token", "revoke", "1").code == 0)
-            let port = try nodes.servers[0].port(of: "native")
+            let port = try nodes.servers[0].port(of: "admin")
             let run = try Run([
                 "server", "--data", folder + "/late", "--join", "127.0.0.1:\(port)", "--token",
-                token, "--node-listen", "127.0.0.1:\(try freePort())", "--native-listen",
+                token, "--node-listen", "127.0.0.1:\(try freePort())", "--admin-listen",
                 "127.0.0.1:\(try freePort())", "--client-listen", "127.0.0.1:0",
                 "--storage-listen", "127.0.0.1:0",
             ])
@@ -98,14 +98,14 @@ import Testing
             let nodes = try RunningCluster(1, in: folder)
             let token = try value(
                 of: "token", in: nodes.cairn("token", "create", "--json").output)
-            let native = try nodes.servers[0].port(of: "native")
+            let native = try nodes.servers[0].port(of: "admin")
             let taken = try nodes.servers[0].port(of: "nodes")
             func join(_ flags: [String]) throws -> Run {
                 try Run(
                     [
                         "server", "--data", folder + "/late", "--join", "127.0.0.1:\(native)",
                         "--token", token, "--client-listen", "127.0.0.1:0",
-                        "--storage-listen", "127.0.0.1:0", "--native-listen",
+                        "--storage-listen", "127.0.0.1:0", "--admin-listen",
                     ] + flags)
             }
             let here = try join([
@@ -125,7 +125,7 @@ import Testing
                 "server", "--data", folder + "/late", "--join", "192.0.2.1:7402", "--token", token,
                 "--client-listen", "127.0.0.1:0", "--storage-listen", "127.0.0.1:0",
                 "--node-listen", "127.0.0.1:\(try freePort())",
-                "--native-listen", "127.0.0.1:\(try freePort())",
+                "--admin-listen", "127.0.0.1:\(try freePort())",
             ])
             #expect(unreachable.code == 1)
             #expect(unreachable.talk.contains("can't reach this node"), "\(unreachable.talk)")

@@ -28,7 +28,7 @@ import Testing
             #expect(
                 try nodes.cairn("admin", "settings", "set", "upgrade.manual", "true").code == 0)
             for (place, node) in order.enumerated() {
-                try expectStatus(#""formatVersion":1,"agreed":1,"manual":true"#)
+                try expectStatus(#""format_version":1,"agreed":1,"manual":true"#)
                 #expect(try nodes.cairn("kv", "put", "key \(place)", "\(place)").code == 0)
                 let early = try nodes.cairn("admin", "upgrade", "finish")
                 #expect(early.code == 1)
@@ -39,11 +39,11 @@ import Testing
                 }
                 try restart(node, next)
             }
-            try expectStatus(#""formatVersion":1,"agreed":2,"manual":true"#)
+            try expectStatus(#""format_version":1,"agreed":2,"manual":true"#)
             try restart(order[0])
-            try expectStatus(#""formatVersion":1,"agreed":1,"manual":true"#)
+            try expectStatus(#""format_version":1,"agreed":1,"manual":true"#)
             try restart(order[0], next)
-            try expectStatus(#""formatVersion":1,"agreed":2,"manual":true"#)
+            try expectStatus(#""format_version":1,"agreed":2,"manual":true"#)
 
             // The version is raised automatically.
             #expect(
@@ -53,7 +53,7 @@ import Testing
                     server.line(with: "the cluster is at format version 2") != nil,
                     "\(server.talk)")
             }
-            try expectStatus(#""formatVersion":2,"agreed":2,"manual":false"#)
+            try expectStatus(#""format_version":2,"agreed":2,"manual":false"#)
             #expect(
                 try nodes.cairn("kv", "range").output
                     == (0..<3).map { "key \($0)\t\($0)\n" }.joined())

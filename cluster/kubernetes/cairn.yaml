@@ -33,7 +33,7 @@ spec:
   selector: { app: cairn }
   ports:
     - { name: nodes, port: 7401 }
-    - { name: native, port: 7402 }
+    - { name: admin, port: 7402 }
     - { name: storage, port: 7403 }
 ---
 apiVersion: v1
@@ -45,7 +45,7 @@ spec:
   selector: { app: cairn }
   ports:
     - { name: https, port: 7400 }
-    - { name: native, port: 7402 }
+    - { name: admin, port: 7402 }
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -140,7 +140,7 @@ spec:
           ports:
             - { name: https, containerPort: 7400 }
             - { name: nodes, containerPort: 7401 }
-            - { name: native, containerPort: 7402 }
+            - { name: admin, containerPort: 7402 }
             - { name: storage, containerPort: 7403 }
             - { name: metrics, containerPort: 7404 }
           startupProbe:

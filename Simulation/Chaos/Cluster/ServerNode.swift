@@ -39,7 +39,7 @@ internal import Platform
             place + [
                 cairn, "server", "--data", data, "--client-listen", "\(host):7400",
                 "--client-plain", "--no-auto-init",
-                "--node-listen", nodeAddress, "--native-listen", nativeAddress,
+                "--node-listen", nodeAddress, "--admin-listen", nativeAddress,
                 "--storage-listen", "\(host):7403", "--metrics-listen", "\(host):7404",
             ] + flags, variables: ExternalCommand.inheritedEnvironment + variables, outputFile: log)
         isEnding = false

@@ -13,7 +13,7 @@ package final class NodeServer: Sendable {
         /// The address on which the node accepts connections from other nodes.
         package var nodeListen: Endpoint
         /// The address on which the node accepts native clients.
-        package var nativeListen: Endpoint
+        package var adminListen: Endpoint
         /// The address on which the node serves chunks to other nodes.
         package var storageListen: Endpoint
         /// The host name that other nodes and clients use for this machine. If nil, the listening
@@ -35,10 +35,10 @@ package final class NodeServer: Sendable {
         package var cacheByteCount = Replicas.cacheByteCount
 
         package init(
-            nodeListen: Endpoint, nativeListen: Endpoint, storageListen: Endpoint, host: String?
+            nodeListen: Endpoint, adminListen: Endpoint, storageListen: Endpoint, host: String?
         ) {
             self.nodeListen = nodeListen
-            self.nativeListen = nativeListen
+            self.adminListen = adminListen
             self.storageListen = storageListen
             self.host = host
         }
@@ -152,7 +152,7 @@ package final class NodeServer: Sendable {
                 await Self.look(node, readiness, replicas, storage, folder)
             })
         self.native = native
-        nativeEndpoint = try native.listen(at: settings.nativeListen, tls: nativeTLS, on: loop) {
+        nativeEndpoint = try native.listen(at: settings.adminListen, tls: nativeTLS, on: loop) {
             refusals.info(
                 "connection rejected", ["remote": .text("\($0)"), "reason": .text("\($1)")])
         }

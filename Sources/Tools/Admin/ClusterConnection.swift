@@ -12,7 +12,7 @@ enum ClusterConnectionFlags {
     static let address = Key(
         "address", .list(of: .endpoint), default: [Endpoint(host: "127.0.0.1", port: 7402)],
         help:
-            "The --native-listen addresses of nodes, tried in order until one responds.",
+            "The --admin-listen addresses of nodes, tried in order until one responds.",
         reach: .outsideFile)
     static let token = Key(
         optional: "admin-token", .string, help: "An admin token, as printed by `cairn init`.",

@@ -101,7 +101,7 @@ struct SettingsCommands {
         object([
             ("name", .string(item.name)), ("value", .string(setting.text(item.value))),
             ("default", .string(setting.text(setting.defaultValue))),
-            ("isDefault", .boolean(item.row == nil)),
+            ("is_default", .boolean(item.row == nil)),
             ("revision", number(item.row?.revision ?? 0)), ("summary", .string(setting.summary)),
         ])
     }

@@ -203,7 +203,7 @@ struct UserCommands {
                 "groups", JSONValue(array(found.groups.map { JSONValue(number($0.group)) }))))
         members.append(
             JSONMember(
-                "lockedUntil",
+                "locked_until",
                 JSONValue(found.lockedUntil.map { .string(date($0)) } ?? .null)))
         let value = JSONValue(.object(members))
         admin.say(value.indentedText, value)
@@ -245,7 +245,7 @@ struct UserCommands {
         admin.say(
             text,
             object([
-                ("account", number(account)), ("loginLink", link.map { .string($0) } ?? .null),
+                ("account", number(account)), ("login_link", link.map { .string($0) } ?? .null),
                 ("password", .string(password)), ("expires", .string(end)),
             ]))
     }
@@ -271,7 +271,8 @@ struct UserCommands {
         let set = SetPassword(
             account: found.account, revision: found.row.revision,
             password: try PasswordHash.make(password, isTemporary: true), revokesTokens: true)
-        let step = "\(found.row.name) gets a new password, and its sessions and API tokens are revoked"
+        let step =
+            "\(found.row.name) gets a new password, and its sessions and API tokens are revoked"
         guard try await admin.change(.setPassword(set), step) != nil else { return }
         say(password, of: found.account, at: page, "Reset the password of \(found.row.name).")
     }
@@ -335,7 +336,7 @@ struct UserCommands {
                             ("name", .string(item.row.name)),
                             ("created", .string(date(item.row.created))),
                             ("expires", item.row.expires.map { .string(date($0)) } ?? .null),
-                            ("isReadOnly", .boolean(item.row.isReadOnly)),
+                            ("is_read_only", .boolean(item.row.isReadOnly)),
                             ("origin", item.row.origin.map { .string($0) } ?? .null),
                         ])
                     })))
@@ -401,10 +402,10 @@ extension AccountInfo {
     fileprivate var json: JSONValue {
         object([
             ("account", number(account)), ("name", .string(row.name)),
-            ("displayName", .string(row.displayName)),
+            ("display_name", .string(row.displayName)),
             ("email", row.email.map { .string($0) } ?? .null), ("status", .string("\(row.status)")),
-            ("isAdministrator", .boolean(row.isAdministrator)),
-            ("hasSecondFactor", .boolean(row.hasSecondFactor)),
+            ("is_administrator", .boolean(row.isAdministrator)),
+            ("has_second_factor", .boolean(row.hasSecondFactor)),
             ("created", .string(date(row.created))), ("revision", number(row.revision)),
         ])
     }

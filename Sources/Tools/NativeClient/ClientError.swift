@@ -52,7 +52,7 @@ package enum ClientError: Error, CustomStringConvertible {
                 "no node can answer now: " + Self.list(attempts)
             } else {
                 "no node can be reached: " + Self.list(attempts)
-                    + "; check that the address is a node's --native-listen address, that the node "
+                    + "; check that the address is a node's --admin-listen address, that the node "
                     + "is running, and that the token belongs to its cluster"
             }
         case .timedOut(let time, let last):

@@ -62,7 +62,7 @@ struct NodeProcess {
                 "clients": .text(clients.endpoints.map(\.description).joined(separator: " ")),
                 "metrics": .text(clients.metricsEndpoint?.description ?? ""),
                 "nodes": .text("\(node.nodeEndpoint)"),
-                "native": .text("\(node.nativeEndpoint)"),
+                "admin": .text("\(node.nativeEndpoint)"),
             ])
         let setup = Task {
             await firstStart?.printSetupLink(
@@ -106,7 +106,7 @@ struct NodeProcess {
     private var nodeSettings: NodeServer.Settings {
         var node = NodeServer.Settings(
             nodeListen: settings[ServerConfigKeys.nodeListen],
-            nativeListen: settings[ServerConfigKeys.nativeListen],
+            adminListen: settings[ServerConfigKeys.adminListen],
             storageListen: settings[ServerConfigKeys.storageListen],
             host: settings[ServerConfigKeys.advertise])
         node.peers = settings[ServerConfigKeys.peers]
@@ -136,7 +136,7 @@ struct NodeProcess {
         else { return }
         let token = try AccessToken(parsing: text)
         guard token.kind == .join else { throw WrongToken() }
-        let endpoints = [nodeSettings.nodeListen, nodeSettings.nativeListen]
+        let endpoints = [nodeSettings.nodeListen, nodeSettings.adminListen]
         let further = [nodeSettings.storageListen] + settings[ServerConfigKeys.clientListen]
         // Check before joining: the cluster would wait for a node that has joined and can't start.
         for endpoint in endpoints + further
@@ -169,13 +169,13 @@ struct NodeProcess {
         let address: Endpoint
         var description: String {
             "other machines can't reach this node at \(address); let --node-listen and "
-                + "--native-listen name an address of this machine that they reach"
+                + "--admin-listen name an address of this machine that they reach"
         }
     }
 
     private struct NoFixedPort: Error, CustomStringConvertible {
         let description =
-            "a node that joins needs ports of its own; set --node-listen and --native-listen"
+            "a node that joins needs ports of its own; set --node-listen and --admin-listen"
     }
 
     private func makeLoops() throws -> [EventLoop] {

@@ -19,7 +19,7 @@ enum ServerConfigKeys {
         HelpSection(
             "Addresses",
             [
-                clientListen, nodeListen, nativeListen, storageListen, metricsListen, advertise,
+                clientListen, nodeListen, adminListen, storageListen, metricsListen, advertise,
                 peers,
             ]),
         HelpSection("Node certificates", [certificateLife]),
@@ -44,12 +44,12 @@ enum ServerConfigKeys {
             [join, token], sentence: "a node that joins needs a token from `cairn token create`",
             holds: { $0[join] == nil || $0[token] != nil }),
         KeyConstraint(
-            [clientListen, nodeListen, nativeListen, storageListen],
+            [clientListen, nodeListen, adminListen, storageListen],
             sentence: "an address can be listed in only one of them",
             holds: { settings in
                 let all =
                     settings[clientListen] + [
-                        settings[nodeListen], settings[nativeListen], settings[storageListen],
+                        settings[nodeListen], settings[adminListen], settings[storageListen],
                     ]
                 let fixed = all.filter { $0.port != 0 }
                 return Set(fixed).count == fixed.count
@@ -59,11 +59,11 @@ enum ServerConfigKeys {
             sentence: "one client's memory must fit into that of all clients",
             holds: { $0[clientMemoryMax] <= $0[transferMemory] }),
         KeyConstraint(
-            [nodeListen, nativeListen, advertise],
+            [nodeListen, adminListen, advertise],
             sentence: "a node that listens on all addresses needs --advertise",
             holds: { settings in
                 settings[advertise] != nil
-                    || [settings[nodeListen], settings[nativeListen]].allSatisfy {
+                    || [settings[nodeListen], settings[adminListen]].allSatisfy {
                         $0.host != "0.0.0.0" && $0.host != "::"
                     }
             }),
@@ -99,8 +99,8 @@ enum ServerConfigKeys {
     static let nodeListen = Key(
         "node-listen", .endpoint, default: Endpoint(host: "127.0.0.1", port: 7401),
         help: "Address for replication between nodes.")
-    static let nativeListen = Key(
-        "native-listen", .endpoint, default: Endpoint(host: "127.0.0.1", port: 7402),
+    static let adminListen = Key(
+        "admin-listen", .endpoint, default: Endpoint(host: "127.0.0.1", port: 7402),
         help: "Address for admin commands and joining nodes.")
     static let storageListen = Key(
         "storage-listen", .endpoint, default: Endpoint(host: "127.0.0.1", port: 7403),
@@ -121,7 +121,7 @@ enum ServerConfigKeys {
 
     static let join = Key(
         optional: "join", .list(of: .endpoint),
-        help: "The --native-listen addresses of nodes in the cluster to join. Ignored once "
+        help: "The --admin-listen addresses of nodes in the cluster to join. Ignored once "
             + "this node has joined.", reach: .outsideFile)
     static let token = Key(
         optional: "token", .string, help: "A join token from `cairn token create`.",

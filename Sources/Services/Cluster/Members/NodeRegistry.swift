@@ -26,7 +26,7 @@ package struct NodeRegistry: Sendable {
 
         package var description: String {
             "\(address.endpoint) is the address of node \(node); give this node its own with "
-                + "--node-listen, --native-listen or --advertise, or, if it replaces that node, "
+                + "--node-listen, --admin-listen or --advertise, or, if it replaces that node, "
                 + "first run `cairn admin node remove \(node) --dead`"
         }
     }

@@ -197,11 +197,12 @@ struct BackupCommands {
                 + Self.note(absentCount: chunks.absent.count, in: made.manifest),
             object([
                 ("backup", .string(made.name)), ("groups", number(made.manifest.groups.count)),
-                ("bytes", number(made.manifest.byteCount)), ("bytesNew", number(made.byteCountNew)),
-                ("chunksNew", number(chunks.count)), ("chunkBytesNew", number(chunks.byteCount)),
-                ("chunksLost", array(chunks.lost.map { JSONValue(.string("\($0)")) })),
-                ("chunksAbsent", number(chunks.absent.count)),
-                ("blobsPruned", number(sweptCount)),
+                ("bytes", number(made.manifest.byteCount)),
+                ("bytes_new", number(made.byteCountNew)),
+                ("chunks_new", number(chunks.count)), ("chunk_bytes_new", number(chunks.byteCount)),
+                ("chunks_lost", array(chunks.lost.map { JSONValue(.string("\($0)")) })),
+                ("chunks_absent", number(chunks.absent.count)),
+                ("blobs_pruned", number(sweptCount)),
             ]))
         guard !chunks.lost.isEmpty else { return }
         Terminal.say(
@@ -270,11 +271,11 @@ struct BackupCommands {
                 ("backup", .string(name)), ("bytes", number(manifest.byteCount)),
                 ("groups", number(manifest.groups.count)),
                 ("earliest", .string(BackupTime.name(of: manifest.earliest))),
-                ("cluster", .string("\(manifest.cluster)")), ("isDamaged", .boolean(false)),
+                ("cluster", .string("\(manifest.cluster)")), ("is_damaged", .boolean(false)),
             ])
         }
         let bad = damaged.map { name in
-            object([("backup", .string(name)), ("isDamaged", .boolean(true))])
+            object([("backup", .string(name)), ("is_damaged", .boolean(true))])
         }
         say(table.text, JSONValue(array(items + bad)))
     }
@@ -315,7 +316,7 @@ struct BackupCommands {
             object([
                 ("backup", .string(name)), ("intact", .boolean(findings.isEmpty)),
                 ("bytes", number(verdict.byteCount)), ("blobs", number(verdict.blobCount)),
-                ("chunksAbsent", number(absentCount)), ("findings", array(findings)),
+                ("chunks_absent", number(absentCount)), ("findings", array(findings)),
             ]))
         if !findings.isEmpty { Terminal.exit(.failed) }
     }
@@ -335,7 +336,7 @@ struct BackupCommands {
         let count = try sweep(archive)
         say(
             "Removed backup \(name) and \(count) blobs.",
-            object([("backup", .string(name)), ("blobsPruned", number(count))]))
+            object([("backup", .string(name)), ("blobs_pruned", number(count))]))
     }
 
     // MARK: Restoring
@@ -402,8 +403,8 @@ struct BackupCommands {
         let lostFiles = made.lost.versions.map { version in
             object([
                 ("owner", .string(version.owner)), ("path", .string(version.path)),
-                ("version", number(version.number)), ("isCurrent", .boolean(version.isCurrent)),
-                ("isInTrash", .boolean(version.isInTrash)),
+                ("version", number(version.number)), ("is_current", .boolean(version.isCurrent)),
+                ("is_in_trash", .boolean(version.isInTrash)),
             ])
         }
         say(
@@ -429,7 +430,7 @@ struct BackupCommands {
                 ("cluster", .string(made.cluster)), ("node", number(made.node)),
                 ("backup", .string(backup.name)), ("at", .string(BackupTime.name(of: moment))),
                 ("administrator", .string(made.administrator)), ("token", .string(made.token.text)),
-                ("chunksMissing", number(made.lost.chunkCount)), ("filesLost", array(lostFiles)),
+                ("chunks_missing", number(made.lost.chunkCount)), ("files_lost", array(lostFiles)),
             ]))
         guard !made.lost.isEmpty else { return }
         for version in made.lost.versions {

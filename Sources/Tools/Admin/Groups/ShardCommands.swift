@@ -116,7 +116,7 @@ struct ShardCommands {
                     ("slots", number(row.slotCount)),
                     ("members", array(row.members.map { JSONValue(number($0.node)) })),
                     ("pinned", array(row.homes.map { JSONValue(number($0.node)) })),
-                    ("movesTo", number(coming)), ("movesFrom", number(going)),
+                    ("moves_to", number(coming)), ("moves_from", number(going)),
                 ]))
         }
         admin.say(table.text, JSONValue(.array(items)))

@@ -92,8 +92,8 @@ struct TokenCommands {
         command +=
             seedAddress.isLoopback
             ? " --client-listen 127.0.0.1:PORT --node-listen 127.0.0.1:PORT "
-                + "--native-listen 127.0.0.1:PORT"
-            : " --node-listen ADDRESS:7401 --native-listen ADDRESS:7402"
+                + "--admin-listen 127.0.0.1:PORT"
+            : " --node-listen ADDRESS:7401 --admin-listen ADDRESS:7402"
         admin.say(
             """
             Token \(answer.number ?? 0), which is shown only this once:
@@ -111,7 +111,7 @@ struct TokenCommands {
         "Run this on the new machine, replacing ADDRESS with its address on the network:"
     private static let onThisMachine = """
         Other machines can't reach this cluster yet. For them to join, first start its nodes with
-        --node-listen and --native-listen set to network addresses.
+        --node-listen and --admin-listen set to network addresses.
 
         Run this on this machine, replacing each PORT with a free port:
         """
@@ -152,7 +152,7 @@ struct TokenCommands {
         let items = page.tokens.map { token in
             object([
                 ("token", number(token.token)), ("state", .string(state(token))),
-                ("usesLeft", number(token.useCountLeft)),
+                ("uses_left", number(token.useCountLeft)),
                 ("roles", array(token.roles.list.map { JSONValue(.string($0.rawValue)) })),
                 ("notes", .string(token.notes)),
             ])

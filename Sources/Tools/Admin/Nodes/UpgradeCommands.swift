@@ -42,14 +42,14 @@ struct UpgradeCommands {
             nodes.append(
                 object([
                     ("node", number(item.node)), ("name", .string(item.row.name)),
-                    ("versionMin", number(item.row.versionMin)),
-                    ("versionMax", number(item.row.versionMax)),
+                    ("version_min", number(item.row.versionMin)),
+                    ("version_max", number(item.row.versionMax)),
                 ]))
         }
         admin.say(
             [upgrade.sentence, "", table.text].joined(separator: "\n"),
             object([
-                ("formatVersion", number(upgrade.version)),
+                ("format_version", number(upgrade.version)),
                 ("agreed", upgrade.agreed.map { number($0) } ?? .null),
                 ("manual", .boolean(upgrade.isManual)), ("message", .string(upgrade.sentence)),
                 ("nodes", array(nodes)),
@@ -68,7 +68,7 @@ struct UpgradeCommands {
         else { return }
         admin.say(
             "The cluster is at format version \(agreed).",
-            object([("formatVersion", number(agreed)), ("before", number(upgrade.version))]))
+            object([("format_version", number(agreed)), ("before", number(upgrade.version))]))
     }
 }
 

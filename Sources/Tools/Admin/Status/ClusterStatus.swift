@@ -430,8 +430,8 @@ extension ClusterStatus.Group {
             ("learners", array(learners.map { JSONValue(JSON.number($0)) })),
             ("commit", JSON.number(commit)), ("lag", JSON.number(lag)),
             ("reachable", JSON.number(answering.count)),
-            ("failureTolerance", JSON.number(spareCount)),
-            ("isSettled", .boolean(isSettled)), ("halted", array(halts)),
+            ("failure_tolerance", JSON.number(spareCount)),
+            ("is_settled", .boolean(isSettled)), ("halted", array(halts)),
         ])
     }
 }

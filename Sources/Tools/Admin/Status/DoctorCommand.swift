@@ -53,10 +53,10 @@ struct DoctorCommand {
                     "cluster",
                     object([
                         ("created", .string(date(answer.cluster.created))),
-                        ("formatVersion", number(answer.cluster.formatVersion)),
+                        ("format_version", number(answer.cluster.formatVersion)),
                         ("accounts", number(answer.cluster.accountCount)),
-                        ("activeMoves", number(answer.cluster.moveActiveCount)),
-                        ("slotEpoch", number(answer.cluster.slotEpoch)),
+                        ("active_moves", number(answer.cluster.moveActiveCount)),
+                        ("slot_epoch", number(answer.cluster.slotEpoch)),
                     ]).content
                 ))
         }
