@@ -54,14 +54,15 @@ extension Files {
 
     /// Marks the notification and all earlier ones. The id `0` comes before the first.
     package func markNotificationsRead(upTo id: String, for caller: Caller) async throws {
-        if id == "0" { return }
-        let numbers = try await withoutHistory(id).split(separator: "-").map { UInt64($0) }
-        guard numbers.count == 2, let last = numbers[0], let time = numbers[1] else {
-            throw DriveError(code: .cursorInvalid)
+        var seen = SeeNotices(last: 0)
+        if id != "0" {
+            let numbers = try await withoutHistory(id).split(separator: "-").map { UInt64($0) }
+            guard numbers.count == 2, let last = numbers[0], let time = numbers[1] else {
+                throw DriveError(code: .cursorInvalid)
+            }
+            seen = SeeNotices(last: last, time: time)
         }
-        _ = try await change(
-            .seeNotices(SeeNotices(last: last, time: time)), in: caller.drive, caller,
-            request: caller.request)
+        _ = try await change(.seeNotices(seen), in: caller.drive, caller, request: caller.request)
     }
 
     /// Asks the item's owner for access. It succeeds whether or not the item exists.
