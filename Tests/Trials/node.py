@@ -27,9 +27,13 @@ class Node(contextlib.ExitStack):
             stdout=subprocess.DEVNULL, stderr=self.enter_context(self.log.open("w")), env=VARIABLES)
         self.callback(self.process.wait)
         self.callback(self.process.kill)
-        wait_until(lambda: all(f'"message":"{word}"' in self.log.read_text() for word in ("started", "ready")), 60)
+        wait_until(self.is_ready, 60)
         self.port, self.metrics_port = (
             int(re.search(rf'"{name}":"127.0.0.1:(\d+)', self.log.read_text())[1]) for name in ("clients", "metrics"))
+
+    def is_ready(self):
+        assert self.process.poll() is None, self.log.read_text()
+        return all(f'"message":"{word}"' in self.log.read_text() for word in ("started", "ready"))
 
     def admin(self, *words):
         return json.loads(run(CAIRN, "admin", *words, "--data", self.data, "--json", env=VARIABLES))
