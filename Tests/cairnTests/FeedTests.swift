@@ -150,7 +150,12 @@ import Testing
         var polls = try (0..<70).map { _ in
             try scene.server.begin(wait + "480", token: scene.annaUser.token)
         }
-        #expect(try (0..<30).contains { _ in try !isAdmitted() })
+        // A probe may take a place that a poll would have got, so each round adds a poll.
+        let isRefused = try (0..<30).contains { _ in
+            polls.append(try scene.server.begin(wait + "480", token: scene.annaUser.token))
+            return try !isAdmitted()
+        }
+        #expect(isRefused)
         #expect(try scene.anna.status("GET", "me") == 200)
         // Closing a connection ends its wait.
         polls.removeAll()
