@@ -120,7 +120,7 @@ import World
             try client.send([UInt8](repeating: 1, count: 4_000_000))
             let answer = try client.answer()
             #expect(answer.status == 507)
-            #expect(answer.text.contains("quota_exceeded"))
+            #expect(answer.text.contains("storage_full"))
             #expect(answer["Connection"]?.lowercased() == "close")
             client.finishSending()
             #expect(client.receiveUntilEnd().isEmpty)
