@@ -58,6 +58,9 @@ package struct OpenAPIDocument {
             members.append(("description", .string("Ignores `Idempotency-Key`. " + retry)))
         }
         var parameters = Operation.descriptions.filter { $0.location != .body }
+        if let list = Operation.self as? any ListOperation.Type {
+            parameters += list.addedParameters
+        }
         if definition.acceptsIdempotencyKey { parameters.append(Self.idempotencyKey) }
         members.append(("parameters", array(parameters.map { describe(parameter: $0) })))
         var bodies: Members = definition.rawBodies.map { ($0.mediaType, media(schema($0.schema))) }

@@ -24,7 +24,7 @@ extension API {
 
         package init() {}
         package static let fields: [Field<Self>] = [
-            .optional("q", \.text, in: .query, "Words or word prefixes."),
+            .optional("q", \.text, in: .query, "Words of the name, or their beginnings."),
             .optional(
                 "type", \.type, in: .query,
                 "`file`, `folder`, a media type such as `image` or `image/png`, or an extension "
@@ -50,6 +50,7 @@ extension API {
         package var isTotalExact = true
         package var hasMore = false
         package var cursor: String?
+        package var page: Int?
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -58,6 +59,7 @@ extension API {
             .required("total_is_exact", \.isTotalExact, "If false, `total` is a lower bound."),
             .required("has_more", \.hasMore, "A page can be short, or empty, and not the last."),
             .nullable("cursor", \.cursor, "Requests the next page. Null on the last page."),
+            .optional("page", \.page, "The page number, if the request had one."),
         ]
     }
 

@@ -30,12 +30,21 @@ final class Call {
         self.pathParameters = pathParameters
     }
 
+    /// The query without the parameters that are credentials.
+    func query() throws -> [(name: String, value: String)] {
+        try request.target.queryItems().filter { !["link", "key"].contains($0.name) }
+    }
+
+    func parameters<Operation: APIOperation>(_ query: [(name: String, value: String)]) throws
+        -> Operation
+    {
+        try Operation(path: pathParameters, query: query, header: request.list)
+    }
+
     /// Reads the operation's parameters and JSON body, and the request's idempotency key.
     func input<Operation: APIOperation>(_ authenticator: Authenticator) async throws -> Operation {
         let definition = Operation.definition
-        // These parameters are credentials.
-        let query = try request.target.queryItems().filter { !["link", "key"].contains($0.name) }
-        var input = try Operation(path: pathParameters, query: query, header: request.list)
+        var input: Operation = try parameters(query())
         var body: [UInt8] = []
         if definition.rawBodies.isEmpty, definition.method != .get {
             body = try await readBody(

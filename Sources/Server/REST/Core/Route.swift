@@ -15,6 +15,15 @@ struct Route: Sendable {
         _ handler:
             @escaping @Sendable (RESTService) -> (Operation, Call) async throws -> Operation.Output
     ) {
+        if let list = Operation.self as? any ListOperation.Type {
+            self.init(Operation.self) { service, call in
+                let reader = try ListReader(list, call.query()) {
+                    try await handler(service)(call.parameters($0), call).json
+                }
+                return .json(try await reader.answer(), call.responseHeaders)
+            }
+            return
+        }
         self.init(responding: { service in
             { (input: Operation, call) in
                 let output = try await handler(service)(input, call)
@@ -31,13 +40,20 @@ struct Route: Sendable {
         responding handler:
             @escaping @Sendable (RESTService) -> (Operation, Call) async throws -> Response
     ) {
-        operation = Operation.self
-        name = Operation.name
-        definition = Operation.definition
-        run = { service, call in
+        self.init(Operation.self) { service, call in
             let input: Operation = try await call.input(service.authenticator)
             return try await handler(service)(input, call)
         }
+    }
+
+    private init(
+        _ operation: any APIOperation.Type,
+        run: @escaping @Sendable (RESTService, Call) async throws -> Response
+    ) {
+        self.operation = operation
+        name = operation.name
+        definition = operation.definition
+        self.run = run
     }
 
     /// Nil if the operation needs no credentials.
