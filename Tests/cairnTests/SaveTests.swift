@@ -87,7 +87,7 @@ import Testing
         var late = unconditional
         late.headers.append("If-Match: \(base)")
         #expect(try saver.send(late).outcome == "412 changed")
-        #expect(try saver.send(unconditional).json["checksum"]?.text == "null")
+        #expect(try saver.send(unconditional).text("checksum") == sha256("ab"))
         let stated = try saver.begin("chunks", ["c", "d"], ["checksum": sha256("cd")])
         #expect(try saver.send(stated).text("checksum") == sha256("cd"))
 

@@ -18,6 +18,7 @@ import Testing
             try checkReservations(server, anna, inbox)
             try checkSlowSenders(server, anna, inbox)
             try checkFormForAnotherDrive(anna, TestUser("bob", of: server), inbox)
+            try checkFormWithoutFile(client)
             try checkLengths(client)
             try checkHashes(client)
             try checkLargeMetadata(client)
@@ -55,6 +56,27 @@ import Testing
     private func put(_ name: String, _ bytes: [UInt8], _ client: APIClient) throws -> API.Item? {
         let request = API.UploadFile { ($0.folder, $0.name) = ("root", name) }
         return try client.call(request, body: .bytes(bytes)).item
+    }
+
+    private func checkFormWithoutFile(_ client: APIClient) throws {
+        let chunk = hash([4, 5, 6]).hex
+        for fields in [
+            [("name", "a"), ("size", "3"), ("chunk_hashes[]", chunk)],
+            [("name", "b"), ("size", "3"), ("chunk_hashes", #"["\#(chunk)"]"#)],
+            [("metadata", #"{"name":"c","size":3,"chunk_hashes":["\#(chunk)"]}"#)],
+        ] {
+            let parts = fields.map {
+                "--x\r\nContent-Disposition: form-data; name=\"\($0)\"\r\n\r\n\($1)\r\n"
+            }
+            let response = try client.send(
+                "POST", "files/upload", .bytes(Array((parts.joined() + "--x--\r\n").utf8)),
+                ["Content-Type: multipart/form-data; boundary=x"])
+            let upload = try API.ResumableUpload(json: APIClient.value(of: response), .ignore)
+            #expect(upload.missing.map(\.hex) == [chunk])
+            #expect(
+                upload.chunkURL?.hasSuffix("/v1/files/upload/\(upload.id)/chunks/{hash}") == true)
+            _ = try client.send("DELETE", "uploads/\(upload.id)")
+        }
     }
 
     /// A form whose folder comes after its file.

@@ -114,7 +114,10 @@ extension API {
         package var file = FileFields()
         package var description: String?
         package var metadata: String?
-        package var content = Bytes()
+        package var size: Int?
+        package var chunkHashes: String?
+        package var chunkSizes: String?
+        package var content: Bytes?
 
         package init() {}
         package static let fields: [Field<Self>] =
@@ -123,7 +126,12 @@ extension API {
                 .optional(
                     "metadata", \.metadata,
                     "The other fields as a JSON object, which may have `tags`."),
-                .required(
+                .optional("size", \.size, "Without `file`, starts a chunked upload."),
+                .optional(
+                    "chunk_hashes", \.chunkHashes,
+                    "A JSON array, values with commas between, or one field for each chunk."),
+                .optional("chunk_sizes", \.chunkSizes, "Written like `chunk_hashes`."),
+                .optional(
                     "file", \.content,
                     "May be at any position in the form. If it comes before its folder, it needs "
                         + "space in your own drive while it is sent."),
@@ -135,12 +143,15 @@ extension API {
         package var file = FileFields()
         package var description: String?
         package var tags: [String]?
+        package var size: Int?
+        package var chunks = ChunkFields()
 
         package init() {}
         package static let fields: [Field<Self>] =
             Field.embedding(\.file, FileFields.fields) + [
                 .optional("description", \.description), .optional("tags", \.tags),
-            ]
+                .optional("size", \.size),
+            ] + Field.embedding(\.chunks, ChunkFields.fields)
     }
 
     /// Consecutive chunks of a file.
@@ -177,11 +188,16 @@ extension API {
         package var id = ""
         package var chunkSize = 0
         package var missing: [Digest] = []
+        package var chunkURL: String?
 
         package init() {}
         package static let fields: [Field<Self>] = [
             .required("upload_id", \.id), .required("chunk_size", \.chunkSize),
             .required("missing_chunks", \.missing, "The chunks to send, in any order."),
+            .optional(
+                "chunk_url", \.chunkURL,
+                "Where to PUT each missing chunk, with its hash in place of `{hash}` and the same credentials."
+            ),
         ]
     }
 

@@ -38,7 +38,7 @@ extension API {
         package typealias Output = SavedFile
         package static let definition = OperationDefinition(
             .post, "files/upload",
-            "Upload a file from a form; or start a chunked upload with a JSON body.",
+            "Upload a file from a form; or start a chunked upload with JSON, or a form without `file`.",
             access: .writeOrLink, status: 201,
             rawBodies: [
                 .init("multipart/form-data", UploadForm.schema),
@@ -58,8 +58,9 @@ extension API {
         package static let definition = OperationDefinition(
             .post, "files/upload/init",
             "Start or resume a chunked upload. Its conditions also hold at its completion. The "
-                + "drive's owner is trusted to state the `checksum`. Another user's is verified up "
-                + "to 1 GiB and 4,096 chunks, and not stored beyond that.", access: .writeOrLink,
+                + "drive's owner is trusted to state the `checksum`. Another user's is verified, and "
+                + "a missing one computed, up to 1 GiB and 4,096 chunks. Larger files get none.",
+            access: .writeOrLink,
             retryWithoutKey: "The same request finds the same upload again.")
 
         package var upload = UploadStart()

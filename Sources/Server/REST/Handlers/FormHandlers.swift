@@ -7,7 +7,7 @@ internal import World
 
 // The handler for forms.
 extension RESTService {
-    /// Accepts a form with a file, or JSON that lists the file's chunks. The fields may come in any
+    /// Accepts a form with a file, or a form or JSON that lists the file's chunks. The fields may come in any
     /// order, because the file is saved only after the last field.
     func uploadFromForm(_ input: API.UploadFromForm, _ call: Call) async throws -> Response {
         let request = call.request
@@ -23,7 +23,9 @@ extension RESTService {
             throw Form.invalid("a form states its file's SHA-256 in the field `checksum`")
         }
         guard let part = try await form.nextFile() else {
-            throw Form.invalid("the form has no field `file`")
+            var start = API.StartUpload { $0.conditions = input.conditions }
+            start.upload = try form.uploadStart()
+            return .json(try await startUpload(start, call).json)
         }
         let known = try form.fields().file
         let place = try (known.file ?? known.parent).map(call.item)
@@ -32,6 +34,10 @@ extension RESTService {
                 throw Form.invalid("the form has several files; send one, or use `files/batch`")
             }
             var fields = try form.fields()
+            guard fields.size == nil, fields.chunks.hashes.isEmpty, fields.chunks.sizes == nil
+            else {
+                throw Form.invalid("a form has either `file`, or `size` and `chunk_hashes`")
+            }
             if fields.file.name == nil, fields.file.file == nil {
                 guard let name = part.fileName else {
                     throw Form.invalid("the file in the form has no name")
@@ -52,10 +58,16 @@ extension RESTService {
 /// A form that is being read. As a source, it gives the bytes of its file.
 private final class Form: ByteSource {
     private static let names = API.UploadForm.fields.map(\.description.name)
+    /// A form isn't charged to the client's memory, so longer lists have to come as JSON.
+    private static let chunkCountMax = 3_000
+    private static let listByteCountMax = 256 << 10
 
     private let reader: FormReader
     /// The fields so far. A later value replaces an earlier one.
     private var members: [JSONMember] = []
+    /// The values of the fields that can be repeated.
+    private var lists: [String: [JSONValue]] = [:]
+    private var fieldCount = 0
 
     init(_ request: Request) throws { reader = try FormReader(request) }
 
@@ -65,15 +77,25 @@ private final class Form: ByteSource {
 
     /// Reads fields up to the next file, and returns that file. Returns nil at the end of the form.
     func nextFile() async throws -> FormReader.Part? {
-        for _ in 0..<32 {
+        for _ in 0..<32 + 2 * Self.chunkCountMax {
             guard let part = try await reader.next() else { return nil }
+            if !part.name.hasPrefix("chunk_") { fieldCount += 1 }
+            guard fieldCount <= 32 else { break }
             switch part.name {
             case "file": return part
             case "metadata":
-                let json = try Call.json(await reader.readAll(byteCountMax: 64 << 10))
+                let json = try Call.json(await reader.readAll(byteCountMax: Self.listByteCountMax))
                 // This check also bounds the number of members that are kept.
                 _ = try API.FormMetadata { try $0.read(body: json, .reject) }
                 if case .object(let added) = json.content { added.forEach(set) }
+            case "chunk_hashes", "chunk_hashes[]":
+                try await append(to: "chunk_hashes", .string())
+            case "chunk_sizes", "chunk_sizes[]":
+                try await append(to: "chunk_sizes", .integer(0...Int.max))
+            case "size":
+                let bytes = try await reader.readAll(byteCountMax: 32)
+                let text = String(decoding: bytes, as: UTF8.self)
+                set(JSONMember("size", Int(text)?.json ?? text.json))
             case let name where Self.names.contains(name):
                 let bytes = try await reader.readAll(byteCountMax: 8 << 10)
                 set(JSONMember(name, String(decoding: bytes, as: UTF8.self).json))
@@ -86,13 +108,43 @@ private final class Form: ByteSource {
         throw Self.invalid("the form has too many fields; send each one once")
     }
 
+    /// Reads a JSON array, or values with commas between.
+    private func append(to name: String, _ element: ValueSchema) async throws {
+        let bytes = try await reader.readAll(byteCountMax: Self.listByteCountMax)
+        let words = bytes.split { "[]\", \t\r\n".utf8.contains($0) }
+        guard words.count + lists[name, default: []].count <= Self.chunkCountMax,
+            words.allSatisfy({ $0.count <= 64 })
+        else {
+            throw Self.invalid(
+                "`\(name)` takes up to \(Self.chunkCountMax) hashes or sizes; send more as JSON")
+        }
+        lists[name, default: []] += words.map {
+            element.json(from: String(decoding: $0, as: UTF8.self))
+        }
+    }
+
+    /// The fields of a form without a file.
+    func uploadStart() throws -> API.UploadStart {
+        let fields = try fields()
+        guard let size = fields.size else {
+            throw Self.invalid("the form needs `file`, or `name`, `size` and `chunk_hashes`")
+        }
+        guard fields.description == nil, fields.tags == nil else {
+            throw Self.invalid("a chunked upload takes no description or tags; set them afterwards")
+        }
+        return API.UploadStart {
+            ($0.file, $0.size, $0.chunks) = (fields.file, size, fields.chunks)
+        }
+    }
+
     private func set(_ member: JSONMember) {
         members.removeAll { $0.name == member.name }
         members.append(member)
     }
 
     func fields() throws -> API.FormMetadata {
-        try API.FormMetadata { try $0.read(body: JSONValue(.object(members)), .reject) }
+        for (name, values) in lists { set(JSONMember(name, JSONValue(.array(values)))) }
+        return try API.FormMetadata { try $0.read(body: JSONValue(.object(members)), .reject) }
     }
 
     static func invalid(_ message: String) -> HTTPError {

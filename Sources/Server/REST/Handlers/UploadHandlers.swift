@@ -66,7 +66,7 @@ extension RESTService {
         return API.ResumableUpload(
             try await files.beginUpload(
                 of: file, chunks: DeclaredChunks(input.upload.chunks),
-                hasMore: input.upload.hasMore, for: call.caller))
+                hasMore: input.upload.hasMore, for: call.caller), call)
     }
 
     private func declareChunks(_ input: API.DeclareChunks, _ call: Call) async throws
@@ -75,7 +75,7 @@ extension RESTService {
         API.ResumableUpload(
             try await files.declare(
                 DeclaredChunks(input.chunks), page: input.page, of: Self.upload(input.upload),
-                for: call.caller))
+                for: call.caller), call)
     }
 
     private func uploadChunk(_ input: API.UploadChunk, _ call: Call) async throws -> API.NoContent {
@@ -168,10 +168,11 @@ extension DeclaredChunks {
 }
 
 extension API.ResumableUpload {
-    fileprivate init(_ upload: ResumableUpload) {
+    fileprivate init(_ upload: ResumableUpload, _ call: Call) {
         self.init()
         id = "\(upload.id)"
         chunkSize = DeclaredChunks.defaultByteCount
         missing = upload.missing
+        chunkURL = "\(call.origin.url)\(API.prefix)files/upload/\(id)/chunks/{hash}"
     }
 }

@@ -34,6 +34,7 @@ package struct UploadCompletion: Sendable {
 // 3. Only the drive's owner is trusted to state the checksum of several chunks. With a false
 //    checksum, an editor could replace a file and have the owner's client report it as unchanged.
 //    So the gateway reads other users' uploads back, and stores no checksum if they are too large.
+//    It does the same for an upload that states no checksum.
 extension Files {
     /// A request checks pages until it reaches one of the upper limits. It never stops within the
     /// first pages, so a file whose chunks fit in one body is completed by one request.
@@ -78,8 +79,8 @@ extension Files {
             return .unfinished(cursor: cursor)
         }
         var checksum = stated ?? completion.checksum
-        if let stated = checksum, id.drive != caller.drive {
-            checksum = try await verified(stated, of: id, manifest, caller)
+        if checksum == nil || id.drive != caller.drive {
+            checksum = try await readBack(expecting: checksum, of: id, manifest, caller)
         }
         let item = ItemID(drive: id.drive, number: mark.item)
         var file = UploadRequest(draft.name.map { .name($0, in: item) } ?? .file(item))
@@ -143,10 +144,10 @@ extension Files {
         return ChunkList.decoded(try await queryUpload(question, in: id.drive, caller).chunks ?? [])
     }
 
-    /// Invariant 3: returns the checksum if the chunks have it, and nil if they are too many or too
+    /// Invariant 3: returns the checksum of the chunks, and nil if they are too many or too
     /// large to read.
-    private func verified(
-        _ checksum: Digest, of id: UploadID, _ manifest: ManifestRow, _ caller: Caller
+    private func readBack(
+        expecting checksum: Digest?, of id: UploadID, _ manifest: ManifestRow, _ caller: Caller
     ) async throws -> Digest? {
         guard manifest.pageCount <= Self.readBackPageCountMax,
             manifest.byteCount <= Self.readBackByteCountMax
@@ -154,7 +155,10 @@ extension Files {
         let whole = FileHasher()
         for page in 0..<manifest.pageCount {
             let chunks = try await chunks(onPage: page, of: id, caller)
-            if manifest.pageCount == 1, chunks.map(\.id) == [checksum] { return checksum }
+            if manifest.pageCount == 1, chunks.count == 1, checksum ?? chunks[0].id == chunks[0].id
+            {
+                return chunks[0].id
+            }
             for (turn, chunk) in chunks.enumerated() {
                 let lease = try await admission.memory.acquire(chunk.byteCount, for: caller.client)
                 defer { lease.release() }
@@ -164,7 +168,7 @@ extension Files {
             }
         }
         let found = whole.finish()
-        if found != checksum { await cancel(id.number, in: id.drive, caller) }
+        if let checksum, found != checksum { await cancel(id.number, in: id.drive, caller) }
         try check(found, checksum)
         return found
     }
