@@ -22,16 +22,20 @@ extension Model {
                 row.role = gone?.role
             }
         case .putLink(let put):
-            audit(.linkPut, result) { ($0.link, $0.role) = (put.token, put.role) }
+            audit(.linkPut, result) {
+                ($0.link, $0.role) = (put.token, put.isUploadOnly == true ? nil : put.role)
+            }
         case .updateGrant(let update):
             let grants = items[result.item ?? 0]?.grants ?? []
             let role = grants.first { $0.principal == update.principal }?.role
             audit(.granted, result) { ($0.principal, $0.role) = (update.principal, role) }
         case .updateLink(let update):
-            let role = links[update.token]?.role
+            let role = links[update.token].flatMap { $0.isUploadOnly == true ? nil : $0.role }
             audit(.linkPut, result) { ($0.link, $0.role) = (update.token, role) }
         case .removeLink(let remove):
-            let role = before.links[remove.token]?.role
+            let role = before.links[remove.token].flatMap {
+                $0.isUploadOnly == true ? nil : $0.role
+            }
             audit(.linkRemoved, result) { ($0.link, $0.role) = (remove.token, role) }
         case .countDownload:
             guard let token = actor.link?.token else { return }

@@ -64,6 +64,7 @@ import Testing
         try run("cairn versions big --restore 1; cairn versions big --keep 1")
         #expect(try client.usage("used") == 40_000_005 + (4 << 20))
         #expect(try anna.cairn("versions", "big").output.contains("forever"))
+        #expect(try anna.cairn("versions", "big", "--delete", "1").talk.contains("--unkeep 1"))
         try run("cairn versions big --delete \(edited); cairn versions big --unkeep 1")
         #expect(try client.usage("used") == 40_000_005)
         #expect(try client.versions(ofFile: file).allSatisfy { !$0.isKept && $0.id != edited })
@@ -88,6 +89,7 @@ import Testing
         #expect(refusal { try bob.call(move(docs, to: "root")) }?.status == 403)
         try anna.share(team, "write")
         try anna.share(secret, "none")
+        #expect(try users.bob.cairn("mv", "id:\(team)", "taken").talk.contains("copy it instead"))
 
         try users.setQuota(of: users.bob, 1_000_000)
         #expect(refusal { try bob.call(API.CopyItem { $0.item = docs }) }?.code == "quota_exceeded")
@@ -119,9 +121,15 @@ import Testing
         for _ in 1..<20 { try anna.call(API.CopyItem { ($0.item, $0.parent) = (first, tree) }) }
         let count = 20 * 111
 
-        // Within a drive, the command line continues the copy by itself.
+        // The command is killed once the copy exists, and the same command completes it.
+        let shell = try ShellFolder(in: users.anna.home, variables: ["HOME": users.anna.home])
+        _ = try shell.run(
+            """
+            cairn cp team/tree copy &
+            for try in $(seq 500); do cairn info copy && break; done; kill $!; wait
+            """)
         let copied = try users.anna.cairn("cp", "team/tree", "copy")
-        #expect(copied.code == 0, "\(copied.talk)")
+        #expect(copied.code == 0 && copied.talk.contains("partial copy \"copy\""), "\(copied.talk)")
         #expect(try anna.count(below: "copy") == count)
 
         // A file that was copied already is edited during the move, so the original stays.

@@ -21,8 +21,9 @@ import Testing
             #expect(
                 try anna.cairn("api-token", "list").output.contains("\(id)  backup (API token, "))
             #expect(try run(token, "whoami").output.hasPrefix("anna: "))
-            #expect(try run(token, "token", "create", "more").talk.contains("log in instead"))
-            #expect(try anna.cairn("token", "revoke", id).code == 0)
+            #expect(try run(token, "api-token", "create", "more").talk.contains("log in instead"))
+            #expect(try anna.cairn("api-token", "revoke", "other").talk.contains("have no token"))
+            #expect(try anna.cairn("api-token", "revoke", "backup").code == 0)
             #expect(try run(token, "whoami").code == 1)
             #expect(try anna.client().status("DELETE", "me/tokens/\(id)") == 404)
 

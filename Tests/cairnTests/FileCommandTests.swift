@@ -1,3 +1,5 @@
+import Client
+import JSON
 import TestSupport
 import Testing
 
@@ -21,6 +23,8 @@ import Testing
             try starsTagsAndComments(owner)
             try sharesOpenByPath(owner, try shell(bob.home))
             try linksOpenByAddress(owner, try shell(folder + "/guest"))
+            try nothingChangesUnasked(owner)
+            try listsTakeCommonParameters(owner, anna)
             #expect(server.stop() == 0)
         }
     }
@@ -103,6 +107,46 @@ import Testing
             cairn comment t/b; cairn info t/b | grep 'Starred\\|Modified by'
             """)
         #expect(output == "1\nfinal\nred\nAnna Lee  Looks good.\nModified by:  Anna Lee\n")
+    }
+
+    private func nothingChangesUnasked(_ shell: ShellFolder) throws {
+        let output = try shell.output(
+            """
+            cairn share t --with bob --permission write >/dev/null
+            cairn share t --with bob --expires 7d | grep -c 'write (editor)'
+            cairn share t --with bob --permission comment --json | grep -c 'expires_at": *"'
+            cairn rm -n t/b; cairn ls t | grep -x b; cairn audit | grep -c 'inbox  *upload'
+            """)
+        #expect(output == "1\n1\nwould move to the trash: t/b\nb\n1\n")
+        try expectFailure(shell, "cairn link inbox --max-uploads 3", "can't upload")
+        try expectFailure(shell, "cairn link inbox --permission owner", "a link can't have")
+        try expectFailure(shell, "cairn cp t/b t/x/", "exists there")
+    }
+
+    private func listsTakeCommonParameters(_ shell: ShellFolder, _ user: TestUser) throws {
+        _ = try shell.output(
+            "echo 1 >list-b; echo 22 >list-c; echo 333 >list-a; cairn put -q list-? /")
+        let client = try user.client()
+        func get(_ path: String) throws -> JSONValue { try client.ask("GET", path) }
+        func names(_ query: String) throws -> [String] {
+            try get("search?q=list&" + query)["results"]?.items.compactMap { $0["name"]?.string }
+                ?? []
+        }
+        #expect(try names("sort=size&order=desc") == ["list-a", "list-c", "list-b"])
+        #expect(try names("sort=name&limit=2&page=2") == ["list-c"])
+        let cursor = try #require(try get("search?q=list&sort=name&limit=1")["cursor"]?.string)
+        #expect(try names("sort=name&limit=1&cursor=\(cursor)") == ["list-b"])
+        #expect(try (1...4).flatMap { try names("limit=1&page=\($0)") } == names(""))
+        let file = try client.item(at: "list-a").id
+        for list in [
+            "starred", "recent", "shared-with-me", "shared-by-me", "audit", "uploads", "devices",
+            "files/\(file)/versions", "files/\(file)/comments",
+        ] {
+            #expect(try get("\(list)?limit=1&page=2")["page"]?.integer == 2, "\(list)")
+        }
+        #expect(try get("recent?limit=1&page=2")["items"]?.items.count == 1)
+        #expect(try client.status("GET", "audit?sort=time&order=desc") == 200)
+        #expect(try client.status("GET", "audit?order=asc") == 400)
     }
 
     private func sharesOpenByPath(_ anna: ShellFolder, _ bob: ShellFolder) throws {

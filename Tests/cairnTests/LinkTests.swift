@@ -128,7 +128,7 @@ import World
         #expect(try fixture.bob.list(API.ListAuditTrail()).isEmpty)
         #expect(try fixture.anna.cairn("audit").output.contains("bob, write (editor)"))
         let log = try fixture.anna.cairn("audit", "--link", links[1].share.id).output
-        #expect(log.ranges(of: "link_downloaded").count == 1, "\(log)")
+        #expect(log.ranges(of: "link downloaded").count == 1, "\(log)")
     }
 
     /// Bob has `logged` already. One more item reaches him through a group, and one in both ways.

@@ -153,8 +153,10 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
         // A share with a drive whose shard has no slots would wait for its delivery for ever.
         let others = shards.drives.filter { $0 != version.drive && shards.isOpen(home(of: $0)) }
         let other = random.chance(0.6) ? others.randomElement(using: &random) : nil
+        // Only an owner may move a shared file to another drive.
+        let writer: Role = other != nil && storage.access.entries.count % 2 == 0 ? .owner : .editor
         let entry = storage.access.add(
-            version.file, for: other.map(shards.owner), as: random.chance(0.6) ? .editor : .viewer)
+            version.file, for: other.map(shards.owner), as: random.chance(0.6) ? writer : .viewer)
         return entry.map { asOwner(of: version.drive, .open($0)) }
     }
 
@@ -262,7 +264,8 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
     private func accessFlaw(of request: Request, refusal: ServiceError?) -> String? {
         let needed: Role =
             switch request.action {
-            case .save, .move: .editor
+            case .save: .editor
+            case .move: .owner
             default: .viewer
             }
         guard let use = request.use, let isAllowed = use.allows(needed) else { return nil }

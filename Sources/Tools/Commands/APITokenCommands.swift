@@ -7,7 +7,8 @@ internal import World
 /// `cairn api-token`: manages the user's own API tokens and sessions.
 struct APITokenCommands {
     private static let name = Key(required: "name", .string, help: "What the token is for.")
-    private static let id = Key(required: "id", .string, help: "An ID from `cairn api-token list`.")
+    private static let id = Key(
+        required: "id", .string, help: "An ID or a name from `cairn api-token list`.")
     private static let isReadOnly = Key(flag: "read-only", help: "Allow no changes.")
     private static let confirmation = HelpSection(
         "Confirmation, if your login is more than ten minutes old",
@@ -69,7 +70,17 @@ struct APITokenCommands {
     }
 
     private func revoke() throws {
-        try call(API.RevokeToken { $0.token = settings[Self.id] }, confirming: \.confirmation)
+        let (wanted, tokens) = (settings[Self.id], try client.call(API.ListTokens()).items)
+        let found =
+            tokens.first { $0.id == wanted }.map { [$0] } ?? tokens.filter { $0.name == wanted }
+        guard found.count == 1 else {
+            throw FileCommandError(
+                found.isEmpty
+                    ? "you have no token or session \"\(wanted)\"; `cairn api-token list` shows them"
+                    : "several are named \"\(wanted)\"; use one of the IDs "
+                        + found.map(\.id).joined(separator: ", "))
+        }
+        try call(API.RevokeToken { $0.token = found[0].id }, confirming: \.confirmation)
         settings.sayDone("Revoked.")
     }
 

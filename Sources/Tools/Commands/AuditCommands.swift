@@ -42,10 +42,17 @@ struct AuditCommands {
                 event.affectedDevice.map { "device \($0)" },
             ]
             table.add([
-                event.time.text, event.userName, event.address ?? "", event.action.rawValue,
+                event.time.text, event.userName, event.address ?? "", event.action.label,
                 event.itemName ?? "", details.compactMap(\.self).joined(separator: ", "),
             ])
         }
         return table.text
+    }
+}
+
+extension API.AuditEvent.Action {
+    fileprivate var label: String {
+        self == .linkSaved
+            ? "link created or changed" : rawValue.split(separator: "_").joined(separator: " ")
     }
 }

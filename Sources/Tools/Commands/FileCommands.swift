@@ -184,7 +184,8 @@ enum FileCommands {
         Command(
             "rm", summary: "Move files and folders to the trash.", arguments: [paths],
             sections: [
-                HelpSection("Options", [isPermanent, ignoresMissing, alwaysRecursive]), connection,
+                HelpSection("Options", [dryRun, isPermanent, ignoresMissing, alwaysRecursive]),
+                connection,
             ],
             action: CommandAction { try TreeCommands($0).remove() }),
         Command(
@@ -220,7 +221,9 @@ enum FileCommands {
         "A single source gets the path DEST, unless that is a folder or ends in a slash. Otherwise "
         + "the sources go into the folder DEST, which is created if it is missing. Either side "
         + "may be shared with you, as in USER:NAME. A move to another user's drive copies the "
-        + "current content, and then moves the original to the trash."
+        + "current content, and then moves the original to its owner's trash. Old versions, even kept "
+        + "ones, and comments stay with the original, and are deleted with it. A name that is taken "
+        + "is refused. After an interruption, run the same command again to continue."
 
     private static let destinationRules =
         "Sources are copied into the folder DEST, which is created if it is missing. FOLDER/. means "

@@ -11,14 +11,16 @@ struct SharingCommands {
         optional: "with", .list(of: .string),
         help: "The users to share with, or group:NAME or domain:NAME.", reach: .flag)
     private static let permission = Key(
-        "permission", .choice("PERMISSION"), default: Permission.read,
+        optional: "permission", Kind<Permission>.choice("PERMISSION"),
         help: "The access to grant: read (viewer), comment (commenter), write (editor), owner or "
-            + "none. With upload, a link accepts files and shows none.", reach: .flag
+            + "none. With upload, a link accepts files and shows none. New shares and links get read, "
+            + "and an existing share keeps its permission.", reach: .flag
     )
     private static let expires = Key(
         optional: "expires", .time,
         help: "When the access expires: in 12h or 7d, or at the end of a day such as 2027-01-31.",
         reach: .flag)
+    private static let forever = Key(flag: "forever", help: "Remove the expiry of a share.")
     private static let revoke = Key(
         optional: "revoke", .list(of: .string),
         help:
@@ -29,7 +31,8 @@ struct SharingCommands {
         reach: .flag,
         isSecret: true)
     private static let downloads = Key(
-        optional: "max-downloads", .integer(1...1_000_000), help: "Limit the number of downloads.",
+        optional: "max-downloads", .integer(1...1_000_000),
+        help: "Limit the number of downloads. Each file of a folder counts as one.",
         reach: .flag)
     private static let uploadSize = Key(
         optional: "max-upload-size", .byteCount(1...Int.max),
@@ -68,7 +71,7 @@ struct SharingCommands {
                 Example("cairn share /photos --revoke bob", "Removes bob's share."),
             ], arguments: [FileCommands.one],
             sections: [
-                HelpSection("Options", [with, permission, expires, revoke]),
+                HelpSection("Options", [with, permission, expires, forever, revoke]),
                 FileCommands.connection,
             ],
             action: CommandAction { try SharingCommands($0).share() }),
@@ -139,12 +142,21 @@ struct SharingCommands {
     }
 
     private func share(_ item: RemoteItem) throws {
+        if expiry != nil, settings[Self.forever] {
+            throw FileCommandError("use only one of --expires and --forever")
+        }
+        if settings[Self.with] == nil,
+            settings[Self.permission] != nil || expiry != nil || settings[Self.forever]
+        {
+            throw FileCommandError("say with --with whose access to change")
+        }
         if let names = settings[Self.revoke] { try revokeShares(names, on: item) }
         if let names = settings[Self.with] {
             try client.call(
                 API.CreateShares {
                     ($0.item, $0.recipients) = (item.id, names)
-                    ($0.permission, $0.expires) = (settings[Self.permission].value, expiry)
+                    $0.permission = settings[Self.permission]?.value
+                    if expiry != nil || settings[Self.forever] { $0.expires = .some(expiry) }
                 })
         }
         let access = try client.call(API.ListShares { $0.item = item.id })
@@ -166,7 +178,7 @@ struct SharingCommands {
         let link = try client.call(
             API.CreateLink {
                 ($0.item, $0.expires) = (item.id, expiry)
-                $0.permission = settings[Self.permission].value
+                $0.permission = settings[Self.permission]?.value ?? .read
                 $0.password = settings[Self.linkPassword]
                 $0.downloadLimit = settings[Self.downloads]
                 $0.uploadLimit = settings[Self.uploadSize]

@@ -19,13 +19,13 @@ struct TreeCommands {
     }
 
     func move() throws {
-        try transfer("move") { item, folder, name in
+        try transfer(isMove: true) { item, folder, name in
             API.UpdateItem { ($0.id, $0.parent, $0.name) = (item, folder, name) }
         }
     }
 
     func copy() throws {
-        try transfer("copy") { item, folder, name in
+        try transfer(isMove: false) { item, folder, name in
             API.CopyItem { ($0.item, $0.parent, $0.name) = (item, folder, name) }
         }
     }
@@ -60,25 +60,88 @@ struct TreeCommands {
 
     /// Moves or copies the sources. `request` makes the request for one of them.
     private func transfer<Operation: APIOperation>(
-        _ verb: String, _ request: (_ item: String, _ folder: String, _ name: String) -> Operation
+        isMove: Bool, _ request: (_ item: String, _ folder: String, _ name: String) -> Operation
     ) throws where Operation.Output == API.Item {
+        let login = try FileCommands.login(settings)
+        let user = login.gateway + " " + login.token
+        let verb = isMove ? "move" : "copy"
         let (sources, destination) = (settings[Keys.remoteSources], settings[Keys.to])
         var operands = PathArgumentRunner(settings)
         for source in sources {
             try operands.attempt("\(verb) \"\(source)\" to \"\(destination)\"") {
                 let item = try client.item(at: source)
-                let (folder, name) = try target(destination, mayRename: sources.count == 1)
-                var isProgressShown = false
-                defer { if isProgressShown { Terminal.say("\r\u{1b}[K") } }
-                let made = try client.complete(request(item.id, folder.id, name ?? item.name)) {
-                    guard isatty(STDERR_FILENO) == 1, !settings[Terminal.json] else { return }
-                    isProgressShown = true
-                    Terminal.say("\r\u{1b}[K\(Self.text(of: $0))")
+                let command = [user, verb, item.id, destination]
+                if let begun = try interrupted(command) {
+                    return try run(request(item.id, begun.folder, begun.name), as: begun)
                 }
-                settings.say("", made?.json ?? object([]))
+                let (folder, newName) = try target(destination, mayRename: sources.count == 1)
+                let name = newName ?? item.name
+                let operation = request(item.id, folder.id, name)
+                // An ID begins with its drive's. A move within a drive is atomic.
+                if isMove,
+                    item.id.prefix(while: { $0 != "-" }) == folder.id.prefix(while: { $0 != "-" })
+                {
+                    return settings.say("", try client.change(operation)?.json ?? object([]))
+                }
+                guard try client.itemIfExists(at: "id:\(folder.id)/\(name)") == nil else {
+                    throw FileCommandError(
+                        "\"\(name)\" exists there; choose another name, or remove it first")
+                }
+                try run(
+                    operation,
+                    as: UnfinishedTransfer(beginning: command, folder: folder.id, name: name))
             }
         }
         operands.finish()
+    }
+
+    /// Returns the transfer that an earlier run of the command has left, if its copy still exists.
+    private func interrupted(_ command: [String]) throws -> UnfinishedTransfer? {
+        guard let begun = UnfinishedTransfer(of: command) else { return nil }
+        guard let copy = try partialCopy(of: begun) else {
+            begun.forget()
+            return nil
+        }
+        guard !begun.isExpired else {
+            throw FileCommandError(
+                "an earlier run has left the partial copy \(copy), which is too old to continue; "
+                    + "remove it, and try again")
+        }
+        Terminal.say(Terminal.escaped("Continuing the partial copy \(copy).") + "\n")
+        return begun
+    }
+
+    private func partialCopy(of transfer: UnfinishedTransfer) throws -> String? {
+        try client.itemIfExists(at: "id:\(transfer.folder)/\(transfer.name)")
+            .map { "\"\($0.name)\" (id:\($0.id))" }
+    }
+
+    private func run<Operation: APIOperation>(
+        _ operation: Operation, as transfer: UnfinishedTransfer
+    ) throws
+    where Operation.Output == API.Item {
+        var isProgressShown = false
+        defer { if isProgressShown { Terminal.say("\r\u{1b}[K") } }
+        let made: API.Item?
+        do {
+            made = try client.complete(operation, key: transfer.key) {
+                guard isatty(STDERR_FILENO) == 1, !settings[Terminal.json] else { return }
+                isProgressShown = true
+                Terminal.say("\r\u{1b}[K\(Self.text(of: $0))")
+            }
+        } catch let error as APIClient.Refused where !APIClient.affectsAllRequests(error) {
+            // A conflict doesn't go away, but a full quota can.
+            guard error.status != 409, let copy = try partialCopy(of: transfer) else {
+                transfer.forget()
+                throw error
+            }
+            throw FileCommandError("\(error); the same command continues the partial copy \(copy)")
+        }
+        transfer.forget()
+        guard made?.trashed == nil else {
+            throw FileCommandError("the partial copy was moved to the trash; try again")
+        }
+        settings.say("", made?.json ?? object([]))
     }
 
     private static func text(of transfer: API.Transfer) -> String {
@@ -124,15 +187,23 @@ struct TreeCommands {
                 if settings[Keys.ignoresMissing], try client.itemIfExists(at: path) == nil {
                     return
                 }
+                let id = try client.item(at: path).id
+                if settings[Keys.dryRun] {
+                    let action =
+                        settings[Keys.isPermanent] ? "delete permanently" : "move to the trash"
+                    return settings.say(
+                        Terminal.escaped("would \(action): \(path)"),
+                        object([("path", .string(path)), ("file_id", .string(id))]))
+                }
                 try client.call(
                     API.DeleteItem {
-                        $0.id = try client.item(at: path).id
+                        $0.id = id
                         $0.isPermanent = settings[Keys.isPermanent] ? true : nil
                     })
             }
         }
         operands.finish()
-        settings.sayDone()
+        if !settings[Keys.dryRun] { settings.sayDone() }
     }
 
     func restore() throws {

@@ -12,7 +12,15 @@ enum VersionsCommand {
     private static let delete = version("delete", "Delete this version permanently.")
 
     private static func version(_ name: String, _ help: String) -> Key<Int?> {
-        Key(optional: name, .integer(1...Int.max), help: help, reach: .flag)
+        let number = Kind<Int>(
+            "VERSION", noun: "a version's number",
+            parse: { text throws(Refusal) in
+                guard let number = Int(text), number > 0 else {
+                    throw Refusal("must be a version's number")
+                }
+                return number
+            }, write: { $0.json })
+        return Key(optional: name, number, help: help, reach: .flag)
     }
 
     static let command = Command(
@@ -44,6 +52,12 @@ enum VersionsCommand {
                         $0.isKept = settings[keep] != nil
                     })
             } else if let number = settings[delete] {
+                let versions = try client.versions(ofFile: file)
+                guard !versions.contains(where: { $0.id == "\(number)" && $0.isKept }) else {
+                    throw FileCommandError(
+                        "version \(number) is kept forever; release it first with --unkeep \(number)"
+                    )
+                }
                 try client.call(API.DeleteVersion { ($0.file, $0.version) = (file, "\(number)") })
             } else {
                 return list(try client.versions(ofFile: file), settings)

@@ -23,8 +23,8 @@ extension API {
 
         package var item = ""
         package var recipients: [String] = []
-        package var permission = SharePermission.read
-        package var expires: WallTime?
+        package var permission: SharePermission?
+        package var expires: WallTime??
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -33,7 +33,11 @@ extension API {
                 "share_with", \.recipients,
                 "Names, addresses, `user:ID`, `group:NAME` or `domain:NAME`."
             ).limited(to: 1...100),
-            .defaulted("permission", \.permission), .optional("expiry", \.expires),
+            .optional(
+                "permission", \.permission,
+                "Without it, a recipient's share keeps its permission, and a new one gets `read`."),
+            .clearable(
+                "expiry", \.expires, "Without it, a share keeps its expiry. Null removes it."),
         ]
     }
 

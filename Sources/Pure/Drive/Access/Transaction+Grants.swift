@@ -126,8 +126,9 @@ extension Transaction {
         try put(row)
     }
 
+    /// The row of an upload-only link has no role.
     private func audit(
-        of walk: AncestorWalk, _ kind: DriveAuditKind, _ token: FixedBytes<32>, _ role: AccessRole
+        of walk: AncestorWalk, _ kind: DriveAuditKind, _ token: FixedBytes<32>, _ role: AccessRole?
     ) throws(Failure) {
         var row = audit(kind, walk.number, walk.item)
         row.link = token
@@ -304,7 +305,7 @@ extension Transaction {
                 uploadedFileCount: before?.uploadedFileCount, uploadCount: before?.uploadCount),
             at: keys.link(put.token))
         try self.put(bytes: [], at: keys.linked(walk.number, put.token))
-        try audit(of: walk, .linkPut, put.token, put.role)
+        try audit(of: walk, .linkPut, put.token, put.isUploadOnly == true ? nil : put.role)
         return try changeAccess(of: walk, grants: 0)
     }
 
@@ -321,7 +322,7 @@ extension Transaction {
         replaceFee(link.fee, with: nil)
         try self.remove(keys.link(remove.token))
         try self.remove(keys.linked(link.item, remove.token))
-        try audit(of: walk, .linkRemoved, remove.token, link.role)
+        try audit(of: walk, .linkRemoved, remove.token, link.isUploadOnly == true ? nil : link.role)
         return try changeAccess(of: walk, grants: 0)
     }
 

@@ -74,6 +74,16 @@ extension DriveErrorCode {
 }
 
 extension DriveError: CustomStringConvertible {
+    /// Writes a size for people: `14.2 MB`.
+    private func size(_ byteCount: UInt64?) -> String {
+        guard let byteCount, byteCount >= 1_000 else { return "\(byteCount ?? 0) bytes" }
+        var (tenths, unit) = (byteCount / 100, "kB")
+        for next in ["MB", "GB", "TB", "PB"] where tenths >= 10_000 {
+            (tenths, unit) = (tenths / 1_000, next)
+        }
+        return "\(tenths / 10).\(tenths % 10) \(unit)"
+    }
+
     /// What failed, with which values, and what to do.
     package var description: String {
         let value = value.map { "\($0)" } ?? "?"
@@ -125,17 +135,17 @@ extension DriveError: CustomStringConvertible {
             "the cluster was restored to an earlier state after this cursor was issued; "
                 + "list the drive again, and start without a cursor"
         case .quotaExceeded:
-            "quota exceeded: \(value) bytes are needed, and \(limit) are free; "
+            "quota exceeded: this needs \(size(self.value)), with \(size(self.limit)) free; "
                 + (reserved.map {
-                    "unfinished uploads have reserved \($0) bytes; cancel them (`cairn uploads`), "
-                } ?? "") + "empty the trash or ask for a larger quota"
+                    "unfinished uploads have reserved \(size($0)); cancel them (`cairn uploads`), "
+                } ?? "") + "delete files or old versions permanently, or ask for a larger quota"
         case .linkByteLimit:
-            "the upload needs \(value) bytes, and this link accepts only \(limit) more; "
+            "the upload needs \(size(self.value)), and this link accepts only \(size(self.limit)) more; "
                 + "ask its owner to raise its upload limit"
         case .linkFileLimit:
             "this link has reached its limit of \(limit) files; ask its owner to raise the limit"
         case .tooManyAbandoned:
-            "cancelled and failed uploads have left \(value) bytes to clean up; "
+            "cancelled and failed uploads have left \(size(self.value)) to clean up; "
                 + "try again in \(limit) minutes, or ask for a larger quota"
         case .noUpload: "upload \(value) has finished or expired, or isn't yours; start a new one"
         case .uploadPage: "got page \(value) of chunks, but expected \(limit); send pages in order"

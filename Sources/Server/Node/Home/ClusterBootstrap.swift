@@ -90,7 +90,8 @@ package struct ClusterBootstrap {
         guard let number = account.number else {
             preconditionFailure("a created account has an ID")
         }
-        try await control.command(.administratorToken(secret, of: number, "cairn init"))
+        try await control.command(
+            .administratorToken(secret, of: number, "used by `cairn admin` on the server"))
         try await replicas.stop()
         return number
     }

@@ -26,8 +26,11 @@ extension RESTService {
 
     private func createShares(_ input: API.CreateShares, _ call: Call) async throws -> API.NewShares
     {
-        guard case .role(let role) = ShareAccess(input.permission) else {
-            throw ServiceError.onlyForLinks
+        let role = try input.permission.map { permission in
+            guard case .role(let role) = ShareAccess(permission) else {
+                throw ServiceError.onlyForLinks
+            }
+            return role
         }
         let shares = try await files.share(
             call.item(input.item), with: input.recipients, as: role, until: input.expires,
@@ -232,7 +235,7 @@ extension API.AuditEvent {
         (address, device) = (event.address, event.device.map { String($0, radix: 16) })
         (item, itemName) = (event.item?.description, event.itemName)
         (share, recipient) = (event.share?.description, event.recipientName)
-        permission = event.role.map { API.SharePermission($0) }
+        permission = event.access.map { API.SharePermission($0) }
         if event.action == .versionDeleted {
             version = event.number.map { Int(clamping: $0) }
         } else {

@@ -31,7 +31,7 @@ package struct AuditEvent: Sendable {
     package let itemName: String?
     package let share: ShareID?
     package let recipientName: String?
-    package let role: Role?
+    package let access: ShareAccess?
     /// The number of the deleted version, or of the added or removed device.
     package let number: UInt64?
 
@@ -115,7 +115,8 @@ extension Files {
                 address: row.administrator == nil ? row.address : nil, device: row.device,
                 item: item, itemName: row.name,
                 share: item.flatMap { item in target.map { ShareID(item, $0) } },
-                recipientName: row.principal.map { names[$0] }, role: row.role.map { Role($0) },
+                recipientName: row.principal.map { names[$0] },
+                access: row.role.map { .role(Role($0)) } ?? (row.link == nil ? nil : .uploadOnly),
                 number: row.number)
         }
     }

@@ -34,6 +34,7 @@ extension Files {
                     .forbidden, "links_disabled",
                     "public links are disabled in this cluster; share with users instead")
             }
+            try settings.checkForLink()
             let put = PutLink(
                 item: id.reference, token: secret.token,
                 role: settings.access?.storedRole ?? .viewer, expires: settings.expires??.stored,

@@ -99,8 +99,10 @@ extension Files {
 
     /// Shares an item with all recipients, or with none. A recipient is an account's name, its email
     /// address, `user:ID`, `group:NAME` or `domain:NAME`. Returns one share for each recipient.
+    /// A nil role or expiry keeps that of the recipient's nearest share. New shares are for viewers.
     package func share(
-        _ id: ItemID, with recipients: [String], as role: Role, until expires: WallTime? = nil,
+        _ id: ItemID, with recipients: [String], as role: Role?,
+        until expires: WallTime?? = .some(nil),
         for caller: Caller
     ) async throws -> [Share] {
         guard (1...Self.recipientCountMax).contains(recipients.count) else {
@@ -108,11 +110,21 @@ extension Files {
                 .invalid, "bad_field", "name 1 to \(Self.recipientCountMax) users or groups")
         }
         let answer = try await change(in: id.drive, caller, request: caller.request) {
-            try await concurrently(recipients) { name in
+            let grants =
+                role == nil || expires == nil ? try await access(to: id, caller).grants : []
+            let now = clock.wallTime().stored
+            return try await concurrently(recipients) { name in
                 let (principal, list) = try await directory.principal(name)
+                var kept = grants.map(\.grant).first {
+                    $0.principal == principal && $0.expires ?? .max > now
+                }
+                // A denial and a permission have nothing in common that could be kept.
+                if kept?.role == .denied || role == .denied { kept = nil }
                 let grant = GrantAccess(
-                    item: id.reference, principal: principal, role: role.stored,
-                    expires: expires?.stored, tell: list == id.drive.rawValue ? nil : list)
+                    item: id.reference, principal: principal,
+                    role: role?.stored ?? kept?.role ?? .viewer,
+                    expires: expires.map { $0?.stored } ?? kept?.expires,
+                    tell: list == id.drive.rawValue ? nil : list)
                 return DriveOperation(wantsOutcome: true, action: .grantAccess(grant))
             }
         }
@@ -144,6 +156,11 @@ extension Files {
                     item: id.item.reference, principal: principal,
                     role: settings.access?.storedRole, expires: expires))
         case .link(let token):
+            var checked = settings
+            if settings.limitsUploads, settings.access == nil {
+                checked.access = try await share(id, for: caller).access
+            }
+            try checked.checkForLink()
             var update = UpdateLink(
                 item: id.item.reference, token: token, role: settings.access?.storedRole,
                 expires: expires,
@@ -179,6 +196,26 @@ extension Files {
         else { throw ServiceError.unexpectedAnswer }
         let names = try await names(in: grants, links)
         return shares(grants, links, in: drive, itemNames: [item: result.name ?? ""], names)
+    }
+}
+
+extension ShareSettings {
+    fileprivate var limitsUploads: Bool {
+        (uploadLimit ?? nil) != nil || (uploadFileLimit ?? nil) != nil
+    }
+
+    func checkForLink() throws {
+        if access == .role(.owner) || access == .role(.denied) {
+            throw ServiceError(
+                .forbidden, "role_too_high",
+                "a link can't have this permission; choose read, comment, write or upload")
+        }
+        if limitsUploads, access != .uploadOnly, access != .role(.editor) {
+            throw ServiceError(
+                .invalid, "bad_field",
+                "this link can't upload, so it takes no upload limit; give it the permission "
+                    + "upload or write")
+        }
     }
 }
 

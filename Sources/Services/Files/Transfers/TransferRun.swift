@@ -53,6 +53,7 @@ struct TransferRun {
         let source = try await source()
         let entry = source.info.entry
         if state.isMove, Role(source.role) < .editor { throw DriveError(code: .forbidden) }
+        if state.isMove, Role(source.role) < .owner { try await checkMayEditParent() }
         guard precondition.conditions.allSatisfy({ $0.holds(for: entry) }) else {
             throw DriveError(code: .changed, item: entry.item, name: source.info.name)
         }
@@ -227,6 +228,23 @@ struct TransferRun {
             throw DriveError(code: .root, item: state.source)
         }
         return stat
+    }
+
+    /// An editor may take items out of a shared folder, but not the shared item itself.
+    private func checkMayEditParent() async throws {
+        let item = try await files.item(
+            ItemID(drive: sourceDrive, number: state.source), for: caller)
+        do {
+            if let parent = item.parent,
+                try await files.item(parent, for: caller).details?.role ?? .denied >= .editor
+            {
+                return
+            }
+        } catch let error as DriveError where error.code == .noItem {}
+        throw ServiceError(
+            .forbidden, "forbidden",
+            "this item is shared with you, and only an owner can move it to another drive; copy it instead"
+        )
     }
 
     private func checkTarget() async throws {

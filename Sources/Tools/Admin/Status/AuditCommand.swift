@@ -56,6 +56,7 @@ struct AuditCommand {
 extension AuditRow {
     fileprivate var shownValue: String {
         guard let value else { return "" }
+        if kind == .accountLocked { return "until \(date(value))" }
         let state: Any? =
             switch kind {
             case .nodeState: NodeState(rawValue: UInt32(clamping: value))

@@ -352,7 +352,7 @@ struct ClusterStatus: Sendable {
 
     var nodeTable: String {
         var table = Table([
-            "node", "name", "roles", "state", "health", "peer address",
+            "node", "name", "roles", "state", "health", "node address",
             "admin address",
         ])
         for node in nodes {

@@ -24,7 +24,7 @@ extension StorageSummary {
         guard searched == nil else { return nil }
         return isCounted
             ? "not known yet whether chunks are lost: the search for them hasn't finished"
-            : "not known yet whether all chunks are fully replicated: the nodes are still counting"
+            : "not known yet whether any chunks lack replicas: the nodes are still counting"
     }
 
     /// Describes the lost chunks. Nil if there are none.
@@ -60,7 +60,9 @@ extension StorageSummary {
     var text: String {
         var lines: [String] = []
         if isWell {
-            lines.append("all chunks are fully replicated, as of \(date(checked))")
+            let state =
+                reports.count == 1 ? "stored, on one node and without replicas" : "fully replicated"
+            lines.append("all chunks are \(state), as of \(date(checked))")
         } else if isCounted {
             lines.append(
                 "under-replicated chunks: \(belowTargetCount), as of \(date(checked))")

@@ -108,7 +108,11 @@ async function moveToAnotherDrive(items, folder, folderName) {
     insertItems(done.map(({ response }) => response).filter(Boolean));
     refreshFolders([folder]);
     reportFailures(failed, "move");
-    if (moved.length > 0) showToast(`${itemsText(moved)} moved to ${folderName}.`);
+    if (moved.length === 0) return;
+    showToast(
+        `${itemsText(moved)} moved to ${folderName}. ` +
+            "Old versions and comments stay with the original, in its owner's trash.",
+    );
 }
 
 async function sendMoves(items, folderOf) {

@@ -11,7 +11,7 @@ function eventText(event) {
     const action = {
         shared: `gave ${event.recipient} the role “${role}” on ${item}`,
         unshared: `removed the share of ${item} with ${event.recipient}`,
-        link_saved: `created or changed a link to ${item}`,
+        link_saved: `created or changed a link to ${item} (${role})`,
         link_removed: `deleted a link to ${item}`,
         link_downloaded: `downloaded from ${item}`,
         deleted: `permanently deleted ${item}`,

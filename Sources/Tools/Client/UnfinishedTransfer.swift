@@ -1,0 +1,54 @@
+internal import Crypto
+internal import Glibc
+internal import JSON
+internal import Platform
+internal import World
+
+/// A copy or move that has begun. It is kept in the user's configuration folder until it ends, so that
+/// the same command can continue it by sending the same request with the same idempotency key.
+package struct UnfinishedTransfer {
+    /// The folder and the name of the copy.
+    package let folder: String
+    package let name: String
+    package let key: String
+    private let began: Int
+    private let file: String
+
+    /// The server remembers a key for a day.
+    package var isExpired: Bool { Self.now - began > 23 * 3_600 }
+
+    /// `command` has all values that identify the command.
+    package init(beginning command: [String], folder: String, name: String) {
+        (self.folder, self.name) = (folder, name)
+        (key, began, file) = (APIClient.newIdempotencyKey(), Self.now, Self.file(of: command))
+        // Without a writable folder the transfer still works, but it can't be continued.
+        try? UserConfigFolder().write(
+            object([
+                ("folder", .string(folder)), ("name", .string(name)), ("key", .string(key)),
+                ("began", number(began)),
+            ]), to: file)
+    }
+
+    package init?(of command: [String]) {
+        file = Self.file(of: command)
+        guard let text = try? UserConfigFolder().textIfPresent(of: file),
+            let value = try? JSONValue(
+                parsing: Array(text.utf8), limits: JSONLimits(byteCountMax: 1 << 16, depthMax: 4)),
+            let folder = value["folder"]?.string, let name = value["name"]?.string,
+            let key = value["key"]?.string, let began = value["began"]?.integer
+        else { return nil }
+        (self.folder, self.name, self.key, self.began) = (folder, name, key, max(0, began))
+    }
+
+    package func forget() { _ = unsafe unlink(UserConfigFolder().path(file)) }
+
+    private static var now: Int {
+        Int(SystemClock.shared.wallTime().nanosecondsSince1970 / 1_000_000_000)
+    }
+
+    private static func file(of command: [String]) -> String {
+        let bytes = Array(command.joined(separator: "\0").utf8)
+        let digest = unsafe SHA256.digest(of: bytes.span.bytes)
+        return "transfer-\(digest.hex.prefix(32)).json"
+    }
+}
