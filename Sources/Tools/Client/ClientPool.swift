@@ -29,8 +29,10 @@ package actor ClientPool {
     }
 
     private func take() async -> Worker {
-        if let worker = free.popLast() { return worker }
-        return await withCheckedContinuation { waiting.append($0) }
+        await withCheckedContinuation { continuation in
+            guard let worker = free.popLast() else { return waiting.append(continuation) }
+            continuation.resume(returning: worker)
+        }
     }
 
     private func give(_ worker: Worker) {

@@ -112,11 +112,12 @@ package import World
         loop.checkIsolated()
         precondition(reader == nil, "a request's body has one reader at a time")
         if let failure { throw failure }
-        guard hasBody, phase != .complete, phase != .answered, buffer.byteCountFree > 0 else {
-            return
-        }
+        guard expectsMoreBody, buffer.byteCountFree > 0 else { return }
         whenReadingBody.take()?()
-        try await withCheckedThrowingContinuation { continuation in
+        try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Void, _>) in
+            // This closure may run in a later turn of the loop, after the body has ended.
+            if let failure { return continuation.resume(throwing: failure) }
+            guard expectsMoreBody else { return continuation.resume() }
             reader = PendingBodyRead(buffer: buffer, continuation: continuation)
             connection?.bodyIsWanted()
         }
@@ -155,6 +156,8 @@ package import World
             }
         }
     }
+
+    private var expectsMoreBody: Bool { hasBody && phase != .complete && phase != .answered }
 
     var isWaitingForBody: Bool { reader != nil }
 

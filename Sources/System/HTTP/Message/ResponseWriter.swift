@@ -73,7 +73,9 @@ package import World
         if let promised = self.byteCount, byteCountWritten > promised {
             throw LengthMismatch(promised: promised, written: byteCountWritten)
         }
-        try await withCheckedThrowingContinuation { continuation in
+        try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Void, _>) in
+            // This closure may run in a later turn of the loop, after the request has ended.
+            guard self.request != nil else { return continuation.resume(throwing: reason) }
             pending = Pending(source: source, byteCount: byteCount, continuation: continuation)
             request.connection?.bodyToSendIsReady()
         }
