@@ -159,15 +159,29 @@ import World
         }
     }
 
-    @Test func `more links into one drive don't get more than two shares`() {
+    @Test func `more links into one drive don't get more than one and a half shares`() {
         var queue = FairQueue<String>(
-            FairShare.Limits(total: 10, perClient: 1, waitingPerClient: 0, waitTime: .zero))
-        let taken = [(1, 7), (2, 7), (3, 7), (4, 8)].map {
-            queue.take(1, for: .link([$0], drive: $1))
+            FairShare.Limits(total: 10, perClient: 2, waitingPerClient: 0, waitTime: .zero))
+        let taken = [(1, 7, 2), (2, 7, 1), (3, 7, 1), (4, 8, 2)].map {
+            queue.take($2, for: .link([$0], drive: $1))
         }
         #expect(taken == [true, true, false, true])
         queue.enqueue("third", 1, for: .link([3], drive: 7), until: Instant(nanoseconds: 1))
         let outcomes = queue.takeFinished().map(\.1)
         #expect(outcomes == [.overShare])
+    }
+
+    @Test(arguments: [(4, 1), (256, 48)])
+    func `an account, its links and the links into another drive leave room for others`(
+        total: Int, share: Int
+    ) {
+        var queue = FairQueue<String>(
+            FairShare.Limits(total: total, perClient: share, waitingPerClient: 0, waitTime: .zero))
+        let links = (0..<8).map { ClientID.link([UInt8($0)], drive: UInt64($0 % 2)) }
+        for client in [.account(AccountID(rawValue: 1))] + links {
+            while queue.take(1, for: client) {}
+        }
+        let hasRoom = queue.take(share, for: .account(AccountID(rawValue: 2)))
+        #expect(hasRoom)
     }
 }

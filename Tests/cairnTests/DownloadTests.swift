@@ -30,10 +30,12 @@ import Testing
             try client.call(API.CreateLink { ($0.item, $0.downloadLimit) = (id, limit) }).code
         }
 
-        func memoryInUse() throws -> Int {
+        func memoryInUse() throws -> Int { try metric("used", of: "memory") }
+
+        func metric(_ name: String, of resource: String) throws -> Int {
             let text = try shell.output(
                 "curl -s 127.0.0.1:\(try server.port(of: "metrics"))/metrics"
-                    + #" | sed -n 's/^cairn_admission_used{resource="memory"} //p'"#)
+                    + #" | sed -n 's/^cairn_admission_\#(name){resource="\#(resource)"} //p'"#)
             return try #require(Int(text.dropLast()))
         }
     }
@@ -156,7 +158,7 @@ import Testing
 
     private func stalledDownloadsCostOneShare(_ fixture: Fixture) throws {
         let bytes = [UInt8](repeating: 9, count: 32 << 20)
-        let id = try fixture.save(bytes, as: "film")
+        let id = try fixture.save(bytes, as: "film", type: "image/png")
         let link = try fixture.link(to: id)
         var stalled = try (0..<100).map { _ in
             try fixture.server.begin("GET /api/v1/files/\(id)/download?link=\(link)")
@@ -170,6 +172,10 @@ import Testing
         }
         #expect(try waitForMemory { $0 > 40 << 20 })
         #expect(try fixture.memoryInUse() <= 48 << 20)
+        // A thumbnail that waits for memory holds no renderer.
+        stalled.append(try fixture.server.begin("GET /api/v1/files/\(id)/thumbnail?link=\(link)"))
+        Thread.sleep(forTimeInterval: 0.5)
+        #expect(try fixture.metric("used", of: "thumbnails") == 0)
         #expect(try fixture.shell.output("cairn cat /film | wc -c") == "\(bytes.count)\n")
         stalled.removeAll()
         #expect(try waitForMemory { $0 == 0 })

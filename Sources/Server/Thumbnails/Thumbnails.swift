@@ -10,7 +10,8 @@ package import World
 ///    time. A cached thumbnail never waits for a renderer.
 /// 3. A caller needs a share of the renderers before the source is fetched. Each version is rendered
 ///    once at a time, and a failure is remembered for an hour.
-/// 4. If the programs aren't installed, there are no thumbnails, and the page shows icons.
+/// 4. A request never waits for memory while it holds a share of the renderers.
+/// 5. If the programs aren't installed, there are no thumbnails, and the page shows icons.
 package actor Thumbnails {
     package enum Size: String, Sendable {
         case small, medium, large
@@ -90,13 +91,16 @@ package actor Thumbnails {
     {
         let source = try Self.source(of: content)
         let name = Self.name(of: content, size)
+        let reserveByteCount = files.reserveByteCount(for: content)
         while true {
             if let cached = try await cached(name, for: caller) { return cached }
             try checkFailure(of: source)
-            let share = try await admission.thumbnails.acquire(for: caller.client)
-            defer { share.release() }
+            let (share, reserve) = try await acquireRenderer(and: reserveByteCount, for: caller)
+            defer { for lease in [share, reserve] { lease.release() } }
             while waiting[source] != nil {
-                await withCheckedContinuation { waiting[source]?.append($0) }
+                await withCheckedContinuation { request in
+                    if waiting[source]?.append(request) == nil { request.resume() }
+                }
             }
             try Task.checkCancellation()
             waiting[source] = []
@@ -104,11 +108,32 @@ package actor Thumbnails {
             // Another request may have finished this work meanwhile.
             try checkFailure(of: source)
             guard await cache.thumbnail(name) == nil else { continue }
-            let bytes = try await render(content, source, size, for: caller)
+            let bytes = try await render(content, source, size, reserve, for: caller)
             await cache.put(bytes, name)
-            let memory = try await admission.memory.acquire(bytes.count, for: caller.client)
-            return Thumbnail(bytes: bytes, memory: memory)
+            reserve.release()
+            if let memory = admission.memory.tryAcquire(bytes.count, for: caller.client) {
+                return Thumbnail(bytes: bytes, memory: memory)
+            }
+            break
         }
+        guard let cached = try await cached(name, for: caller) else {
+            throw ServiceError(.unavailable, "overloaded", "this server is busy; try again soon")
+        }
+        return cached
+    }
+
+    /// Returns a share of the renderers, and the memory to fetch a source with. Requests usually
+    /// queue for a renderer without memory, so that a gallery doesn't block its user's transfers.
+    private func acquireRenderer(and byteCount: Int, for caller: Caller) async throws
+        -> (share: FairShare.Lease, reserve: FairShare.Lease)
+    {
+        let share = try await admission.thumbnails.acquire(for: caller.client)
+        if let reserve = admission.memory.tryAcquire(byteCount, for: caller.client) {
+            return (share, reserve)
+        }
+        share.release()
+        let reserve = try await admission.memory.acquire(byteCount, for: caller.client)
+        return (try await admission.thumbnails.acquire(for: caller.client), reserve)
     }
 
     /// A request that has to wait for memory doesn't hold the bytes meanwhile.
@@ -151,9 +176,10 @@ package actor Thumbnails {
     }
 
     /// The caller holds a share of the renderers, so one of them is idle.
-    private func render(_ content: FileContent, _ source: Source, _ size: Size, for caller: Caller)
-        async throws -> [UInt8]
-    {
+    private func render(
+        _ content: FileContent, _ source: Source, _ size: Size, _ reserve: FairShare.Lease,
+        for caller: Caller
+    ) async throws -> [UInt8] {
         let renderer = idleRenderers.removeLast()
         defer { idleRenderers.append(renderer) }
         let files = files
@@ -162,7 +188,8 @@ package actor Thumbnails {
         ) {
             for part in Self.parts(of: content.byteCount, source.kind) {
                 var offset = Int(part.lowerBound)
-                try await files.read(content, part, for: caller) { buffer, range in
+                try await files.read(content, part, reserve: reserve, for: caller) {
+                    buffer, range in
                     try await renderer.write(buffer, range, at: offset)
                     offset += range.count
                 }

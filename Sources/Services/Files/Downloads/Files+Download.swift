@@ -1,5 +1,6 @@
 internal import Cluster
 internal import Crypto
+internal import Drive
 package import Identity
 internal import Schema
 internal import Storage
@@ -27,12 +28,21 @@ extension Files {
         return download
     }
 
-    /// Passes the bytes of `range` to `receive`, in order. This doesn't count as a download.
+    /// Passes the bytes of `range` to `receive`, in order. This doesn't count as a download. With a
+    /// `reserve` of `reserveByteCount(for:)` bytes, it never waits for memory.
     package func read(
-        _ content: FileContent, _ range: Range<UInt64>, for caller: Caller,
-        _ receive: Download.Receiver
+        _ content: FileContent, _ range: Range<UInt64>, reserve: FairShare.Lease? = nil,
+        for caller: Caller, _ receive: Download.Receiver
     ) async throws {
-        try await Download(content, range, self, caller).read(receive)
+        try await Download(content, range, self, caller).read(hasReserve: reserve != nil, receive)
+        withExtendedLifetime(reserve) {}
+    }
+
+    /// The memory for the largest chunk that the file may have, but at most a client's share.
+    package func reserveByteCount(for content: FileContent) -> Int {
+        let largest = Int(min(content.byteCount, Limits.chunkByteCountMax))
+        return min(
+            StorageClient.bufferByteCount(forChunkOf: largest), admission.memory.limits.perClient)
     }
 
     /// Counts a download through a link. A read-only token doesn't prevent that.
@@ -56,7 +66,8 @@ package final class Download {
 
     private struct ChunkRead {
         let task: Task<ChunkBytes, any Error>
-        let memory: FairShare.Lease
+        /// Nil if the reader's reserve pays for the chunk.
+        let memory: FairShare.Lease?
     }
 
     /// Viewers lose access to a version with the next save. So this many manifest pages are fetched
@@ -93,6 +104,10 @@ package final class Download {
 
     /// Passes the bytes to `receive`, in order.
     package func read(_ receive: Receiver) async throws {
+        try await read(hasReserve: false, receive)
+    }
+
+    fileprivate func read(hasReserve: Bool, _ receive: Receiver) async throws {
         if let bytes = inlineBytes {
             let page = AlignedBuffer.alignment
             let buffer = AlignedBuffer(capacity: (bytes.count / page + 1) * page)
@@ -103,7 +118,8 @@ package final class Download {
             while true {
                 if reads.isEmpty {
                     guard let chunk = try await nextChunk() else { return }
-                    await startRead(of: chunk, try await waitForMemory(for: chunk))
+                    await startRead(
+                        of: chunk, hasReserve ? nil : try await waitForMemory(for: chunk))
                 }
                 if reads.count == 1, let chunk = try await nextChunk(),
                     let memory = memory.tryAcquire(Self.cost(of: chunk), for: caller.client)
@@ -112,7 +128,7 @@ package final class Download {
                 }
                 let bytes = try await reads[0].task.value
                 try await receive(bytes.buffer, bytes.range)
-                reads.removeFirst().memory.release()
+                reads.removeFirst().memory?.release()
             }
         }
     }
@@ -153,7 +169,7 @@ package final class Download {
         return try await memory.acquire(Self.cost(of: chunk), for: caller.client)
     }
 
-    private func startRead(of chunk: FileChunk, _ memory: FairShare.Lease) async {
+    private func startRead(of chunk: FileChunk, _ memory: FairShare.Lease?) async {
         let end = min(range.upperBound, chunk.end)
         let part = Int(position - chunk.offset)..<Int(end - chunk.offset)
         position = end
@@ -167,7 +183,7 @@ package final class Download {
         do { try await body() } catch {
             while !reads.isEmpty {
                 _ = await reads[0].task.result
-                reads.removeFirst().memory.release()
+                reads.removeFirst().memory?.release()
             }
             throw error
         }

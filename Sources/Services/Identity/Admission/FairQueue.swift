@@ -90,7 +90,7 @@ struct FairQueue<Waiter: Sendable>: Sendable {
     private func isWithinShare(_ amount: Int, of client: ClientID) -> Bool {
         guard amount <= limits.perClient - heldBy[client, default: 0] else { return false }
         guard case .link(_, let drive) = client else { return true }
-        return amount <= 2 * limits.perClient - heldByLinks[drive, default: 0]
+        return amount <= limits.perClient + limits.perClient / 2 - heldByLinks[drive, default: 0]
     }
 
     /// Returns the client that holds least, among the clients whose first request fits their share.

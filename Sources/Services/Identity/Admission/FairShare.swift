@@ -16,8 +16,8 @@ package enum ClientID: Hashable, Sendable {
 /// 2. A request that doesn't fit waits. Each client's requests are served in order.
 /// 3. The waiting client that holds least is served first, so a busy client can't starve another.
 /// 4. Waiting is bounded, in time and in the number of requests.
-/// 5. All links into one drive together hold at most two shares, because links cost nothing to
-///    create.
+/// 5. All links into one drive together hold at most one and a half shares, because links cost
+///    nothing to create. The half is left for the others when one link is abused.
 package final class FairShare: Sendable {
     package struct Limits: Sendable {
         package var total: Int
@@ -97,9 +97,11 @@ package final class FairShare: Sendable {
         return Lease(amount, of: self, for: client)
     }
 
-    /// Waits for the client's turn. Throws a `ServiceError` if the wait would be too long.
+    /// Waits for the client's turn. Throws a `ServiceError` if the wait would be too long. A
+    /// cancelled task doesn't begin to wait.
     package func acquire(_ amount: Int = 1, for client: ClientID) async throws -> Lease {
         if let lease = tryAcquire(amount, for: client) { return lease }
+        try Task.checkCancellation()
         RequestTicket.current?.endWork()
         let deadline = lane.clock.now() + limits.waitTime
         let outcome = await withCheckedContinuation { continuation in
