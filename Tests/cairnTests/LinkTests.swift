@@ -32,6 +32,7 @@ import World
             try guestsSeeNoNames(fixture)
             try trailsAreForTheOwner(fixture)
             try sharedItemsComeInPages(fixture, server)
+            try othersPlantNoSymbolicLinks(fixture, in: folder)
             #expect(server.stop() == 0)
         }
     }
@@ -71,6 +72,37 @@ import World
         #expect(try owner.status("PATCH", route, #"{"password":"not for users"}"#) == 400)
         try owner.call(API.RevokeShare { $0.id = grant.id })
         #expect(try owner.status("PATCH", route, #"{"permission":"read"}"#) == 404)
+    }
+
+    private func othersPlantNoSymbolicLinks(_ fixture: Fixture, in local: String) throws {
+        let owner = fixture.owner
+        let id = try owner.call(API.CreateFolder { ($0.name, $0.parent) = ("inbox", "root") }).id
+        let code = try owner.call(API.CreateLink { ($0.item, $0.permission) = (id, .upload) }).code
+        func plant(_ name: String, _ target: String, by client: APIClient) throws -> Int {
+            try client.send(
+                "PUT", "folders/\(id)/files/\(name)", .bytes(Array(target.utf8)),
+                ["Content-Type: inode/symlink"]
+                    + (client === fixture.guest ? ["Cairn-Link: \(code)"] : [])
+            ).status
+        }
+        #expect(try plant("guest", "/etc", by: fixture.guest) == 403)
+        let begin = """
+            {"name":"x","size":1,"parent_folder_id":"\(id)","mime_type":"inode/symlink",
+            "chunk_hashes":["\(String(repeating: "ab", count: 32))"]}
+            """
+        #expect(try fixture.guest.status("POST", "files/upload/init?link=\(code)", begin) == 403)
+
+        try owner.call(
+            API.CreateShares { ($0.item, $0.recipients, $0.permission) = (id, ["bob"], .write) })
+        for (name, target) in [("root", "/etc"), ("up", "../x"), ("via", "dot/.."), ("dot", ".")] {
+            #expect(try plant(name, target, by: fixture.bob) == 201)
+        }
+        #expect(try plant("own", "/etc", by: owner) == 201)
+        let shell = try ShellFolder(in: local + "/work", variables: ["HOME": fixture.anna.home])
+        let get = try shell.run("cairn mv /inbox/up /inbox/renamed; cairn get /inbox")
+        #expect(get.code == 1 && get.talk.contains("--unsafe-links"), "\(get)")
+        #expect(try shell.output("ls inbox") == "dot\nown\n")
+        #expect(try shell.output("cairn get -q --unsafe-links /inbox; ls inbox | wc -l") == "5\n")
     }
 
     private func aUsedUpLinkOpensNothing(_ fixture: Fixture) throws {

@@ -10,7 +10,7 @@ package import JSON
 /// `@unchecked Sendable`: each client has one user at a time.
 package final class APIClient: @unchecked Sendable {
     private let connection: HTTPConnection
-    private let login: Login
+    let login: Login
     private var gateways: [String]
     private let folder = UserConfigFolder()
     private var isLearning = false

@@ -72,6 +72,9 @@ enum FileCommands {
     static let overwrites = Key(
         flag: "overwrite",
         help: "Let `get` replace local files that differ, and `put` newer files in the cluster.")
+    static let unsafeLinks = Key(
+        flag: "unsafe-links",
+        help: "Create other people's symbolic links even if they lead out of the folder.")
     static let at = Key(
         optional: "at", .time,
         help:
@@ -153,7 +156,7 @@ enum FileCommands {
                 HelpSection(
                     "Options",
                     [
-                        dryRun, quiet, exclude, checksum, at, overwrites, connections,
+                        dryRun, quiet, exclude, checksum, at, overwrites, unsafeLinks, connections,
                         alwaysRecursive,
                     ]),
                 connectionOrLink,

@@ -70,6 +70,8 @@ struct TransferCommands {
         if let time = settings[Keys.at]?.past(from: SystemClock.shared.wallTime()) {
             past = try await pool.run { try PointInTime(time, $0) }
         }
+        var options = options
+        options.allowsUnsafeLinks = settings[Keys.unsafeLinks]
         let report = TransferReport(.download, settings)
         let transfers = Transfers(pool, options: options) { report.add($0) }
         let plan = try await transfers.planDownload(

@@ -84,6 +84,7 @@ extension Files {
         for caller: Caller
     ) async throws -> Item? {
         try update.checkLengths()
+        try MediaType.check(update.mediaType, from: caller)
         if let parent = update.parent, parent.drive != id.drive {
             throw ServiceError(.invalid, "cross_drive", "a move to another drive is a transfer")
         }

@@ -38,7 +38,7 @@ extension Files {
             part.request = caller.request?.part(commandCount)
             commandCount += 1
             let next = files[results.count]
-            let writes = smallWrites(from: files[results.count...])
+            let writes = smallWrites(from: files[results.count...], for: caller)
             let added =
                 writes.isEmpty
                 ? [await saveAlone(next, part)] : await save(writes, in: next.file.drive, part)
@@ -54,7 +54,7 @@ extension Files {
 
     /// Returns the operations of the leading files that can share a command (invariant 2).
     private func smallWrites(
-        from files: ArraySlice<BatchFile>
+        from files: ArraySlice<BatchFile>, for caller: Caller
     ) -> [Result<DriveOperation, any Error>] {
         var writes: [Result<DriveOperation, any Error>] = []
         var byteCount = 0
@@ -63,7 +63,7 @@ extension Files {
                 entry.file.drive == files.first?.file.drive
             else { break }
             let write = Result<DriveOperation, any Error> {
-                try entry.file.checkName()
+                try entry.file.check(for: caller)
                 let data = Array(entry.data)
                 let checksum = unsafe SHA256.digest(of: data.span.bytes)
                 let write = entry.file.write(try smallContent(data, checksum, of: entry.file))
@@ -83,7 +83,7 @@ extension Files {
         var file = entry.file
         file.byteCount = entry.data.count
         do {
-            try file.checkName()
+            try file.check(for: caller)
             let stream = try StreamedUpload(
                 self, file.beginning, in: file.drive, caller, chargingMemoryTo: nil)
             let source = InMemoryByteSource(Array(entry.data))

@@ -70,7 +70,7 @@ extension Files {
         of file: UploadRequest, chunks declared: DeclaredChunks, hasMore: Bool = false,
         for caller: Caller
     ) async throws -> ResumableUpload {
-        try file.checkName()
+        try file.check(for: caller)
         var file = file
         file.byteCount = file.byteCount ?? 0
         let chunks = try declared.list(rest: file.byteCount ?? 0, hasMore: hasMore)

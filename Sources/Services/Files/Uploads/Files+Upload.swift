@@ -15,7 +15,7 @@ extension Files {
     package func upload(
         _ file: UploadRequest, from source: some ByteSource, for caller: Caller
     ) async throws -> SavedFile {
-        try file.checkName()
+        try file.check(for: caller)
         let stream = try StreamedUpload(
             self, file.beginning, in: file.drive, caller, chargingMemoryTo: caller.client)
         if file.byteCount ?? .max > settings.smallByteCountMax { try await stream.checkMayBegin() }

@@ -1,8 +1,17 @@
+internal import Identity
+
 /// Guesses a file's media type from its extension, for clients that don't state a type.
 enum MediaType {
     /// Returns `announced`, or nil if it is a generic type.
     static func specific(_ announced: String?) -> String? {
         vague.contains(announced ?? "") ? nil : announced
+    }
+
+    /// A guest must not plant a symbolic link, which its recipient's `cairn get` would create.
+    static func check(_ announced: String?, from caller: Caller) throws {
+        guard caller.account == .guest, announced?.lowercased() == "inode/symlink" else { return }
+        throw ServiceError(
+            .forbidden, "forbidden", "guests can't store symbolic links; upload the file itself")
     }
 
     static func of(_ name: String) -> String? {

@@ -83,7 +83,7 @@ final class StreamedUpload {
         do {
             let data = try await receive(from: source)
             let file = try await describe()
-            try file.checkName()
+            try file.check(for: caller)
             let answer: DriveAnswer
             if let data {
                 let checksum = unsafe SHA256.digest(of: data.span.bytes)

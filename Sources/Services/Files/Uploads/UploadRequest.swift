@@ -48,8 +48,10 @@ package struct UploadRequest: Sendable {
 
     var drive: DriveID { target.item.drive }
 
-    /// Refuses a name that is too long even for a command. The shard checks all other names.
-    func checkName() throws {
+    /// Refuses a type that the caller may not store, and a name that is too long even for a
+    /// command. The shard checks all other names.
+    func check(for caller: Caller) throws {
+        try MediaType.check(mediaType, from: caller)
         guard let length = target.name?.utf8.count, length > 1 << 10 else { return }
         throw DriveError(
             code: .nameTooLong, value: UInt64(length), limit: UInt64(Limits.nameByteCountMax))

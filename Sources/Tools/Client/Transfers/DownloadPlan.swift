@@ -10,6 +10,8 @@ package struct DownloadPlan: Sendable {
         /// The local file when the plan was made. It is not replaced if it has changed since.
         let existing: FileStatus?
         let isLink: Bool
+        /// The number of downloaded folders that contain the file.
+        let depth: Int
         let mode: UInt32?
     }
 
@@ -212,7 +214,7 @@ extension Transfers {
                     DownloadPlan.File(
                         source: entry.source, remote: remote, destination: path, existing: status,
                         isLink: entry.item.isSymbolicLink(byteCount: remote.byteCount),
-                        mode: entry.item.mode))
+                        depth: entry.ancestors.count, mode: entry.item.mode))
             } catch { report(.failed(path.text, error)) }
         }
         return (plan, jobs)

@@ -1,3 +1,4 @@
+internal import APIModel
 internal import Crypto
 internal import Synchronization
 
@@ -99,9 +100,34 @@ extension Transfers {
             }
             guard options.overwrites else { throw Self.notReplaced }
         }
+        guard
+            try options.allowsUnsafeLinks || Self.staysInside(target, depth: file.depth)
+                || isOwnVersion(file.remote, client)
+        else {
+            throw TransferError(
+                "someone else saved this symbolic link, and it may lead out of the downloaded "
+                    + "folder; `cairn cat` shows its target, and --unsafe-links creates it")
+        }
         try file.destination.createLink(
             to: target, modified: file.remote.modified, expecting: file.existing)
         reportDownloaded(file)
+    }
+
+    /// Whether a link's target lies within the `depth` folders around the link. A `..` after a name
+    /// may lead anywhere, because that name may be a link too.
+    private static func staysInside(_ target: [UInt8], depth: Int) -> Bool {
+        let (slash, dot) = (UInt8(ascii: "/"), UInt8(ascii: "."))
+        let names = target.split(separator: slash).filter { $0 != [dot] }
+        let upCount = names.prefix { $0 == [dot, dot] }.count
+        return target.first != slash && upCount < depth
+            && !names.dropFirst(upCount).contains([dot, dot])
+    }
+
+    /// Asks who saved the version. The item's `modified_by` won't do, since a rename changes it.
+    private func isOwnVersion(_ file: RemoteFile, _ client: APIClient) throws -> Bool {
+        guard client.login.link == nil else { return false }
+        let version = try client.versions(ofFile: file.id).first { $0.id == "\(file.version)" }
+        return try version?.savedBy == client.call(API.GetMe()).id
     }
 
     /// Completes the partial file and returns its checksum. A corrupt partial file is downloaded

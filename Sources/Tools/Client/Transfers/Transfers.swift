@@ -18,6 +18,8 @@ package final class Transfers: Sendable {
         package var uploadsAll = false
         /// Lets a download replace a local file that differs, and an upload a newer remote file.
         package var overwrites = false
+        /// Lets a download create other people's symbolic links that lead out of its folder.
+        package var allowsUnsafeLinks = false
 
         package init() {}
     }
