@@ -77,6 +77,7 @@ extension Model {
         item.versionLast += 1
         version.number = item.versionLast
         version.created = time
+        version.isByOwner = actor.user == owner
         item.versions.append(version)
         item.blurHash = nil
     }
@@ -150,16 +151,17 @@ extension Model {
         append(version, to: &item)
         item.user = actor.user
         item.revision = record(.content, number, item)
-        var removedCount = 0
+        var removed: [ModelVersion] = []
         let current = item
         item.versions.removeAll { version in
             guard isOld(version, of: current), !version.isKept,
-                removedCount < limits.prunedVersionCount
+                removed.count < limits.prunedVersionCount
             else { return false }
-            removedCount += 1
+            removed.append(version)
             return true
         }
         items[number] = item
+        abandon(removed)
         return result(number)
     }
 
@@ -186,6 +188,7 @@ extension Model {
             throw Refusal(code: .noVersion)
         }
         items[number]?.versions.remove(at: place)
+        abandon([item.versions[place]])
         return result(number)
     }
 
@@ -281,12 +284,17 @@ extension Model {
         let originals = Set(items.values.compactMap(\.accessOf))
         for (number, item) in deleted { leftGrants[number] = item.grants }
         leftGrants = leftGrants.filter { originals.contains($0.key) }
+        var removed = deleted.sorted { $0.key < $1.key }.flatMap(\.value.versions)
         deleted = [:]
         links = links.filter { items[$0.value.item] != nil }
-        for (number, item) in items {
+        for (number, item) in items.sorted(by: { $0.key < $1.key }) {
+            removed += item.versions.filter { isOld($0, of: item) && !$0.isKept }
             let left = item.versions.filter { !isOld($0, of: item) || $0.isKept }
             items[number]?.versions = left
         }
+        abandon(removed)
+        (removed, unswept) = (unswept, [])
+        abandonChunks(of: removed)
     }
 
     private func isOld(_ version: ModelVersion, of item: Item) -> Bool {

@@ -23,6 +23,7 @@ extension Model {
         // The root and the trash are free.
         var sum = 512 * (storedItems.count - 2) + 1_024 * uploads.count + 128 * links.count
         sum += 128 * leftGrants.values.joined().count
+        for upload in uploads.values { sum += Int(fee(of: upload)) }
         for item in storedItems {
             sum += 128 * item.grants.count
             for version in item.versions { sum += 128 + 36 * version.chargedChunkCount }
@@ -52,8 +53,45 @@ extension Model {
         if rest > 0 {
             version.pieces.append(Piece(name: Array("\(manifest)".utf8), byteCount: rest))
         }
+        version.hasManifest = manifest != 0
+        version.lengths = pages.flatMap { page in
+            stride(from: 0, to: page.count, by: 36).map {
+                Self.byteCount(of: Array(page[$0..<($0 + 36)]))
+            }
+        }
         version.chargedChunkCount =
             pages.last.map { 1_024 * (pages.count - 1) + $0.count / 36 } ?? 0
+    }
+
+    func fee(of upload: Upload) -> UInt64 {
+        let count = UInt64(upload.pages.joined().count / 36)
+        return 36 * (max(count, limits.freeChunkCount) - limits.freeChunkCount)
+    }
+
+    /// Counts the chunks of versions that were just removed. Those of manifests wait for a sweep.
+    mutating func abandon(_ removed: [ModelVersion]) {
+        unswept += removed.filter(\.hasManifest)
+        abandonChunks(of: removed.filter { !$0.hasManifest })
+    }
+
+    /// A chunk counts for the last of the versions that has it, unless another version remains.
+    mutating func abandonChunks(of removed: [ModelVersion]) {
+        guard !removed.isEmpty else { return }
+        var held = Set((storedItems.flatMap(\.versions) + unswept).flatMap(\.chunks))
+        for version in removed.reversed() {
+            for (id, length) in zip(version.chunks, version.lengths) where held.insert(id).inserted
+            {
+                abandon(length, byOwner: version.isByOwner)
+            }
+        }
+    }
+
+    mutating func abandon(_ byteCount: UInt64, byOwner: Bool) {
+        guard byteCount > 0 else { return }
+        if abandoned[byOwner]?.expires ?? 0 <= time {
+            abandoned[byOwner] = AbandonedBytes(byteCount: 0, expires: time + limits.abandonedTime)
+        }
+        abandoned[byOwner]?.byteCount += byteCount
     }
 
     var byteCountFree: UInt64 {

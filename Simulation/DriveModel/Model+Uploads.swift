@@ -38,7 +38,7 @@ extension Model {
             limitingLink: limitingLink, actor: actor)
         upload.isIncremental = isIncremental
         if let token = limitingLink { links[token]?.uploadCount = ofLink + 1 }
-        try store(begin.byteCountStored ?? 0, in: &upload)
+        try store(begin.byteCountStored ?? 0, in: &upload, fee: 0)
         return progress(number, upload)
     }
 
@@ -65,20 +65,24 @@ extension Model {
 
     mutating func reserve(_ request: ReserveSpace) throws(Refusal) -> DriveResult {
         var upload = try extendableUpload(request.upload)
-        try store(request.byteCount, in: &upload)
+        try store(request.byteCount, in: &upload, fee: fee(of: upload))
         return progress(request.upload, upload)
     }
 
     mutating func add(_ add: AddChunks) throws(Refusal) -> DriveResult {
         var upload = try extendableUpload(add.upload)
         if add.page != upload.pages.count { throw Refusal(code: .uploadPage) }
+        let oldFee = fee(of: upload)
         upload.pages.append(add.chunks)
         let missing = add.missing ?? []
         upload.missing.append(Set(missing.indices.filter { missing[$0] == 1 }))
         if upload.byteCount > upload.size ?? .max { throw Refusal(code: .uploadTooLong) }
         if upload.size == nil, upload.byteCount > upload.stored {
-            try store(upload.byteCount - upload.stored, in: &upload)
+            try store(upload.byteCount - upload.stored, in: &upload, fee: oldFee)
         }
+        let added = max(upload.stored, fee(of: upload)) - max(upload.stored, oldFee)
+        try charge(upload.limitingLink, byteCount: added, isFile: false)
+        if added > 0 { try requireFewAbandoned() }
         return progress(add.upload, upload)
     }
 
@@ -92,11 +96,14 @@ extension Model {
         return progress(receive.upload, upload)
     }
 
-    private mutating func store(_ byteCount: UInt64, in upload: inout Upload) throws(Refusal) {
+    private mutating func store(_ byteCount: UInt64, in upload: inout Upload, fee: UInt64)
+        throws(Refusal)
+    {
         let stored = min(UInt128(upload.stored) + UInt128(byteCount), UInt128(upload.size ?? .max))
         if stored > 16 << 40 { throw Refusal(code: .fileTooLarge) }
         let added = UInt64(stored) - upload.stored
-        try charge(upload.limitingLink, byteCount: added, isFile: false)
+        let uncovered = max(upload.stored + added, fee) - max(upload.stored, fee)
+        try charge(upload.limitingLink, byteCount: uncovered, isFile: false)
         upload.stored += added
         let isAhead = actor.user == owner && !upload.isIncremental
         let wanted = max(upload.stored, isAhead ? upload.size ?? 0 : 0)
@@ -121,20 +128,16 @@ extension Model {
         if let token = upload.limitingLink, var link = links[token] {
             link.uploadCount = max(link.uploadCount ?? 0, 1) - 1
             let uploaded = link.uploadedByteCount ?? 0
-            if isSaved { link.uploadedByteCount = uploaded - min(upload.stored, uploaded) }
+            let refund = max(upload.stored, min(fee(of: upload), upload.size ?? 0))
+            if isSaved { link.uploadedByteCount = uploaded - min(refund, uploaded) }
             links[token] = link
         }
-        guard !isSaved, upload.stored > 0 else { return }
-        let byOwner = upload.user == owner
-        if abandoned[byOwner]?.expires ?? 0 <= time {
-            abandoned[byOwner] = AbandonedBytes(byteCount: 0, expires: time + limits.abandonedTime)
-        }
-        abandoned[byOwner]?.byteCount += upload.stored
+        if !isSaved { abandon(max(upload.stored, fee(of: upload)), byOwner: upload.user == owner) }
     }
 
     private func requireFewAbandoned() throws(Refusal) {
         if let count = abandoned[actor.user == owner], count.expires > time,
-            count.byteCount / 2 >= byteCountMax, count.byteCount >= limits.abandonedByteCountMin
+            count.byteCount / 4 >= byteCountMax, count.byteCount >= limits.abandonedByteCountMin
         {
             throw Refusal(code: .tooManyAbandoned)
         }

@@ -46,6 +46,10 @@ package struct Model {
         package var checksum: FixedBytes<32>?
         var pieces: [Piece] = []
         var chargedChunkCount = 0
+        /// The length of each of `chunks`.
+        var lengths: [UInt64] = []
+        var isByOwner = false
+        var hasManifest = false
     }
 
     /// The deliveries that a drive received before it was created.
@@ -106,6 +110,8 @@ package struct Model {
     package var uploads: [UInt64: Upload] = [:]
     /// The abandoned bytes of the owner (true) and of all others (false).
     var abandoned: [Bool: AbandonedBytes] = [:]
+    /// Removed versions with a manifest, whose chunks the next sweep counts as abandoned.
+    var unswept: [ModelVersion] = []
     /// Whether the next sweep checks the uploaders' rights.
     var isUploadCheckDue = false
     /// The stored answers, oldest first.

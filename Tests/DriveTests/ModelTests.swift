@@ -28,6 +28,7 @@ import Testing
         limits.reservationTime = 8 * Shard.second
         limits.linkUploadCountMax = 2
         limits.abandonedByteCountMin = 0
+        limits.freeChunkCount = 1
         limits.trashTime = 30 * Shard.second
         limits.versionCount = 3
         limits.versionAge = 20 * Shard.second

@@ -75,7 +75,7 @@ import Testing
     {
         let upload = try run(begin(60_000_000, stored: 10), as: Self.owner)
         let refused = try #require(try shard.apply([begin(60_000_000)]).refused)
-        #expect(refused.description.contains("unfinished uploads have reserved 60000000 bytes"))
+        #expect(refused.description.contains("unfinished uploads have reserved 60.0 MB"))
         let open = try run(begin(nil, stored: 5), as: Self.owner)
         let more = try shard.apply([
             .reserveSpace(ReserveSpace(upload: open, byteCount: Self.quota))
@@ -123,7 +123,7 @@ import Testing
     }
 
     @Test mutating func `aborting again and again stops the uploader, but not the owner`() throws {
-        for _ in 0..<4 {
+        for _ in 0..<8 {
             let upload = try run(begin(nil, stored: Self.quota / 2), as: Self.editor)
             try run(.cancelUpload(CancelUpload(upload: upload)), as: Self.editor)
         }
@@ -131,6 +131,106 @@ import Testing
         try run(begin(nil, stored: 1), as: Self.owner)
         shard.time += 12 * Self.hour
         try run(begin(nil, stored: 1), as: Self.editor)
+    }
+
+    /// Distinct chunks of one length.
+    private static func chunks(_ numbers: Range<Int>, byteCount: Int) -> [UInt8] {
+        numbers.flatMap { number in
+            (0..<36).map {
+                UInt8(
+                    truncatingIfNeeded: $0 < 32 ? number >> (8 * $0) : byteCount >> (8 * ($0 - 32)))
+            }
+        }
+    }
+
+    /// Uploads a file of 96 % of the quota, whose chunks are listed in a manifest or in its version.
+    private mutating func fill(_ round: Int, as actor: Actor, isListed: Bool) throws -> UInt64 {
+        let chunks = Self.chunks(8 * round..<8 * round + 8, byteCount: 12_000_000)
+        let upload = try run(begin(96_000_000, stored: 96_000_000), as: actor)
+        if isListed {
+            try run(.cancelUpload(CancelUpload(upload: upload, isSaved: true)), as: actor)
+            try run(write(.inlineChunks(ShortContent(chunks: chunks))), as: actor)
+        } else {
+            try run(.addChunks(AddChunks(upload: upload, page: 0, chunks: chunks)), as: actor)
+            try run(write(.upload(UploadReference(number: upload))), as: actor)
+        }
+        return try #require(try shard.info("inbox/file")).entry.item
+    }
+
+    private mutating func purge(_ file: UInt64) throws {
+        _ = try shard.done(.trash(TrashItem(item: .item(file))), .emptyTrash(EmptyTrash()))
+        try shard.sweep()
+        #expect(try shard.problems() == [])
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `uploading and deleting again and again stops the uploader`(isListed: Bool) throws
+    {
+        try run(link(byteCount: 10 * Self.quota), as: Self.owner)
+        // The guest comes first, and leaves the owner's budget untouched.
+        for actor in [Self.guest, Self.owner] {
+            for round in 0..<5 { try purge(fill(round, as: actor, isListed: isListed)) }
+            #expect(try refusal(begin(1), as: actor) == .tooManyAbandoned)
+        }
+        let refused = try #require(try shard.apply([begin(1)]).refused)
+        #expect(refused.description.contains("upload again in 720 minutes"))
+        shard.time += 12 * Self.hour
+        try run(begin(1), as: Self.owner)
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `a chunk is abandoned once, with its last version`(isListed: Bool) throws {
+        _ = try shard.apply(.setQuota(SetQuota(drive: Shard.drive, byteCountMax: 3 * Self.quota)))
+        let file = try fill(0, as: Self.owner, isListed: isListed)
+        try purge(#require(try shard.done(.copy(file, to: inbox, "copy")).item))
+        for round in [0, 1, 1] { _ = try fill(round, as: Self.owner, isListed: isListed) }
+        for (version, byteCount) in [(1, nil), (2, 96_000_000)] as [(UInt64, UInt64?)] {
+            _ = try shard.done(.deleteVersion(DeleteVersion(item: .item(file), version: version)))
+            try shard.sweep()
+            #expect(try shard.row()?.abandonedByOwner?.byteCount == byteCount)
+        }
+        // Naming the chunks in an upload doesn't hide them.
+        let upload = try run(begin(96_000_000), as: Self.owner)
+        let chunks = Self.chunks(8..<16, byteCount: 12_000_000)
+        try run(.addChunks(AddChunks(upload: upload, page: 0, chunks: chunks)), as: Self.owner)
+        try purge(file)
+        #expect(try shard.row()?.abandonedByOwner?.byteCount == 192_000_000)
+    }
+
+    @Test mutating func `declared chunks count for a link, unless their bytes do`() throws {
+        try run(link(byteCount: 10_000), as: Self.owner)
+        func add(_ upload: UInt64, byteCount: Int) -> DriveOperationAction {
+            let chunks = Self.chunks(0..<116, byteCount: byteCount)
+            return .addChunks(AddChunks(upload: upload, page: 0, chunks: chunks))
+        }
+        // A hundred chunks have a fee, of 3,600 bytes. Neither cancelling nor saving refunds it.
+        let cancelled = try run(add(run(begin(116), as: Self.guest), byteCount: 1), as: Self.guest)
+        try run(.cancelUpload(CancelUpload(upload: cancelled)), as: Self.guest)
+        let saved = try run(add(run(begin(116), as: Self.guest), byteCount: 1), as: Self.guest)
+        try run(write(.upload(UploadReference(number: saved))), as: Self.guest)
+        let third = try run(begin(116), as: Self.guest)
+        #expect(try refusal(add(third, byteCount: 1), as: Self.guest) == .linkByteLimit)
+        // A file of ordinary chunks may use all that the link has left.
+        try run(link(byteCount: 7_200 + 116_000), as: Self.owner)
+        let last = try run(begin(116_000), as: Self.guest)
+        try run(add(last, byteCount: 1_000), as: Self.guest)
+        try run(.reserveSpace(ReserveSpace(upload: last, byteCount: 116_000)), as: Self.guest)
+        try run(write(.upload(UploadReference(number: last))), as: Self.guest)
+        #expect(try shard.problems() == [])
+    }
+
+    @Test mutating func `declared chunks cost quota until their upload ends`() throws {
+        shard = try Shard(limits: Limits(), byteCountMax: 20_000)
+        let begin = BeginUpload(byteCount: 2_048, item: .item(WellKnownItem.root))
+        let upload = try run(.beginUpload(begin), as: Self.owner)
+        var add = AddChunks(upload: upload, page: 0, chunks: Self.chunks(0..<1_000, byteCount: 1))
+        try run(.addChunks(add), as: Self.owner)
+        add.page = 1
+        #expect(try refusal(.addChunks(add), as: Self.owner) == .quotaExceeded)
+        shard.time += Self.hour
+        #expect(try reservedAfterSweep() == 0 && shard.row()?.fees == 984 * 36)
+        shard.time += 24 * Self.hour
+        #expect(try reservedAfterSweep() == 0 && shard.row()?.byteCountOfMetadata == 0)
     }
 
     @Test mutating func `an upload with all its pages takes no further page`() throws {

@@ -110,10 +110,15 @@ package struct Limits: Sendable {
     package var reservationTime: UInt64 = Limits.hour / 12
     /// Uploads that one query examines.
     static let examinedUploadCountMax = 1_000
-    /// Within `abandonedTime` nanoseconds, uploads may abandon twice the drive's quota, and at least
-    /// this many bytes. `tooManyAbandoned`.
+    /// Within `abandonedTime` nanoseconds, failed uploads and removed versions may leave behind this
+    /// many times the drive's quota, and at least `abandonedByteCountMin` bytes. `tooManyAbandoned`.
+    static let abandonedQuotaCount: UInt64 = 4
     package var abandonedByteCountMin: UInt64 = 32 << 20
     package var abandonedTime: UInt64 = 12 * Limits.hour
+    /// References that are examined to tell whether another version has a removed version's chunk.
+    static let examinedReferenceCountMax = 8
+    /// The chunks of an upload that the upload's own fee covers. Each further one has a fee.
+    package var freeChunkCount: UInt64 = 16
     /// Uploads in progress through one link. `tooManyUploads`.
     package var linkUploadCountMax: UInt32 = 200
     /// A link without a limit of its own takes half of the drive's quota, and at most this many

@@ -115,6 +115,7 @@ extension ConsistencyChecker {
             manifests.add(number, times: 0 &- manifest.versionCount)
             var byteCount: UInt64 = 0
             var missingCount: UInt32 = 0
+            var chunkCount = 0
             for page in 0..<manifest.pageCount {
                 pageCount += 1
                 let chunks = try rows.page(page, of: number)
@@ -123,6 +124,7 @@ extension ConsistencyChecker {
                     report("page \(page) of manifest \(number) begins elsewhere")
                 }
                 byteCount += chunks.byteCount
+                chunkCount += chunks.count
                 missingCount += UInt32(row.missing?.count { $0 == 1 } ?? 0)
                 expectReferences(to: chunks, from: rows.keys.page(number, page))
             }
@@ -139,6 +141,11 @@ extension ConsistencyChecker {
                 if try rows.bytes(at: rows.keys.expiring(mark.due, number)) == nil {
                     report("upload \(number) never expires")
                 }
+                // Chunks that were declared before they had a fee aren't counted.
+                let counted = try rows.declaredCount(at: rows.keys.expiring(mark.due, number))
+                if counted > chunkCount || counted < chunkCount && mark.created != nil {
+                    report("upload \(number) has \(chunkCount) chunks, counted \(counted)")
+                }
             }
             if manifest.versionCount > 0 || manifest.upload != nil,
                 missingCount != manifest.upload?.missingCount ?? 0
@@ -148,6 +155,11 @@ extension ConsistencyChecker {
             }
             let isDoomed = try rows.bytes(at: rows.keys.doomed(number)) != nil
             if isDoomed { doomedCount += 1 }
+            if try rows.bytes(at: rows.keys.doomed(number))?.isEmpty == false,
+                try rows.maker(ofDoomed: number) == nil
+            {
+                report("manifest \(number) has an unknown maker")
+            }
             if isDoomed != (manifest.versionCount == 0 && manifest.upload == nil) {
                 report("manifest \(number) is doomed wrongly")
             }

@@ -13,6 +13,9 @@ extension ConsistencyChecker {
         try add(.comment) { (row: CommentRow) in row.fee }
         try add(.details) { (row: DetailsRow) in row.fee }
         try add(.link) { (row: LinkRow) in row.fee }
+        try forEach(.expiring) { (_, _, key) throws(Failure) in
+            sum += rows.chunkFee(count: try rows.declaredCount(at: key))
+        }
         if sum != rows.drive.fees ?? 0 {
             report("rows have fees of \(sum) bytes, counted \(rows.drive.fees ?? 0)")
         }

@@ -25,6 +25,12 @@ struct ChunkList {
 
     var count: Int { bytes.count / Self.itemByteCount }
 
+    subscript(place: Int) -> (id: ArraySlice<UInt8>, byteCount: UInt32) {
+        let item = bytes[(place * Self.itemByteCount)...].prefix(Self.itemByteCount)
+        let length = item.suffix(4).reversed().reduce(0) { $0 << 8 | UInt32($1) }
+        return (item.prefix(Self.idByteCount), length)
+    }
+
     var ids: Set<ArraySlice<UInt8>> {
         var ids: Set<ArraySlice<UInt8>> = []
         forEachID { ids.insert($0) }
@@ -36,7 +42,7 @@ struct ChunkList {
         for place in 0..<count {
             let item = bytes[(place * Self.itemByteCount)...].prefix(Self.itemByteCount)
             guard item.first == id.first, item.starts(with: id) else { continue }
-            return (place, item.suffix(4).reversed().reduce(0) { $0 << 8 | UInt32($1) })
+            return (place, self[place].byteCount)
         }
         return nil
     }

@@ -11,10 +11,10 @@ package enum Fee {
     package static let upload: UInt64 = 1_024
     /// The fee of a version, a comment, a grant, a link or an item's details, without their text.
     package static let row: UInt64 = 128
+    /// The fee of each chunk that a version or an upload lists.
+    static let chunk = UInt64(ChunkList.itemByteCount)
 
-    static func version(chunkCount: Int) -> UInt64 {
-        row + UInt64(chunkCount * ChunkList.itemByteCount)
-    }
+    static func version(chunkCount: Int) -> UInt64 { row + UInt64(chunkCount) * chunk }
 
     static func comment(_ text: String) -> UInt64 { row + UInt64(text.utf8.count) }
 

@@ -9,10 +9,12 @@ internal import Schema
 //    after minutes without progress, and is renewed when the upload continues. Other users can't
 //    take the owner's quota by declaring a size.
 // 3. The stored bytes of an upload that ends without a file wait for garbage collection. They no
-//    longer count for the quota, but as abandoned bytes, which have a limit of their own. The owner
-//    and all other users are counted apart, so nobody can stop the owner's uploads.
+//    longer count for the quota, but as abandoned bytes, as `Transaction+AbandonedBytes` says.
 // 4. A link limits the bytes and files that are uploaded through it. Stored bytes count at once,
 //    and still count after their upload is abandoned.
+// 5. Declared chunks are rows, so an upload pays a fee for them until it ends. Its row in the table
+//    `expiring` counts the chunks. Where the fee exceeds the stored bytes, it counts in their place
+//    for the link and as abandoned bytes.
 extension Transaction {
     /// Nanoseconds without progress after which the actor's upload expires.
     var uploadTime: UInt64 { actor.user == 0 ? limits.uploadTime / 24 : limits.uploadTime }
@@ -20,13 +22,13 @@ extension Transaction {
     func reserveSpace(_ request: ReserveSpace) throws(Failure) -> DriveResult {
         let (manifest, before) = try extendableUpload(request.upload)
         var mark = before
-        try reserve(request.byteCount, for: &mark)
+        try reserve(request.byteCount, for: &mark, fee: chunkFee(of: request.upload, mark))
         try putProgress(of: request.upload, manifest, mark, dueBefore: before.due)
         return DriveResult(upload: request.upload)
     }
 
     /// Counts more bytes as stored (invariants 1 and 2). The caller writes the mark.
-    func reserve(_ byteCount: UInt64, for mark: inout UploadMark) throws(Failure) {
+    func reserve(_ byteCount: UInt64, for mark: inout UploadMark, fee: UInt64) throws(Failure) {
         let (size, before) = (mark.size, mark.byteCountStored ?? 0)
         let sum = before + min(byteCount, Limits.fileByteCountMax + 1)
         // A chunk that is sent twice is counted twice, but stored once.
@@ -34,7 +36,8 @@ extension Transaction {
         guard stored <= Limits.fileByteCountMax else {
             throw refusal(.fileTooLarge, value: stored, limit: Limits.fileByteCountMax)
         }
-        try chargeLink(mark.limitingLink, byteCount: stored - before, fileCount: 0)
+        try chargeLink(
+            mark.limitingLink, byteCount: max(stored, fee) - max(before, fee), fileCount: 0)
         let wanted = isOwner && mark.isIncremental != true ? size ?? stored : stored
         if wanted > mark.byteCountReserved {
             // The upload reserves anew, so that a refusal names only other uploads' reservations.
@@ -87,46 +90,66 @@ extension Transaction {
         manifest.upload = mark
         try put(manifest, at: keys.manifest(number))
         guard mark.due != dueBefore else { return }
-        if let dueBefore { try remove(keys.expiring(dueBefore, number)) }
-        try put(bytes: [], at: keys.expiring(mark.due, number))
+        var declared: [UInt8] = []
+        if let dueBefore {
+            declared = try bytes(at: keys.expiring(dueBefore, number)) ?? []
+            try remove(keys.expiring(dueBefore, number))
+        }
+        try put(bytes: declared, at: keys.expiring(mark.due, number))
         requestSweep(at: mark.due + 1)
     }
 
     /// Frees the reservation of an upload that ends.
-    func release(_ mark: UploadMark, isSaved: Bool) throws(Failure) {
+    func release(_ mark: UploadMark, fee: UInt64, isSaved: Bool) throws(Failure) {
         let stored = mark.byteCountStored ?? 0
         drive.byteCountReserved -= mark.byteCountReserved
         try changeLink(mark.limitingLink) { link in
             link.uploadCount = max(link.uploadCount ?? 0, 1) - 1
             // The save charges the link for the whole file.
             if isSaved {
-                link.uploadedByteCount = max(link.uploadedByteCount ?? 0, stored) - stored
+                let refund = max(stored, min(fee, mark.size ?? 0))
+                link.uploadedByteCount = max(link.uploadedByteCount ?? 0, refund) - refund
             }
         }
-        guard !isSaved, stored > 0 else { return }
-        let byOwner = mark.user == drive.owner
-        var count =
-            abandoned(byOwner: byOwner)
-            ?? AbandonedBytes(byteCount: 0, expires: time + limits.abandonedTime)
-        count.byteCount = min(count.byteCount + stored, Limits.driveByteCountMax)
-        if byOwner { drive.abandonedByOwner = count } else { drive.abandonedByOthers = count }
+        replaceFee(fee, with: nil)
+        if !isSaved { abandon(max(stored, fee), byOwner: mark.user == drive.owner) }
     }
 
-    // MARK: Abandoned bytes
+    // MARK: The fee of declared chunks
 
-    private func abandoned(byOwner: Bool) -> AbandonedBytes? {
-        let count = byOwner ? drive.abandonedByOwner : drive.abandonedByOthers
-        return isOver(count?.expires) ? nil : count
+    /// The fee that an upload has paid for its chunks (invariant 5).
+    func chunkFee(of number: UInt64, _ mark: UploadMark) throws(Failure) -> UInt64 {
+        chunkFee(count: try declaredCount(at: keys.expiring(mark.due, number)))
     }
 
-    /// Enforces invariant 3.
-    func requireFewAbandoned() throws(Failure) {
-        guard let count = abandoned(byOwner: isOwner) else { return }
-        let quota = min(drive.byteCountMax, Limits.driveByteCountMax)
-        guard count.byteCount < max(2 * quota, limits.abandonedByteCountMin) else {
-            let minutes = (count.expires - time) / 60_000_000_000 + 1
-            throw refusal(.tooManyAbandoned, value: count.byteCount, limit: minutes)
+    func chunkFee(count: UInt64) -> UInt64 {
+        (count - min(count, limits.freeChunkCount)) * Fee.chunk
+    }
+
+    /// The chunks that a row of the table `expiring` counts. An empty row counts none.
+    func declaredCount(at key: [UInt8]) throws(Failure) -> UInt64 {
+        guard let value = try bytes(at: key), !value.isEmpty else { return 0 }
+        var reader = KeyReader(value[...])
+        guard let count = reader.ordered(), count <= UInt32.max else {
+            throw damaged("an upload", key)
         }
+        return count
+    }
+
+    /// Charges an upload for more chunks. Call it before `putProgress`, which moves the row.
+    func chargeChunks(_ added: Int, to number: UInt64, _ mark: UploadMark) throws(Failure) {
+        let key = keys.expiring(mark.due, number)
+        let before = try declaredCount(at: key)
+        let count = before + UInt64(added)
+        let (old, new) = (chunkFee(count: before), chunkFee(count: count))
+        let stored = mark.byteCountStored ?? 0
+        try chargeLink(
+            mark.limitingLink, byteCount: max(stored, new) - max(stored, old), fileCount: 0)
+        if new > max(stored, old) { try requireFewAbandoned() }
+        replaceFee(old, with: new)
+        var value: [UInt8] = []
+        value.append(ordered: count)
+        try put(bytes: value, at: key)
     }
 
     // MARK: Upload limits of links

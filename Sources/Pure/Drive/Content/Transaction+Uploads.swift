@@ -24,7 +24,7 @@ extension Transaction {
             byteCount: begin.byteCount, limitingLink: try limitingLink()?.token, created: time)
         if try isIncremental(begin) { mark.isIncremental = true }
         try changeLink(mark.limitingLink) { $0.uploadCount = ($0.uploadCount ?? 0) + 1 }
-        try reserve(begin.byteCountStored ?? 0, for: &mark)
+        try reserve(begin.byteCountStored ?? 0, for: &mark, fee: 0)
         drive.uploadCount += 1
         let manifest = ManifestRow(versionCount: 0, pageCount: 0, byteCount: 0)
         try putProgress(of: number, manifest, mark, dueBefore: nil)
@@ -96,13 +96,14 @@ extension Transaction {
                 throw refusal(.uploadTooLong, value: byteCount, limit: size)
             }
         } else if case let stored = mark.byteCountStored ?? 0, byteCount > stored {
-            try reserve(byteCount - stored, for: &mark)
+            try reserve(byteCount - stored, for: &mark, fee: chunkFee(of: add.upload, mark))
         }
         manifest.byteCount = byteCount
         manifest.pageCount += 1
         if missingCount > 0 {
             mark.missingCount = (mark.missingCount ?? 0) + UInt32(missingCount)
         }
+        try chargeChunks(chunks.count, to: add.upload, mark)
         try putProgress(of: add.upload, manifest, mark, dueBefore: due)
         let key = keys.page(add.upload, add.page)
         let page = ManifestPage(
@@ -167,13 +168,13 @@ extension Transaction {
         manifest.upload = nil
         manifest.versionCount = versionCount
         drive.uploadCount -= 1
-        try release(mark, isSaved: isSaved || versionCount > 0)
+        try release(mark, fee: chunkFee(of: number, mark), isSaved: isSaved || versionCount > 0)
         try remove(keys.expiring(mark.due, number))
         guard versionCount > 0 || manifest.pageCount > 0 else {
             return try remove(keys.manifest(number))
         }
         try put(manifest, at: keys.manifest(number))
-        if versionCount == 0 { try doom(manifest: number) }
+        if versionCount == 0 { try doom(manifest: number, of: nil) }
     }
 
     // MARK: Uploads that have lost their right
@@ -237,7 +238,7 @@ extension Transaction {
         try put(manifest, at: keys.manifest(number))
     }
 
-    func drop(manifest number: UInt64) throws(Failure) {
+    func drop(manifest number: UInt64, of maker: Maker) throws(Failure) {
         var manifest = try manifest(number)
         guard manifest.versionCount > 0 else { throw damaged("a manifest", keys.manifest(number)) }
         manifest.versionCount -= 1
@@ -247,7 +248,7 @@ extension Transaction {
             try remove(keys.data(number))
             return try remove(keys.manifest(number))
         }
-        try doom(manifest: number)
+        try doom(manifest: number, of: maker)
     }
 
     /// Creates a manifest that one version uses.
@@ -264,8 +265,8 @@ extension Transaction {
         try bytes(at: keys.data(manifest))
     }
 
-    private func doom(manifest number: UInt64) throws(Failure) {
-        try put(bytes: [], at: keys.doomed(number))
+    private func doom(manifest number: UInt64, of maker: Maker?) throws(Failure) {
+        try put(bytes: maker.map { [$0.rawValue] } ?? [], at: keys.doomed(number))
         requestSweep(at: time)
     }
 

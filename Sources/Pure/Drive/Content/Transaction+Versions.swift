@@ -38,8 +38,9 @@ extension Transaction {
         let key = keys.version(file, number)
         if let chunks = version.chunks.flatMap({ ChunkList($0) }) {
             try dropReferences(chunks, from: key)
+            try abandon(chunks, of: maker(of: version))
         }
-        if let manifest = version.manifest { try drop(manifest: manifest) }
+        if let manifest = version.manifest { try drop(manifest: manifest, of: maker(of: version)) }
         if let checksum = version.checksum { try remove(keys.checksum(checksum, file, number)) }
         try remove(key)
     }

@@ -145,8 +145,8 @@ extension DriveError: CustomStringConvertible {
         case .linkFileLimit:
             "this link has reached its limit of \(limit) files; ask its owner to raise the limit"
         case .tooManyAbandoned:
-            "cancelled and failed uploads have left \(size(self.value)) to clean up; "
-                + "try again in \(limit) minutes, or ask for a larger quota"
+            "deleted files and unfinished uploads have left \(size(self.value)) to clean up; "
+                + "upload again in \(limit) minutes, or ask for a larger quota"
         case .noUpload: "upload \(value) has finished or expired, or isn't yours; start a new one"
         case .uploadPage: "got page \(value) of chunks, but expected \(limit); send pages in order"
         case .uploadTooLong:

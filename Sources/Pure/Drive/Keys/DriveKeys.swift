@@ -21,8 +21,8 @@ internal import Schema
 ///    10  kept     | file | number                → nothing: kept forever
 ///    11  manifest | number                       → ManifestRow
 ///    12  page     | manifest | page              → ManifestPage
-///    13  expiring | time (8) | upload            → nothing
-///    14  doomed   | manifest                     → nothing: to be swept
+///    13  expiring | time (8) | upload            → the number of declared chunks, or nothing
+///    14  doomed   | manifest                     → its maker (1), or nothing: to be swept
 ///    15  grant    | item | principal             → GrantRow
 ///    16  link     | token hash (32)              → LinkRow
 ///    17  linked   | item | token hash (32)       → nothing

@@ -188,11 +188,14 @@ extension Transaction {
         var left = limits.sweptPageCount
         for number in try numbers(behind: keys.table(.doomed), countMax: limits.sweptPageCount) {
             var manifest = try manifest(number)
+            let maker = try maker(ofDoomed: number)
             while left > 0, manifest.pageCount > 0 {
                 left -= 1
                 manifest.pageCount -= 1
                 let key = keys.page(number, manifest.pageCount)
-                try dropReferences(page(manifest.pageCount, of: number), from: key)
+                let chunks = try page(manifest.pageCount, of: number)
+                try dropReferences(chunks, from: key)
+                if let maker { try abandon(chunks, of: maker) }
                 try remove(key)
             }
             guard manifest.pageCount == 0 else {

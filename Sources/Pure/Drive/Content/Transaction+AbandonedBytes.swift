@@ -1,0 +1,87 @@
+internal import KeyValue
+internal import Schema
+
+// Abandoned bytes: chunks that cost no quota any more, and stay on disk until garbage collection.
+//
+// 1. They come from uploads that end without a file, and from versions that are removed.
+// 2. Too many of them within a period stop uploads until it ends. They never stop a deletion.
+// 3. They count for whoever made the upload or version, not for whoever deletes it. The owner and all
+//    other users are counted apart, so nobody can stop the owner's uploads.
+// 4. A version's chunk counts once, when the last version of the drive that has it is removed. A
+//    manifest's chunks count as its pages are swept, so its row in the table `doomed` names the maker.
+extension Transaction {
+    /// Who made a removed version.
+    enum Maker: UInt8 {
+        case owner = 1
+        case other = 2
+    }
+
+    func maker(of version: VersionRow) -> Maker { version.user == drive.owner ? .owner : .other }
+
+    /// Nil unless the manifest is doomed, and was the content of a version.
+    func maker(ofDoomed manifest: UInt64) throws(Failure) -> Maker? {
+        try bytes(at: keys.doomed(manifest))?.first.flatMap { Maker(rawValue: $0) }
+    }
+
+    func abandon(_ byteCount: UInt64, byOwner: Bool) {
+        guard byteCount > 0 else { return }
+        var count =
+            abandoned(byOwner: byOwner)
+            ?? AbandonedBytes(byteCount: 0, expires: time + limits.abandonedTime)
+        count.byteCount = min(count.byteCount + byteCount, Limits.driveByteCountMax)
+        if byOwner { drive.abandonedByOwner = count } else { drive.abandonedByOthers = count }
+    }
+
+    /// Counts the chunks of a removed version, after their references are dropped (invariant 4).
+    func abandon(_ chunks: ChunkList, of maker: Maker) throws(Failure) {
+        guard drive.deleted == nil else { return }
+        var seen: Set<ArraySlice<UInt8>> = []
+        var byteCount: UInt64 = 0
+        for place in 0..<chunks.count {
+            let chunk = chunks[place]
+            guard seen.insert(chunk.id).inserted, try !isHeld(chunk.id) else { continue }
+            byteCount += UInt64(chunk.byteCount)
+        }
+        abandon(byteCount, byOwner: maker == .owner)
+    }
+
+    /// Enforces invariant 2.
+    func requireFewAbandoned() throws(Failure) {
+        guard let count = abandoned(byOwner: isOwner),
+            count.byteCount / Limits.abandonedQuotaCount >= drive.byteCountMax,
+            count.byteCount >= limits.abandonedByteCountMin
+        else { return }
+        let minutes = (count.expires - time) / 60_000_000_000 + 1
+        throw refusal(.tooManyAbandoned, value: count.byteCount, limit: minutes)
+    }
+
+    private func abandoned(byOwner: Bool) -> AbandonedBytes? {
+        let count = byOwner ? drive.abandonedByOwner : drive.abandonedByOthers
+        return isOver(count?.expires) ? nil : count
+    }
+
+    /// Whether a version has the chunk, or a page that will count it when it is swept. Uploads don't
+    /// hold a chunk, because cancelling them wouldn't count it. The search gives up rather than make
+    /// a deletion exceed its budget of rows.
+    private func isHeld(_ chunk: ArraySlice<UInt8>) throws(Failure) -> Bool {
+        guard hasPageBudget else { return false }
+        var prefix = DriveKeys.references(to: chunk)
+        prefix.append(fixed: keys.id)
+        var isHeld = false
+        var countLeft = Limits.examinedReferenceCountMax
+        try scan(prefix) { (rest, _) throws(Failure) in
+            var reader = KeyReader(rest)
+            switch reader.byte().flatMap({ DriveKeys.Table(rawValue: $0) }) {
+            case .version: isHeld = true
+            case .page:
+                guard let number = reader.ordered() else { throw damaged("a reference", prefix) }
+                isHeld = try manifest(number).versionCount > 0
+                if !isHeld { isHeld = try maker(ofDoomed: number) != nil }
+            default: break
+            }
+            countLeft -= 1
+            return !isHeld && countLeft > 0
+        }
+        return isHeld
+    }
+}
