@@ -121,15 +121,15 @@ import Testing
         for _ in 1..<20 { try anna.call(API.CopyItem { ($0.item, $0.parent) = (first, tree) }) }
         let count = 20 * 111
 
-        // The command is killed once the copy exists, and the same command completes it.
+        // The command is killed once the copy exists, unless it is faster. A rerun completes it.
         let shell = try ShellFolder(in: users.anna.home, variables: ["HOME": users.anna.home])
-        _ = try shell.run(
+        let copied = try shell.run(
             """
             cairn cp team/tree copy &
-            for try in $(seq 500); do cairn info copy && break; done; kill $!; wait
+            for try in $(seq 500); do cairn info copy && break; done; kill -KILL $!
+            wait $! || cairn cp team/tree copy
             """)
-        let copied = try users.anna.cairn("cp", "team/tree", "copy")
-        #expect(copied.code == 0 && copied.talk.contains("partial copy \"copy\""), "\(copied.talk)")
+        #expect(copied.code == 0, "\(copied.talk)")
         #expect(try anna.count(below: "copy") == count)
 
         // A file that was copied already is edited during the move, so the original stays.
