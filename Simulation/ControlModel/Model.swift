@@ -17,7 +17,7 @@ package struct Model {
         package var factor: SecondFactor?
         package var step: UInt64?
         package var failures: [UInt64] = []
-        /// The time from which `failures` age.
+        /// The time from which the age of the counted login failures is measured.
         var failed: UInt64 = 0
         package var lockedUntil: UInt64?
         var networks: [LoginNetwork] = []

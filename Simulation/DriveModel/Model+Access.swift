@@ -17,7 +17,8 @@ extension Model {
         live((items[number] ?? deleted[number])?.grants ?? leftGrants[number] ?? [])
     }
 
-    /// The grants of an original count for its conflicted copies.
+    /// Adds the original file of each conflicted copy to the path, because the original's grants
+    /// apply to its copies too.
     func withOriginals(_ way: [UInt64]) -> [UInt64] {
         way.flatMap { [$0] + (items[$0]?.accessOf.map { [$0] } ?? []) }
     }
@@ -36,7 +37,8 @@ extension Model {
         }
     }
 
-    /// The actor's right, capped at its value without the grants of deleted originals.
+    /// The actor's access right on a path. Grants of a deleted original file may restrict access to
+    /// its conflicted copies, but never extend it.
     func right(along way: [UInt64], exceptOwnOn except: UInt64? = nil) -> AccessRight? {
         guard actor.user != 0 else { return nil }
         let all = withOriginals(way)
@@ -106,7 +108,8 @@ extension Model {
     private func role(of link: LinkRow, along way: [UInt64]) -> AccessRole? {
         guard let place = way.firstIndex(of: link.item) else { return nil }
         let isFirm = link.isFirm == true
-        // An original's denial applies if the link is on an ancestor of the copy.
+        // If the original of a conflicted copy denies links, that also blocks links to the copy's
+        // ancestors.
         let originals = (isFirm ? way[..<place] : way[...]).compactMap { items[$0]?.accessOf }
         let isClosed = ((isFirm ? way[...place] : way[...]) + originals)
             .contains { live($0).contains { $0.principal.kind == .link } }

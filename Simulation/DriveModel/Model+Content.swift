@@ -28,7 +28,7 @@ extension Model {
         }
     }
 
-    /// `earlier` are the versions of the file that gets the content.
+    /// `earlier` holds the existing versions of the file that receives the content.
     mutating func take(
         _ content: Content, modified: UInt64, after earlier: [ModelVersion] = []
     ) throws(Refusal) -> ModelVersion {

@@ -3,7 +3,8 @@ internal import Schema
 
 // The model's quota. It keeps no counters, and adds up all of the drive for each question.
 extension Model {
-    /// A chunk with the number of its repetition in the file, or the rest of a manifest.
+    /// A unit of content for the quota: one occurrence of a chunk in a file, or the part of a
+    /// manifest that isn't compared chunk by chunk.
     struct Piece: Hashable {
         let name: [UInt8]
         let byteCount: UInt64
@@ -68,13 +69,15 @@ extension Model {
         return 36 * (max(count, limits.freeChunkCount) - limits.freeChunkCount)
     }
 
-    /// Counts the chunks of versions that were just removed. Those of manifests wait for a sweep.
+    /// Counts the chunks of just-removed versions as abandoned bytes. Versions with a manifest are
+    /// counted by the next sweep instead.
     mutating func abandon(_ removed: [ModelVersion]) {
         unswept += removed.filter(\.hasManifest)
         abandonChunks(of: removed.filter { !$0.hasManifest })
     }
 
-    /// A chunk counts for the last of the versions that has it, unless another version remains.
+    /// A chunk counts as abandoned once, for the last removed version that has it, and only if no
+    /// remaining version has it.
     mutating func abandonChunks(of removed: [ModelVersion]) {
         guard !removed.isEmpty else { return }
         var held = Set((storedItems.flatMap(\.versions) + unswept).flatMap(\.chunks))

@@ -20,7 +20,7 @@ package struct Model {
         package var height = 0
         package var details = DetailsRow()
         package var stars: Set<UInt64> = []
-        /// The last version is current.
+        /// The file's versions. The last one is the current version.
         package var versions: [ModelVersion] = []
         package var versionLast: UInt64 = 0
         package var trashed: TrashMark?
@@ -66,7 +66,7 @@ package struct Model {
         package let item: UInt64
         package var expires: UInt64
         package var reserved: UInt64 = 0
-        /// Nil if the size isn't known.
+        /// The file's size, or nil if it isn't known.
         package let size: UInt64?
         package let label: String?
         package let limitingLink: FixedBytes<32>?
@@ -108,7 +108,8 @@ package struct Model {
     /// The notifications, except those about the quota.
     package var notices: [NoticeRow] = []
     package var uploads: [UInt64: Upload] = [:]
-    /// The abandoned bytes of the owner (true) and of all others (false).
+    /// The bytes that await garbage collection, for the owner (key true) and for all other users
+    /// (key false).
     var abandoned: [Bool: AbandonedBytes] = [:]
     /// Removed versions with a manifest, whose chunks the next sweep counts as abandoned.
     var unswept: [ModelVersion] = []

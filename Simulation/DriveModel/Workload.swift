@@ -378,7 +378,7 @@ package struct Workload {
         return .addChunks(AddChunks(upload: upload, page: UInt32(page), chunks: chunks(1)))
     }
 
-    /// Few chunks, so that files share them.
+    /// The workload uses few distinct chunks, so that files share them.
     package static let chunkIDs = (0..<8 as Range<UInt8>).map { [UInt8](repeating: $0, count: 32) }
 
     private mutating func chunks(_ count: Int) -> [UInt8] {
@@ -444,7 +444,8 @@ package struct Workload {
         }
     }
 
-    /// Few times, so that they repeat. Some are at the limits of integer types.
+    /// Picks one of a few modification times, so that times repeat. Some are at the limits of
+    /// integer types.
     private mutating func modified() -> UInt64 {
         draws.pick([0, 1, 2, 3, 4, 1 << 32, 1 << 63 - 1, 1 << 63, .max])
     }

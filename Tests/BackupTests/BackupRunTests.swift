@@ -53,7 +53,8 @@ import Testing
         var (run, effects) = fenced()
         #expect(effects.asks == [.mark(group: 0, after: 61), .mark(group: 7, after: 61)])
         effects = .init()
-        // A late answer to the first mark says nothing about where the cut is.
+        // A late answer to the first mark request must not determine the log index at which the
+        // backup ends.
         run.take(.marked(ClientMarked(index: 4, time: 40)), to: .open(group: 0), into: &effects)
         run.take(.marked(ClientMarked(index: 5, time: 61)), to: .open(group: 7), into: &effects)
         #expect(effects.asks == [])

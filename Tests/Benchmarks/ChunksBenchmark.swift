@@ -436,7 +436,8 @@ private struct RedisSet {
         let client = try Child("/usr/bin/redis-benchmark", arguments, output: folder("out"))
         precondition(client.exitCode() == 0, "redis-benchmark has failed")
         let last = try SmallFile.text(at: folder("out")).split(separator: "\n").last ?? ""
-        // "name","requests a second","mean ms","least ms","median ms",…
+        // The CSV columns are the name, requests per second, and the mean, minimum and median
+        // latency in ms.
         let fields = last.split(separator: ",").map { $0.filter { $0 != "\"" } }
         return (Double(fields[4]) ?? .nan) / 1_000
     }

@@ -108,7 +108,7 @@ import World
             try reader.content(of: id(of: Self.first))
         }
         #expect(try reader.content(of: id(of: Self.second)) == Self.second)
-        // Without the index it is simply not there.
+        // After the index is lost, the chunk is not found at all.
         #expect(try open().reader().content(of: id(of: Self.first)) == nil)
     }
 
@@ -172,7 +172,8 @@ import World
         try store.write([chunk([7, 7, 7])], at: 0)
         let victim = RemovalRecord.Removal(
             id: id(of: [7, 7, 7]), place: ChunkLocation(volume: 1, block: 0, byteCount: 3))
-        // Valid if the chunk begins at block 1 or 2.
+        // Embed forged record headers in the content, which are valid if the chunk begins at block
+        // 1 or 2.
         var content = [UInt8](repeating: 0, count: 4_096 - RecordHeader.byteCount)
         for block: UInt32 in [2, 4] {
             let place = ChunkLocation(volume: 1, block: block, byteCount: 0)

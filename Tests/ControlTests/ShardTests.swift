@@ -110,7 +110,7 @@ import Testing
         #expect(answer.count == 2_046)
         let slots = try group.moves().dropFirst(3).map(\.row.slot)
         #expect(slots == Array(2_050..<4_096))
-        // All of it at once, and it is done.
+        // Allow all moves to run at once, and finish them.
         try group.done(.set("slot.max-concurrent-moves", 64))
         for item in try group.moves() {
             try group.advance(item.move, to: .begun, .frozen, .copied, .switched, .done)

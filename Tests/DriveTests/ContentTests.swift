@@ -75,7 +75,8 @@ import Testing
     }
 
     @Test func `only the owner restores past the quota, and never the current version`() throws {
-        // The restored version is too old to be compared with.
+        // Compare each version with one predecessor only, so that the restored version gets no
+        // quota discount.
         var limits = Limits()
         (limits.comparedVersionCount, limits.chargesMetadata) = (1, false)
         var shard = try Shard(limits: limits, byteCountMax: 200)

@@ -21,7 +21,8 @@ import Testing
     @Test func `a sorted folder of hidden children is read once`() throws {
         let count = 200
         var limits = Limits()
-        // An entry, an item and a grant for each child. A sort for each child would read 40,000.
+        // The budget allows an entry, an item and a grant per child. Sorting the folder once per
+        // child would read 40,000 rows.
         limits.readRowCountMax = 3 * count + 10
         var shard = try Shard(limits: limits)
         let folder = try shard.folder("shared")
@@ -52,7 +53,7 @@ import Testing
         let copy = CopyItem(
             item: .item(folder), parent: .item(WellKnownItem.root), onClash: .rename)
         #expect(try shard.refused(.copy(copy)) == .readLimit)
-        // A sweep reads more than that, and is exempt.
+        // The sweep reads more rows than the budget allows, but sweeps are exempt.
         _ = try shard.done(.trash(TrashItem(item: .item(folder))), .emptyTrash(EmptyTrash()))
         try shard.sweep()
         #expect(try shard.row()?.itemCount == 0)

@@ -7,7 +7,7 @@ import Testing
 /// A shard's rows, with shorthands for commands and queries.
 struct Shard {
     static let drive: UInt64 = 0x1230_0000_0000_0001
-    /// Only the drive's own slot.
+    /// The shard's initial slots: only the slot of the test's drive.
     static let slots = HashSlots.slot(of: drive)..<HashSlots.slot(of: drive) + 1
     static let owner: UInt64 = 7
     static let second: UInt64 = 1_000_000_000

@@ -189,7 +189,7 @@ import Testing
             try shard.sweep()
             #expect(try shard.row()?.abandonedByOwner?.byteCount == byteCount)
         }
-        // Naming the chunks in an upload doesn't hide them.
+        // Listing the chunks in another upload doesn't keep them from counting as abandoned bytes.
         let upload = try run(begin(96_000_000), as: Self.owner)
         let chunks = Self.chunks(8..<16, byteCount: 12_000_000)
         try run(.addChunks(AddChunks(upload: upload, page: 0, chunks: chunks)), as: Self.owner)

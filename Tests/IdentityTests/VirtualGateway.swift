@@ -146,7 +146,7 @@ extension Authenticator {
 }
 
 extension Result {
-    /// Nil for a success.
+    /// The error code, or nil for a success.
     var code: String? {
         guard case .failure(let error) = self else { return nil }
         return ServiceError(error)?.code ?? "\(error)"

@@ -38,7 +38,8 @@ import Testing
         }
         let survey = try RecoveryAssessment([well] + back, givenUp: [1, 2])
         #expect(survey.leader == 3 && survey.lostThrough == nil)
-        // If the healthy member has committed less than they have, it has missed entries.
+        // If the healthy member has committed less than the rolled-back nodes, it has missed
+        // entries.
         let late = try Self.report(3, last: 9, lastTerm: 3, commit: 9)
         #expect(try RecoveryAssessment([late] + back, givenUp: [1, 2]).leader == 4)
     }

@@ -4,13 +4,13 @@ import Testing
 import VirtualWorld
 import World
 
-// Spoils clusters in ways that no plan could ask for.
+// These tests corrupt clusters in ways that a fault plan can't express.
 @testable import Scenarios
 
-/// What is spoiled in a run is found, by the checker whose business it is.
+/// Tests that each kind of corruption in a simulated run is detected by the responsible checker.
 @Suite struct CheckersSlowTests {
-    /// The first election takes a second. Callers work until four seconds are over; the audit comes
-    /// after six, and the end after ten.
+    /// The first election takes a second. Clients work until second 4, the audit runs at second 6,
+    /// and the run ends at second 10.
     private let plan: Plan = {
         var plan = Plan(seed: 1)
         plan.clients = [1000, 1000]
@@ -24,12 +24,13 @@ import World
         Run.report(of: plan, after: spoil).flaw?.checker
     }
 
-    /// Changes every value that callers look at in the stores of these nodes, unnoticed.
+    /// Silently corrupts every value that clients read, in the stores of these nodes.
     private func spoil(_ nodes: ArraySlice<SimulatedCluster.Node>, of cluster: SimulatedCluster) {
         cluster.hasHonestDisks = false
         for node in nodes {
             for digit in UInt8(ascii: "0")...UInt8(ascii: "9") {
-                // (No expectation here: it would read a real clock within the run.)
+                // Don't use `#expect` here, because it would read the real clock during the
+                // simulation.
                 let rows = GroupKeys(group: 7).machineRows(from: [digit])
                 _ = node.device.damage(.silent, in: rows) { _ in 0 }
             }
@@ -98,12 +99,12 @@ import World
         #expect(found == .digest)
     }
 
-    /// Nothing is there, says a get that finds something, as long as `isTime` says so.
+    /// Makes successful gets report a missing key, while `isTime` returns true.
     private func forget(
         in cluster: SimulatedCluster, while isTime: @escaping (Duration) -> Bool
     ) {
         cluster.distort = { [simulator = cluster.simulator] answer in
-            // What begins like this holds a pair.
+            // An encoded answer that begins with byte 10 contains a key-value pair.
             guard case .done(let bytes) = answer, bytes.first == 10,
                 isTime(simulator.time - Instant(nanoseconds: 0))
             else { return answer }

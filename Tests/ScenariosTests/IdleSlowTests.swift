@@ -2,7 +2,7 @@ import Scenarios
 import Testing
 
 @Suite struct IdleSlowTests {
-    /// Frames in ten seconds once everything is quiet.
+    /// Returns the number of frames that an idle cluster sends in ten seconds.
     static func roundCount(groupCount: Int) -> Int {
         let cluster = IdleCluster(groupCount: groupCount, seed: 3)
         cluster.run(for: .seconds(60))
@@ -36,7 +36,7 @@ import Testing
         let cluster = IdleCluster(groupCount: 12, seed: 7)
         cluster.run(for: .seconds(60))
         cluster.stop(1, for: .seconds(30))
-        // Less than the shortest election timeout: nobody had to miss a leader.
+        // The wait is shorter than the shortest election timeout, so no follower has timed out.
         cluster.run(for: .milliseconds(450))
         let counts = cluster.figures().leaderCounts
         #expect(counts.count == 2, "the node has ended")
@@ -48,7 +48,7 @@ import Testing
         cluster.run(for: .seconds(30))
         cluster.stallDisk(0)
         cluster.run(for: .seconds(30))
-        // Between two stalls the disk looks well, and the node is not given its share again.
+        // The disk looks healthy between two stalls, but the node must not get leaderships back.
         for _ in 0..<30 {
             cluster.run(for: .seconds(1))
             #expect(cluster.figures().leaderCounts.first == 0)

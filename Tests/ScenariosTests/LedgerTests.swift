@@ -3,7 +3,7 @@ import Replication
 import Scenarios
 import Testing
 
-/// Each rule is broken alone, and the checker that it belongs to says so.
+/// Each test violates one rule, and expects the responsible checker to report it.
 @Suite struct LedgerTests {
     private var ledger = ConsensusChecker()
 

@@ -3,8 +3,8 @@ import TestSupport
 import Testing
 
 @Suite struct ScenariosSlowTests {
-    // Code that is not optimised runs these sixty times as long as `make sim-check` does, which is
-    // part of `make test` and has its hundreds of seeds.
+    // Unoptimised builds run scenarios sixty times slower, so this test runs few seeds. `make
+    // sim-check`, which is part of `make test`, runs hundreds.
     @Test(arguments: [Scenario.crashes, .network, .swarm])
     func `a brief run is clean, and the same again`(scenario: Scenario) {
         var plan = scenario.plan(seed: 2).brief
@@ -52,7 +52,7 @@ import Testing
 }
 
 enum TestPlace {
-    /// The package's folder: two above this file's.
+    /// The package's root folder, two levels above this file's folder.
     static var package: String {
         let parts = #filePath.split(separator: "/", omittingEmptySubsequences: false)
         return parts.dropLast(3).joined(separator: "/")

@@ -2,7 +2,7 @@ import Replication
 import Testing
 import VirtualWorld
 
-// Breaks runs in ways that no plan could ask for.
+// These tests break simulated runs in ways that a fault plan can't express.
 @testable import Scenarios
 
 @Suite struct ShrinkerSlowTests {
@@ -41,7 +41,7 @@ import VirtualWorld
     }
 
     @Test func `a run that a checker finds fault with becomes a few lines`() throws {
-        // A checker that finds fault with a node's second crash.
+        // A checker that reports a failure when a node crashes for the second time.
         func failure(_ plan: Plan) -> Run.Report? {
             let report = Run.report(of: plan, keepsTimeline: true)
             let crashes = report.lines.count { $0.hasSuffix("n2 crashes") }

@@ -2,7 +2,7 @@ import Scenarios
 import Testing
 import VirtualWorld
 
-/// Shrinks for failures that hang on the plan alone, so that each takes no time.
+/// Tests the shrinker with failures that depend only on the plan, so that no simulation has to run.
 @Suite struct ShrinkerTests {
     private func shrunk(_ plan: Plan, _ fails: @escaping (Plan) -> Bool) -> Plan? {
         var shrinker = PlanShrinker(plan) { fails($0) ? Run.Report(plan: $0) : nil }

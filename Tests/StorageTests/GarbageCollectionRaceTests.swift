@@ -71,7 +71,7 @@ import World
         withExtendedLifetime(files) {}
     }
 
-    /// As after a restored backup, whose files refer to what was deleted since.
+    /// This happens after restoring a backup whose files refer to chunks that were deleted since.
     @Test func `files that come back find the bytes of deleted chunks`() {
         let files = StorageTests.Files([], cluster.simulator)
         cluster.references = files

@@ -48,7 +48,7 @@ import World
         #expect(seen.stored.count == 20)
         cluster.start(3)
         cluster.simulator.run(for: .seconds(20))
-        // Now one of the first two may be lost as well.
+        // Now the cluster can also lose one of the first two nodes.
         cluster.stop(1)
         cluster.stop(2)
         cluster.check(seen, through: 3)
@@ -95,7 +95,7 @@ import World
         cluster.store(Self.contents(30), through: 1, seen)
         cluster.simulator.run(for: .seconds(5))
         cluster.place(on: [1, 2, 3])
-        // More arrive during the change.
+        // More chunks arrive during the placement change.
         cluster.store(Self.contents(30, seed: 8), through: 1, seen)
         cluster.simulator.run(for: .seconds(60))
         #expect(seen.stored.count == 60 && cluster.isPlaced)
@@ -127,7 +127,7 @@ import World
         #expect(cluster.inventory() == [1: all, 3: all, 4: all])
     }
 
-    /// Knows which chunks files refer to, as the shards do.
+    /// A stand-in for the shards, which knows the chunks that files refer to.
     final class Files: ChunkReferences {
         var referenced: Set<Digest>
         let simulator: Simulator

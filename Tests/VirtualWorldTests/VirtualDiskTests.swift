@@ -84,7 +84,7 @@ import World
             var settings = DiskSettings()
             settings.callDuration = .microseconds(1)...(.microseconds(1))
             settings.syncDuration = .microseconds(100)...(.microseconds(100))
-            // The name is synced within 110 µs, the second data within 310.
+            // The file's name is synced within 110 µs, and the second write within 310 µs.
             let cut = Duration.microseconds(205 + Int64(seed) % 100)
             let machine = Self.machine(seed: seed, settings: settings, cutAfter: cut) { files in
                 do {

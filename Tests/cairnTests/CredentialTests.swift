@@ -27,7 +27,8 @@ import Testing
             #expect(try run(token, "whoami").code == 1)
             #expect(try anna.client().status("DELETE", "me/tokens/\(id)") == 404)
 
-            // Wrong links don't slow down a right one. Beside a link, a stale cookie is ignored.
+            // Requests with invalid links don't throttle a valid link. A stale cookie is ignored if
+            // the request has a link.
             let client = try anna.client()
             let made = try client.ask("POST", "folders", object([("name", .string("a"))]))
             let item = try #require(made["file_id"]?.string)

@@ -10,7 +10,7 @@ import Testing
         let server: RunningServer
         let (annaUser, bobUser): (TestUser, TestUser)
         let (anna, bob): (APIClient, APIClient)
-        /// A folder of anna's.
+        /// A folder that the user anna owns.
         let folder: String
 
         var drive: Substring { folder.prefix { $0 != "-" } }

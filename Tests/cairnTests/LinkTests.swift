@@ -163,7 +163,8 @@ import World
         #expect(log.ranges(of: "link downloaded").count == 1, "\(log)")
     }
 
-    /// Bob has `logged` already. One more item reaches him through a group, and one in both ways.
+    /// Bob already has the shared item `logged`. Another item is shared with him through a group,
+    /// and a third both directly and through the group.
     private func sharedItemsComeInPages(_ fixture: Fixture, _ server: RunningServer) throws {
         for words in [["add", "team"], ["join", "team", "bob"]] {
             try #require(try server.cairn(["admin", "user", "group"] + words).code == 0)

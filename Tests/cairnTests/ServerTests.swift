@@ -89,7 +89,7 @@ import World
             #expect(server.line(with: refused, "expired") != nil)
             connect(try cluster.tls("2", from: 1, to: 3))
             #expect(server.line(with: refused, "not valid yet") != nil)
-            // Without TLS, and so without a certificate.
+            // Connect without TLS, and so without a certificate.
             connect(nil)
             #expect(server.line(with: refused, "protocol error") != nil, "\(server.talk)")
             #expect(server.stop() == 0)

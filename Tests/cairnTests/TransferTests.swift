@@ -323,7 +323,7 @@ import Testing
 
     private func failuresLeaveNoFolders(_ shell: ShellFolder) throws {
         #expect(try shell.run("cairn put nosuch /left/behind/").code == 1)
-        // Only the server refuses this name, so the folders exist by then.
+        // Only the server refuses this long name, so the client has already created the folders.
         let refused = try shell.run("echo >a; cairn put a /left/behind/$(printf %0300d 0)")
         #expect(refused.code == 1, "\(refused)")
         #expect(try shell.run("cairn ls /left").code == 1)

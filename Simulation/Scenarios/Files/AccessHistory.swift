@@ -19,10 +19,11 @@ final class AccessHistory {
         }
 
         let file: ItemID
-        /// Nil for a link.
+        /// The recipient's account, or nil if the share is a public link.
         let account: UInt64?
         let role: Role
-        /// Both are known once the share's creation is acknowledged. Only a link has a code.
+        /// These values are known once the share's creation is acknowledged. Only a link has a
+        /// code.
         var id: ShareID?
         var code: String?
         /// A removed link can't be enabled again.

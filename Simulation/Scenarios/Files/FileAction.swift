@@ -19,7 +19,7 @@ enum FileAction: Sendable {
     /// Downloads the current version.
     case download(ItemID)
     case delete(ItemID)
-    /// Both go into the root of the caller's own drive.
+    /// A copy or a move puts the item into the root of the caller's own drive.
     case copy(ItemID)
     case move(ItemID)
     case restore(Version)

@@ -202,7 +202,8 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
             do {
                 var caller = if let user { user } else { try await gateway.guest(with: code ?? "") }
                 caller.request = gateway.authenticator.idempotencyKey(key, content: [], for: caller)
-                // The checkers tell commands apart by their bytes.
+                // A unique device number makes each command's bytes unique, so checkers can tell
+                // commands apart.
                 caller.device = UInt64(self.number) << 32 | UInt64(number)
                 result = .success(
                     try await action.perform(on: gateway, for: caller, isHasty: number % 8 == 0))
@@ -295,7 +296,8 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
             return history.acknowledged[old].flatMap { history.add(version, $0) }
         case (.copy, .saved(let version, let byteCount)),
             (.move, .saved(let version, let byteCount)):
-            // The original may have been replaced meanwhile, so the size tells the copy's content.
+            // The original may have been replaced meanwhile, so identify the copy's content by its
+            // size, which is unique.
             guard let content = history.content(ofSize: byteCount) else {
                 return "\(name): \(action): no file of \(byteCount) bytes was ever sent"
             }

@@ -11,7 +11,7 @@ package struct GatewaySettings: Sendable {
     package var metricsListen: Endpoint?
     package var admission = Admission.Settings()
     package var logsAccess = false
-    /// Its limits on connections are those of all HTTP servers together.
+    /// The HTTP settings. Their connection limits apply to all HTTP servers together.
     package var http = ServerSettings()
     /// A source folder of the web page, which replaces the embedded one.
     package var webFolder: String?
@@ -36,7 +36,8 @@ package struct GatewaySettings: Sendable {
         var server = http
         let countMax = connectionCountMax
         server.connectionCountMax = (countMax + serverCount - 1) / serverCount
-        // One address gets at most a quarter. The system spreads few connections unevenly.
+        // One client address gets at most a quarter of the connections. The minimum is needed
+        // because the kernel spreads a small number of connections unevenly over the servers.
         server.connectionCountPerAddressMax = max(32, countMax / 4 / serverCount)
         // `Admission` limits the requests of each client. A common limit would be reached by
         // requests that only wait.

@@ -95,7 +95,7 @@ extension RESTService {
             gate.remember(credentials, as: caller.client)
             return caller
         } catch {
-            // Revoked credentials must not use their former owner's share.
+            // Revoked credentials must not use up the resource allowance of their former owner.
             if let kind = ServiceError(error)?.kind, kind == .unauthenticated || kind == .notFound {
                 gate.remember(credentials, as: nil)
             }

@@ -4,8 +4,8 @@ internal import Schema
 package import Storage
 package import World
 
-/// Every use case of files, once. Protocols such as the REST API only translate, and the simulator's
-/// users call the same methods.
+/// The file service, which implements every operation on files. Protocols such as the REST API only
+/// translate, and the simulator's users call the same methods.
 ///
 /// The drive's shard checks permissions. All methods run on the lane of their caller. Their errors
 /// convert to a `ServiceError`.

@@ -7,8 +7,8 @@ package import Schema
 internal import Synchronization
 package import World
 
-/// Every use case of accounts and credentials, once. It has an extension for each role: admitting
-/// requests, logging in, managing one's own credentials, and administration.
+/// Implements every operation on accounts and credentials. It has an extension for each role:
+/// admitting requests, logging in, managing one's own credentials, and administration.
 ///
 /// 1. A token is looked up for each request. So revoking a token, disabling an account and changing
 ///    a group take effect at once, on every gateway.

@@ -32,7 +32,7 @@ package import Synchronization
 
     package struct Failure: Error, CustomStringConvertible {
         package enum Kind: Sendable {
-            /// Nothing was sent.
+            /// The connection failed before any of the request was sent.
             case notConnected
             /// The connection broke; the server may have executed the request.
             case broken

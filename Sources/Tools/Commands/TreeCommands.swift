@@ -77,7 +77,7 @@ struct TreeCommands {
                 let (folder, newName) = try target(destination, mayRename: sources.count == 1)
                 let name = newName ?? item.name
                 let operation = request(item.id, folder.id, name)
-                // An ID begins with its drive's. A move within a drive is atomic.
+                // An item's ID begins with the ID of its drive. A move within a drive is atomic.
                 if isMove,
                     item.id.prefix(while: { $0 != "-" }) == folder.id.prefix(while: { $0 != "-" })
                 {
@@ -130,7 +130,8 @@ struct TreeCommands {
                 Terminal.say("\r\u{1b}[K\(Self.text(of: $0))")
             }
         } catch let error as APIClient.Refused where !APIClient.affectsAllRequests(error) {
-            // A conflict doesn't go away, but a full quota can.
+            // Keep the transfer for a later run unless the error is a conflict, which is permanent.
+            // A full quota may be temporary.
             guard error.status != 409, let copy = try partialCopy(of: transfer) else {
                 transfer.forget()
                 throw error

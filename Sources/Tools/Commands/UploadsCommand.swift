@@ -4,7 +4,7 @@ internal import CommandLine
 internal import JSON
 internal import World
 
-/// `cairn uploads`.
+/// `cairn uploads`: lists and cancels unfinished uploads.
 enum UploadsCommand {
     private static let cancel = Key(
         optional: "cancel", .string, help: "Cancel the upload with this ID, or `all` of them.",

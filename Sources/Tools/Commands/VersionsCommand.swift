@@ -4,7 +4,7 @@ internal import CommandLine
 internal import JSON
 internal import World
 
-/// `cairn versions`.
+/// `cairn versions`: the command for a file's version history.
 enum VersionsCommand {
     private static let restore = version("restore", "Restore this version as the current one.")
     private static let keep = version("keep", "Keep this version forever.")

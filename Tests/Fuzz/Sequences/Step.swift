@@ -43,7 +43,7 @@ package struct Step {
 
     // MARK: Choices
 
-    /// Zero when the bytes are used up.
+    /// Returns the step's next byte, or zero when its bytes are used up.
     mutating func byte() -> UInt8 { bytes.popFirst() ?? 0 }
 
     mutating func below(_ bound: Int) -> Int { Int(byte()) % bound }

@@ -92,7 +92,8 @@ extension Transaction {
         }
         login.networks.append(network)
         guard !network.isKnown else { return network.lockedUntil }
-        // The shared count ages from its first failure, or two networks could keep it alive.
+        // The failure count that all unknown networks share expires relative to its first failure.
+        // Otherwise two networks could keep it from ever expiring.
         if login.failed + lockTime <= time { login.failureCount = 0 }
         if login.failureCount == 0 { login.failed = time }
         login.failureCount += 1

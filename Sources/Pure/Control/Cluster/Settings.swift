@@ -107,7 +107,8 @@ package struct Setting: Sendable {
     package static let repairRateBusy = Setting(
         "repair.bytes-per-second-busy", .byteCount(1 << 20...1 << 40, default: 4 << 20),
         "The maximum repair rate under user load. Chunks with one replica left are exempt.")
-    /// No limit by default: one folder of small files takes thousands of requests.
+    /// The request rate is unlimited by default, because one folder of small files takes thousands
+    /// of requests.
     package static let requestsOfAccount = Setting(
         "requests.per-minute-account", .count(0...1_000_000, default: 0),
         "The rate limit of each account on each node; 0 for no limit.")
@@ -120,7 +121,8 @@ package struct Setting: Sendable {
     package static let scrubTime = Setting(
         "scrub.interval", .duration(hour...365 * day, default: 30 * day),
         "The time in which the background scrub reads every chunk once.")
-    /// Seven survive the loss of three, as the control group does; more would only slow each write.
+    /// Seven replicas survive the loss of three nodes, as the control group does. More replicas
+    /// would only slow each write.
     package static let replicaCount = Setting(
         "shard.replicas", .count(1...7, default: 7),
         "The target number of voters in each shard, if there are enough nodes.")

@@ -55,7 +55,8 @@ extension Transaction {
         return rest.isEmpty
     }
 
-    /// Nodes that hold a partition already have its chunks.
+    /// Creates the record of a placement change. A node that already holds a partition has its
+    /// chunks, and needn't confirm them.
     private static func change(
         from current: PlacementTable, to next: PlacementTable
     ) -> PlacementChangeRow {

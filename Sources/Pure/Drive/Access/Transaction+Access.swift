@@ -85,7 +85,7 @@ extension Transaction {
     /// The actor's role from grants (invariant 2), and its expiry.
     struct AccessRight {
         var role: AccessRole
-        /// Nil if the right never expires.
+        /// The expiry of the access right, or nil if it never expires.
         var expires: UInt64?
     }
 

@@ -126,7 +126,7 @@ extension Transaction {
         try put(row)
     }
 
-    /// The row of an upload-only link has no role.
+    /// Writes an audit row about a link. An upload-only link has no role.
     private func audit(
         of walk: AncestorWalk, _ kind: DriveAuditKind, _ token: FixedBytes<32>, _ role: AccessRole?
     ) throws(Failure) {
@@ -255,7 +255,8 @@ extension Transaction {
     ) throws(Failure) -> DriveResult {
         var item = walk.item
         let count = Int(item.grantCount ?? 0) + change
-        // A copy takes over the denials of two items, so it may start above the limit.
+        // A copied item inherits the denials of two items, so it may start above the limit on
+        // grants.
         guard count <= limits.grantCountMax || change < 0 else {
             throw refusal(
                 .tooManyGrants, item: walk.number, limit: UInt64(limits.grantCountMax))

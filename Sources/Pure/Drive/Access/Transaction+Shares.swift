@@ -16,7 +16,7 @@ extension Transaction {
             }
             before = number
             rowCount += 1
-            // A deleted item may have left its grants to its copies.
+            // Skip deleted items, whose grants may remain for their conflicted copies.
             guard try item(number) != nil, case let walk = try walk(from: number), walk.isInTree
             else { continue }
             let shared = ItemShares(

@@ -58,7 +58,7 @@ extension ConsistencyChecker {
             if number == entry.version, let saved = entry.saved, saved != version.created {
                 report("\(file) has another time of saving than its version")
             }
-            // Entries from before checksums were listed have none.
+            // Entries that older releases wrote have no checksum.
             if number == entry.version, let listed = entry.checksum, listed != version.checksum {
                 report("\(file) has another checksum than its version")
             }
@@ -141,7 +141,7 @@ extension ConsistencyChecker {
                 if try rows.bytes(at: rows.keys.expiring(mark.due, number)) == nil {
                     report("upload \(number) never expires")
                 }
-                // Chunks that were declared before they had a fee aren't counted.
+                // Older releases charged no fee for an upload's chunks, and so didn't count them.
                 let counted = try rows.declaredCount(at: rows.keys.expiring(mark.due, number))
                 if counted > chunkCount || counted < chunkCount && mark.created != nil {
                     report("upload \(number) has \(chunkCount) chunks, counted \(counted)")

@@ -21,7 +21,8 @@ extension ConsistencyChecker {
         }
     }
 
-    /// Checks that each version is spared exactly the bytes that earlier versions hold.
+    /// Checks that each version's quota discount equals the bytes that it shares with earlier
+    /// versions.
     func auditSharedBytes() throws(Failure) {
         try forEach(.entry) { (_, value, key) throws(Failure) in
             let entry = try rows.decode(EntryRow.self, value, at: key)

@@ -10,7 +10,7 @@ internal import Schema
 // 4. A version's chunk counts once, when the last version of the drive that has it is removed. A
 //    manifest's chunks count as its pages are swept, so its row in the table `doomed` names the maker.
 extension Transaction {
-    /// Who made a removed version.
+    /// The kind of user who created a version that has been removed.
     enum Maker: UInt8 {
         case owner = 1
         case other = 2

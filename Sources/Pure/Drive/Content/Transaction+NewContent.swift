@@ -65,7 +65,8 @@ extension Transaction {
         version.byteCountShared = shared == 0 ? nil : shared
     }
 
-    /// Finds the bytes of a small file in earlier versions. The checksum spares most reads.
+    /// Finds an earlier version of a small file with the same bytes. Comparing checksums first
+    /// avoids most reads.
     private func manifest(
         holding data: [UInt8], _ checksum: FixedBytes<32>?, among versions: [VersionRow]
     ) throws(Failure) -> UInt64? {
@@ -76,7 +77,8 @@ extension Transaction {
         return nil
     }
 
-    /// All pages but the last count as full.
+    /// Returns the number of a version's chunks, assuming that all manifest pages but the last are
+    /// full.
     func chunkCount(of version: VersionRow) throws(Failure) -> Int {
         guard let number = version.manifest else {
             return (version.chunks?.count ?? 0) / ChunkList.itemByteCount

@@ -40,7 +40,8 @@ extension Transaction {
             mark.limitingLink, byteCount: max(stored, fee) - max(before, fee), fileCount: 0)
         let wanted = isOwner && mark.isIncremental != true ? size ?? stored : stored
         if wanted > mark.byteCountReserved {
-            // The upload reserves anew, so that a refusal names only other uploads' reservations.
+            // Release the upload's own reservation first, so that a quota error reports only the
+            // reservations of other uploads.
             drive.byteCountReserved -= mark.byteCountReserved
             try reserve(wanted)
             mark.byteCountReserved = wanted
@@ -61,7 +62,8 @@ extension Transaction {
         of number: UInt64, _ manifest: ManifestRow, _ mark: UploadMark, dueBefore: UInt64?
     ) throws(Failure) {
         var mark = mark
-        // A smaller gain isn't worth writing two rows.
+        // Postpone the expiry only by a 24th of the upload's lifetime or more, because it rewrites
+        // two rows.
         if time + uploadTime > mark.expires + uploadTime / 24 { mark.expires = time + uploadTime }
         let isAhead = mark.byteCountReserved > mark.byteCountStored ?? .max
         mark.lapses = isAhead ? time + limits.reservationTime : nil
@@ -82,7 +84,8 @@ extension Transaction {
         try put(upload: number, manifest, mark, dueBefore: before.due)
     }
 
-    /// The sweep for an earlier due time still runs, and finds nothing.
+    /// Writes an upload's rows. A sweep that was scheduled for an earlier time still runs, and
+    /// finds nothing to do.
     private func put(
         upload number: UInt64, _ manifest: ManifestRow, _ mark: UploadMark, dueBefore: UInt64?
     ) throws(Failure) {
@@ -105,7 +108,8 @@ extension Transaction {
         drive.byteCountReserved -= mark.byteCountReserved
         try changeLink(mark.limitingLink) { link in
             link.uploadCount = max(link.uploadCount ?? 0, 1) - 1
-            // The save charges the link for the whole file.
+            // Refund the upload's charge, because saving the file charges the link for its whole
+            // size.
             if isSaved {
                 let refund = max(stored, min(fee, mark.size ?? 0))
                 link.uploadedByteCount = max(link.uploadedByteCount ?? 0, refund) - refund

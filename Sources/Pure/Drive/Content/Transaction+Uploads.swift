@@ -36,7 +36,7 @@ extension Transaction {
     func checkMayBegin(_ begin: BeginUpload) throws(Failure) -> AncestorWalk {
         let walk = try extendable(begin.item)
         if let draft = begin.draft { try checkDestination(of: draft, at: begin.item) }
-        // A quarter is kept for the owner.
+        // A quarter of the drive's limit on uploads is reserved for the owner.
         let countMax = limits.uploadCountMax - (isOwner ? 0 : limits.uploadCountMax / 4)
         guard drive.uploadCount < countMax else {
             throw refusal(.tooManyUploads, limit: UInt64(countMax))

@@ -221,7 +221,8 @@ extension Transaction {
         let current = entry.version ?? 0
         let kept = try keptVersions(of: entry.item)
         var (old, next) = ([] as [UInt64], nil as UInt64?)
-        /// The previous version, unless it is kept forever. Its age counts from the next one.
+        /// The number of the previous version, unless it is kept forever. A version's age counts
+        /// from the creation of its successor.
         var last: UInt64?
         let prefix = keys.versions(of: entry.item)
         try scan(prefix) { (rest, value) throws(Failure) in

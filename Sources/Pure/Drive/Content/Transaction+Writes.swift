@@ -99,7 +99,8 @@ extension Transaction {
             guard conditions.allSatisfy(\.isNegated) else { throw refusal(.changed, name: name) }
             return false
         case .taken(let name):
-            // No tag matches (invariant 2).
+            // No ETag matches a file that the actor can't see, so conditions reveal nothing about
+            // it (invariant 2).
             guard conditions.allSatisfy({ $0.isAny != $0.isNegated }) else {
                 throw refusal(.changed, name: name)
             }

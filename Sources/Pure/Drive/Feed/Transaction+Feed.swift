@@ -143,7 +143,7 @@ extension Transaction {
             let middle = low + (high - low) / 2
             if try timeOfChange(middle) ?? 0 < time { low = middle + 1 } else { high = middle }
         }
-        // The changes that have left the feed may be late enough too.
+        // Changes that were trimmed from the feed may also be later than the requested time.
         guard low > drive.changeFirst || drive.changeFirst <= 1 else {
             throw refusal(.resync, value: low - 1, limit: drive.changeFirst)
         }

@@ -45,7 +45,8 @@ extension Transaction {
     /// The acting user, unless that is the owner.
     private var guest: UInt64? { isOwner ? nil : actor.user }
 
-    /// How many answers are stored for a guest, or for the owner if `guest` is nil.
+    /// The number of answers stored for the retries of a user. `guest` is nil for the drive's
+    /// owner.
     func requestCount(guest: UInt64?) throws(Failure) -> UInt64 {
         guard let guest else { return drive.requestCount ?? 0 }
         return try counter(keys.requestCount(ofGuest: guest))

@@ -84,7 +84,8 @@ final class Transaction: TypedRows {
         }
         guard drive.deleted == nil || others.contains(.deleted) else { throw refusal(.noDrive) }
         driveBefore = drive
-        // The drive's row may have been cached, so it doesn't count.
+        // Reading the drive's row doesn't count against the read budget, because the row may have
+        // been cached.
         readRowCount = 0
     }
 

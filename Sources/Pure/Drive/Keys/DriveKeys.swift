@@ -349,7 +349,7 @@ package struct DriveKeys: Sendable {
     /// The drive and table of a row that moves with its slot.
     struct Place {
         let drive: UInt64
-        /// Nil for a delivery.
+        /// The row's table, or nil if the row is an outbox delivery.
         let table: Table?
 
         init?(_ key: [UInt8]) {

@@ -3,7 +3,7 @@
 /// Unicode normalisation and case folding.
 ///
 /// Uses the standard library's normalisation through its SPI, because it is not public API yet;
-/// Foundation's would pull in ICU. Unicode guarantees that both give the same result forevery
+/// Foundation's would pull in ICU. Unicode guarantees that both give the same result for every
 /// character up to `Limits.unicodeVersionMax`, also in later versions.
 enum UnicodeFolding {
     /// The text in Unicode normalisation form C.

@@ -50,7 +50,8 @@ extension Drive {
         answer.to.hasAllKeys = true
     }
 
-    /// Copies the rows that notes name, as they are now. A row with several notes is copied once.
+    /// Exports the current values of the rows that changed during the slot's move. A row that
+    /// changed several times is exported once.
     private func exportNoted(
         _ query: ExportQuery, _ slot: SlotRow, from state: some StoreReader,
         into answer: inout ExportAnswer

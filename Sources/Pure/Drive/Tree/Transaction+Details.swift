@@ -71,7 +71,7 @@ extension Transaction {
         for tag in set.tags where UnicodeFolding.hasTooNewCharacter(tag) {
             throw refusal(.nameTooNew, name: tag)
         }
-        // Two spellings of a tag that fold to the same are one tag.
+        // Tags that are equal after case folding are the same tag.
         let replaced = Set((set.tags + set.tagsRemoved).map(UnicodeFolding.folded))
         let kept = set.replacesTags == true ? [] : before.tags
         var tags = kept.filter { !replaced.contains(UnicodeFolding.folded($0)) }

@@ -13,7 +13,7 @@ struct ListReader {
     private static let sortedCountMax = 2_000
     private static let readCountMax = 100
     private static let offsetPrefix = "offset."
-    /// The names that answers have for their elements.
+    /// The names of the JSON fields in which list responses hold their elements.
     private static let elementNames = ["items", "results", "versions"]
 
     private let list: any ListOperation.Type

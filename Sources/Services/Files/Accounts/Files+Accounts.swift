@@ -7,7 +7,7 @@ internal import Schema
 package struct DriveUsage: Sendable {
     package let quota: UInt64
     package let used: UInt64
-    /// Held for uploads in progress.
+    /// The bytes reserved for uploads in progress.
     package let reserved: UInt64
     /// The quota that items, versions, comments and shares take besides their content.
     package let metadata: UInt64

@@ -119,8 +119,9 @@ extension Files {
         CursorScope("changes", [drive?.description ?? "all"], for: caller)
     }
 
-    /// Names the cluster's history. A restore renews the epoch, and a rollback may lose the key of the
-    /// seals. Both must give `rewound`, so the name stays outside the seal.
+    /// Identifies the cluster's history. A restore changes the epoch, and a rollback may lose the
+    /// key that encrypts cursors. Both must give the error `rewound`, so this value is in the
+    /// cursor's unencrypted part.
     private func history() async throws -> UInt64 {
         try await authenticator.sealer().fingerprint ^ epoch
     }

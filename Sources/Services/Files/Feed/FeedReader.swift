@@ -21,7 +21,8 @@ struct FeedReader: Sendable {
     private(set) var changes: [ItemChange] = []
     private(set) var hasMore = false
     private(set) var isPartial = false
-    /// The further pages that this read may take to pass over changes that the caller can't see.
+    /// The number of extra pages that this read may fetch to skip changes that the caller can't
+    /// see.
     private var sparePageCount = 0
 
     /// A start by time goes back this far, since the clocks of the shards differ a little.
@@ -109,7 +110,8 @@ struct FeedReader: Sendable {
         shared = try await files.sharedDrives(for: caller)
     }
 
-    /// Invariant 1. Drives that are already followed keep their places.
+    /// Adds newly sharing drives to the cursor (invariant 1). Drives that are already followed keep
+    /// their positions.
     private mutating func addSharedDrives(since: UInt64?) async throws {
         let followed = Set(cursor.entries.map(\.drive))
         let new = shared.drives.filter { !followed.contains($0) }
@@ -121,7 +123,8 @@ struct FeedReader: Sendable {
                 let position = try await position(in: drive, since: since)
                 cursor.entries.append(FeedCursor.Entry(drive: drive, position: position))
             } catch let error as DriveError where error.code == .noDrive || error.code == .resync {
-                // The list is behind a revocation, or the drive joins later, at the end of its feed.
+                // Either the list of shares doesn't show a revocation yet, or the drive joins the
+                // cursor later, at the end of its feed.
             }
         }
     }
@@ -216,7 +219,8 @@ struct FeedReader: Sendable {
         cursor.entries[place].shares = .listed(known.sorted())
     }
 
-    /// `share` is nil if the share has ended. The item's drive has the last word about access.
+    /// Reports a share that has begun, or has ended if `share` is nil. The item's own drive decides
+    /// whether the caller has access.
     private mutating func report(_ id: ItemID, sharedAs share: IncomingShare?) async throws {
         var item: Item?
         do { item = try await files.item(id, for: caller) } catch let error as DriveError

@@ -49,7 +49,8 @@ extension Files {
         let start = reader.cursor.entries[0]
         if case .now = request.start {} else { try await reader.read() }
         if let device = request.device ?? caller.device, start.drive == caller.drive {
-            // The changes are worth more than the record, which the next request repeats.
+            // Return the changes even if recording the device's sync fails. The next request
+            // records it again.
             try? await recordSync(of: device, at: start.position, for: caller)
         }
         return reader

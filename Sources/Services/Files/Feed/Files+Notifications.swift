@@ -38,7 +38,8 @@ extension Files {
             let drive = row.drive.map { DriveID(rawValue: $0) } ?? caller.drive
             elements.append(
                 UserNotification(
-                    // The id tells histories apart as a feed's cursor does.
+                    // Like a feed's cursor, the id includes the cluster's history, so that a
+                    // restore or rollback is detected.
                     id: try await withHistory("\(notice.sequence)-\(row.time)"),
                     kind: UserNotification.Kind(row.kind),
                     time: WallTime(stored: row.time), isRead: notice.sequence <= found.seen,

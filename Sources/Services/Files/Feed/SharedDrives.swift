@@ -3,7 +3,7 @@ internal import KeyValue
 
 /// The drives that share items with a caller, as far as one request reads them.
 struct SharedDrives: Sendable {
-    /// In ascending order.
+    /// The sharing drives, in ascending order.
     fileprivate(set) var drives: [DriveID] = []
     fileprivate var shares: [DriveID: [IncomingShare]] = [:]
     /// Whether no further drives follow.
@@ -34,7 +34,7 @@ extension Files {
             position = page.next
             var reader = KeyReader((page.next ?? [])[...])
             guard let last = reader.fixed().map({ DriveID(rawValue: $0) }) else { continue }
-            // A page of nothing but expired shares ends a drive too.
+            // A page that has only expired shares also ends the reading of that drive's shares.
             if found[last].count == Self.shareCountPerDriveMax || page.shares.isEmpty {
                 if found.drives.last != last { found.drives.append(last) }
                 position = end(of: last)

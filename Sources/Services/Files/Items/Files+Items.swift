@@ -2,7 +2,7 @@ package import Identity
 internal import Schema
 package import World
 
-/// The parts of an item that cost extra reads.
+/// The optional parts of an item's metadata, which cost extra reads.
 package struct ItemExtras: OptionSet, Sendable {
     package let rawValue: Int
 

@@ -17,7 +17,7 @@ package struct Item: Sendable {
         package let blurHash: String?
     }
 
-    /// What a listing leaves out.
+    /// The metadata of an item that folder listings leave out.
     package struct Details: Sendable {
         package let description: String?
         package let tags: [String]

@@ -107,7 +107,8 @@ extension Files {
                 let start = place.drive == caller.drive ? nil : place.drive
                 let shared = try await sharedDrives(after: start, for: caller)
                 let wanted = shared.drives.filter {
-                    // The last drive is where the next part of the list begins.
+                    // Keep the last drive of an incomplete list, because the next part of the list
+                    // begins there.
                     owner == nil || owner == $0.owner
                         || !shared.isComplete && $0 == shared.drives.last
                 }
@@ -175,7 +176,7 @@ extension Files {
 /// Where a list that spans drives continues.
 private struct SearchPosition {
     var drive: DriveID
-    /// Nil at the drive's beginning.
+    /// The position within the drive, or nil at its beginning.
     var inDrive: [UInt8]?
     /// The number of items before the position.
     var count = 0
@@ -199,7 +200,8 @@ extension SearchPosition {
 }
 
 extension Item {
-    /// The shard gives the path of the item's folder, and a result has the item's own.
+    /// Converts a search result. The shard returns the path of the item's folder, so the item's
+    /// name is appended.
     fileprivate init(found info: ItemInfo, in drive: DriveID) {
         self.init(info, in: drive)
         let folder = info.path ?? ""

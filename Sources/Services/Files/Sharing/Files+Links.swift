@@ -78,8 +78,8 @@ extension Files {
     {
         let id = ItemID(drive: drive, number: row.item)
         guard row.isUploadOnly == true else { return try await item(id, for: guest) }
-        // An upload-only link can't read, so its folder is looked up with the rights that back the
-        // link.
+        // An upload-only link can't read, so its folder is looked up as the drive's owner, or as
+        // the editor who created the link.
         var backer = guest
         backer.actor = Schema.Actor(
             user: row.isFirm == true ? drive.owner.rawValue : row.grantedBy,
@@ -146,7 +146,8 @@ extension Files {
 }
 
 extension Caller {
-    /// Has the owner's rights, but never creates the drive, whose quota isn't known.
+    /// Creates a caller with the rights of the drive's owner. This caller never creates the drive,
+    /// because the owner's quota isn't known.
     fileprivate init(actingAsOwnerOf drive: DriveID) {
         self.init(account: drive.owner, name: "", drive: DriveID(rawValue: 0), quota: 0)
     }

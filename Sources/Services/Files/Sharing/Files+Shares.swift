@@ -118,7 +118,7 @@ extension Files {
                 var kept = grants.map(\.grant).first {
                     $0.principal == principal && $0.expires ?? .max > now
                 }
-                // A denial and a permission have nothing in common that could be kept.
+                // A change from or to a denial keeps none of the previous share's settings.
                 if kept?.role == .denied || role == .denied { kept = nil }
                 let grant = GrantAccess(
                     item: id.reference, principal: principal,

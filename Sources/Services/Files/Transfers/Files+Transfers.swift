@@ -34,7 +34,8 @@ extension Files {
                 let answer = try await change(
                     [DriveOperation(wantsOutcome: true, action: .copy(copy))], in: source.drive,
                     caller, request: caller.request)
-                // An answer with a memo is from a first attempt that has begun a transfer.
+                // If the answer has a memo, this request is a retry, and its first attempt has
+                // begun a multi-step transfer.
                 if answer.memo == nil {
                     guard let result = answer.results.first,
                         let item = Item(result, in: source.drive)

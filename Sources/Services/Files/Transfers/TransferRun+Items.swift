@@ -138,7 +138,7 @@ extension TransferRun {
 
     /// The target has an item with the source's name.
     private struct ExistingCopy: Error {
-        /// Nil if the item differs from the source.
+        /// The number of the existing item, or nil if it differs from the source.
         let number: UInt64?
     }
 
@@ -215,7 +215,8 @@ extension TransferRun {
     ) async throws -> UInt64? {
         let (upload, declaredCount) = try await upload(for: first, of: file, in: folder)
         do {
-            // The last declared page is confirmed again, since its request may have failed there.
+            // Confirm the chunks of the last declared page again, since the previous request may
+            // have failed while confirming them.
             for page in (max(declaredCount, 1) - 1)..<first.pageCount {
                 if page >= declaredCount, isSpent { return nil }
                 let question = ManifestQuery(item: file, version: first.version, page: page)

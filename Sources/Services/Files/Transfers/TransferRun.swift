@@ -28,7 +28,7 @@ struct TransferRun {
 
     init(_ files: Files, _ state: TransferState, _ caller: Caller) throws {
         if caller.isReadOnly { throw ServiceError.readOnly }
-        // A copy would evade the link's download limit and its log.
+        // Copying to another drive would evade the link's download limit and its access log.
         guard caller.link == nil || state.sourceDrive == state.targetDrive else {
             throw ServiceError(
                 .forbidden, "forbidden",

@@ -152,7 +152,8 @@ final class StreamedUpload {
         guard needed > 0 || files.clock.now() - reservedAt > Self.progressInterval else { return }
         let ahead = isLast || needed == 0 ? 0 : min(byteCount, Self.stepByteCountMax)
         do { try await reserve(needed + ahead) } catch is DriveError where ahead > 0 {
-            // The file may end before the space does.
+            // Reserve only the bytes that are needed now, because the rest of the file may still
+            // fit.
             try await reserve(needed)
         }
     }

@@ -21,7 +21,7 @@ package struct Account: Sendable {
     package let isActive: Bool
     package let isAdministrator: Bool
     package let hasTwoFactor: Bool
-    /// Nil if the cluster's default applies.
+    /// The account's quota, or nil if the cluster's default applies.
     package let quota: UInt64?
     package let effectiveQuota: UInt64
     package let drive: DriveID

@@ -173,7 +173,8 @@ extension Authenticator {
     private func administer(_ body: ControlCommandBody, _ caller: Caller) async throws
         -> ControlAnswer
     {
-        // A guest's number would stand for the cluster itself.
+        // Check the caller here, because the control group would take a guest's account number (0)
+        // for the cluster itself.
         try caller.requireAdministrator()
         return try await command(body, from: .administrator(caller), request: caller.request)
     }

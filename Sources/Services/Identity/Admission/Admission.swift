@@ -27,7 +27,7 @@ package struct Admission: Sendable {
     /// Bytes of listings and other answers that their clients haven't read yet. They are apart
     /// from `memory`, so that a client's transfers don't block its listings.
     package let responses: FairShare
-    /// Each check takes a thread for about 20 ms.
+    /// Password checks in progress. Each check occupies a thread for about 20 ms.
     package let passwordChecks: FairShare
     /// Thumbnails that are being rendered. Cached thumbnails don't count.
     package let thumbnails: FairShare

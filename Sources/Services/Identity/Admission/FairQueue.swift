@@ -2,9 +2,9 @@ internal import World
 
 enum FairQueueOutcome: Sendable {
     case granted
-    /// The client's own requests are in the way.
+    /// The request is blocked by the same client's other requests.
     case overShare
-    /// Other clients' requests are in the way.
+    /// The request is blocked by other clients' requests.
     case overloaded
 }
 
@@ -24,7 +24,7 @@ struct FairQueue<Waiter: Sendable>: Sendable {
     private var heldBy: [ClientID: Int] = [:]
     /// The sum that the links into each drive hold.
     private var heldByLinks: [UInt64: Int] = [:]
-    /// No queue is empty.
+    /// The waiting requests of each client. Empty queues are removed.
     private var queues: [ClientID: [Request]] = [:]
     private var finished: [(Waiter, FairQueueOutcome)] = []
     private var ticketNext: UInt64 = 0

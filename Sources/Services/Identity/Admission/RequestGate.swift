@@ -140,7 +140,8 @@ package final class RequestGate: Sendable {
     /// Notes that a request is authenticated. It has had its slot since `began`.
     func noteActivity(of client: ClientID, since began: Instant?) {
         let now = lane.clock.now()
-        // A busy client's requests queue behind its own. A light one may have a long poll besides.
+        // Only light clients measure congestion, because a busy client's requests queue behind each
+        // other. A light client has this request and at most one other, such as a long poll.
         let isLight = admission.openRequests.held(by: client) <= 2
         state.withLock { state in
             if let latest = state.latest, latest.client != client { state.previous = latest.time }
@@ -151,7 +152,8 @@ package final class RequestGate: Sendable {
         }
     }
 
-    /// Returns the new demand.
+    /// Adjusts the number of the client's requests that hold or await a slot, and returns the new
+    /// number.
     @discardableResult private func changeDemand(of client: ClientID, by change: Int) -> Int {
         state.withLock { state in
             let demand = state.demand[client, default: 0] + change

@@ -71,13 +71,13 @@ package struct Caller: Sendable {
         }
     }
 
-    /// Refuses every other kind of credential.
+    /// Returns the caller's session token. Throws for every other kind of credential.
     func session() throws -> Token {
         guard let token, token.isSession else { throw ServiceError.sessionRequired }
         return token
     }
 
-    /// Where the request came from.
+    /// The IP address that the request came from.
     package var address: String { actor.address ?? "" }
 
     /// The registered device that the request came from.
@@ -86,7 +86,7 @@ package struct Caller: Sendable {
         set { actor.device = newValue }
     }
 
-    /// Whose share of the gateway's resources the request uses.
+    /// The client whose allowance of the gateway's resources the request uses.
     package var client: ClientID {
         if account != .guest { return .account(account) }
         return actor.link.map { .link([UInt8]($0.token), drive: link?.drive.rawValue ?? 0) }

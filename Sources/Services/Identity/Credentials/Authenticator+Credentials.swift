@@ -25,11 +25,11 @@ package struct TokenInfo: Sendable {
     package let kind: Kind
     package let name: String
     package let created: WallTime
-    /// The address from which it was created.
+    /// The IP address from which the token was created.
     package let address: String?
     package let expires: WallTime?
     package let isReadOnly: Bool
-    /// Whether the caller has presented it.
+    /// Whether the current request was made with this token.
     package let isCurrent: Bool
 }
 

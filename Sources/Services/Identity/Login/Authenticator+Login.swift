@@ -50,7 +50,8 @@ extension Authenticator {
                 account: account, revision: row.revision,
                 password: try await checker.hash(password, for: guest.client))
             if let name = login.newDisplayName, name != row.visibleName {
-                // The update comes first, so it checks the revision.
+                // The account update is applied before the password change, so only the update
+                // checks the revision.
                 change.update = UpdateAccount(
                     account: account, revision: row.revision, displayName: name)
                 change.password?.revision = nil
@@ -64,7 +65,8 @@ extension Authenticator {
         guard let found = try await self.account(AccountQuery(token: token.hash)) else {
             throw Self.unauthorized
         }
-        // A backup should have the key of every cursor, so that a restored cluster can read them.
+        // Create the key that encrypts cursors now, so that backups include it and a restored
+        // cluster can read all cursors.
         _ = try await sealer()
         return Session(
             token: token.text, expires: found.token?.row.expires.map { WallTime(stored: $0) },

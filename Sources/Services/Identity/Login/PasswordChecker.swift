@@ -22,7 +22,8 @@ actor PasswordChecker {
         self.lane = lane
     }
 
-    /// Takes the same time without a verifier.
+    /// Checks a password. The check takes the same time if there is no stored hash (`verifier` is
+    /// nil).
     nonisolated func matches(
         _ password: String, _ verifier: PasswordVerifier?, for client: ClientID
     )

@@ -23,7 +23,7 @@ package import World
     let expectsContinue: Bool
     let byteCountBodyMax: Int
     package private(set) var byteCountReceived = 0
-    /// The bytes of the response's body that were passed to the connection.
+    /// The number of bytes of the response's body that were passed to the connection.
     package internal(set) var byteCountSent = 0
     /// Called once, before the handler first waits for the body.
     package var whenReadingBody: (() -> Void)?

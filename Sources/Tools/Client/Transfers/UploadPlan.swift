@@ -37,7 +37,7 @@ package struct UploadPlan: Sendable {
 extension Transfers {
     private struct Entry: Sendable {
         let source: LocalPath
-        /// Nil for a pipe.
+        /// The local file's status, or nil for a pipe.
         let status: FileStatus?
         /// The name in the cluster.
         let name: FileName
@@ -123,7 +123,7 @@ extension Transfers {
         return (plan, pairs)
     }
 
-    /// Returns nil for a pipe.
+    /// Returns the status of a local source, or nil for a pipe.
     private func sourceStatus(of source: LocalPath) throws -> FileStatus? {
         guard let status = try source.status() else {
             throw Self.wasRepaired(source.root)
