@@ -3,7 +3,7 @@ package import Schema
 
 // The model's queries and their expected answers.
 extension Model {
-    package struct Exchange {
+    package struct QueryAndAnswer {
         package let question: ControlQueryQuestion
         package let answer: ControlQueryAnswerAnswer
 
@@ -14,15 +14,15 @@ extension Model {
     }
 
     /// Queries that together show every row. Lists are read in pages of `countMax` items.
-    package func exchanges(countMax: UInt32) -> [Exchange] {
+    package func exchanges(countMax: UInt32) -> [QueryAndAnswer] {
         [
-            Exchange(.cluster(ClusterQuery()), .cluster(clusterAnswer)),
-            Exchange(
+            QueryAndAnswer(.cluster(ClusterQuery()), .cluster(clusterAnswer)),
+            QueryAndAnswer(
                 .clusterKey(ClusterKeyQuery()),
                 .clusterKey(ClusterKeyAnswer(row: key.map { ClusterKeyRow(key: $0) }))),
-            Exchange(.settings(SettingsQuery()), .settings(settingsAnswer)),
-            Exchange(.placement(PlacementQuery()), .placement(placementAnswer)),
-            Exchange(.due(ControlDueQuery()), .due(ControlDueAnswer(due: sweepDue))),
+            QueryAndAnswer(.settings(SettingsQuery()), .settings(settingsAnswer)),
+            QueryAndAnswer(.placement(PlacementQuery()), .placement(placementAnswer)),
+            QueryAndAnswer(.due(ControlDueQuery()), .due(ControlDueAnswer(due: sweepDue))),
         ] + nodeExchanges(countMax) + tokenExchanges(countMax) + shardExchanges(countMax)
             + slotExchanges + moveExchanges(countMax) + accountExchanges(countMax)
             + groupExchanges(countMax) + trailExchanges(countMax)
@@ -32,10 +32,10 @@ extension Model {
     private func pages<Item>(
         _ items: [Item], _ countMax: UInt32, _ question: (_ last: Item?) -> ControlQueryQuestion,
         _ answer: (_ page: [Item], _ hasMore: Bool) -> ControlQueryAnswerAnswer
-    ) -> [Exchange] {
+    ) -> [QueryAndAnswer] {
         stride(from: 0, to: max(1, items.count), by: Int(countMax)).map { first in
             let end = min(first + Int(countMax), items.count)
-            return Exchange(
+            return QueryAndAnswer(
                 question(first == 0 ? nil : items[first - 1]),
                 answer(Array(items[first..<end]), end < items.count))
         }
@@ -79,7 +79,7 @@ extension Model {
             })
     }
 
-    private func trailExchanges(_ countMax: UInt32) -> [Exchange] {
+    private func trailExchanges(_ countMax: UInt32) -> [QueryAndAnswer] {
         let items = trail.map(\.index).reversed().map {
             AuditRowInfo(sequence: UInt64($0) + 1, row: audit[$0])
         }
@@ -92,7 +92,7 @@ extension Model {
 
     // MARK: Nodes
 
-    private func nodeExchanges(_ countMax: UInt32) -> [Exchange] {
+    private func nodeExchanges(_ countMax: UInt32) -> [QueryAndAnswer] {
         let items = nodes.sorted { $0.key < $1.key }
             .map { ClusterNodeInfo(node: $0.key, row: $0.value) }
         var exchanges = pages(items, countMax) {
@@ -105,7 +105,7 @@ extension Model {
             queries += item.row.certificates.map { NodeQuery(certificate: $0.fingerprint) }
             if item.row.state != .removed { queries.append(NodeQuery(name: item.row.name)) }
             exchanges += queries.map {
-                Exchange(.node($0), .nodes(NodesAnswer(nodes: [item], hasMore: false)))
+                QueryAndAnswer(.node($0), .nodes(NodesAnswer(nodes: [item], hasMore: false)))
             }
         }
         let zones = zones.sorted { $0.key < $1.key }.map { name, zone in
@@ -121,7 +121,7 @@ extension Model {
         return exchanges
     }
 
-    private func tokenExchanges(_ countMax: UInt32) -> [Exchange] {
+    private func tokenExchanges(_ countMax: UInt32) -> [QueryAndAnswer] {
         let items = tokens.sorted { $0.key < $1.key }.map { number, row in
             JoinTokenInfo(
                 token: number, roles: row.roles, useCountLeft: row.useCountLeft,
@@ -137,7 +137,7 @@ extension Model {
 
     // MARK: Shards
 
-    private func shardExchanges(_ countMax: UInt32) -> [Exchange] {
+    private func shardExchanges(_ countMax: UInt32) -> [QueryAndAnswer] {
         let items = shards.sorted { $0.key < $1.key }.map { number, shard in
             var row = shard
             row.slotCount = UInt32(slots.count { $0 == number })
@@ -157,7 +157,7 @@ extension Model {
 
     private var slotEpoch: UInt64 { UInt64(slotChanges.count) + 1 }
 
-    private var slotExchanges: [Exchange] {
+    private var slotExchanges: [QueryAndAnswer] {
         var runs: [SlotRun] = []
         for shard in slots {
             if runs.last?.shard != shard { runs.append(SlotRun(slotCount: 0, shard: shard)) }
@@ -166,14 +166,14 @@ extension Model {
         let whole = SlotsAnswer(epoch: slotEpoch, runs: runs)
         let later = (0...min(8, slotChanges.count)).map { behind in
             let changes = SlotsAnswer(epoch: slotEpoch, changes: slotChanges.suffix(behind))
-            return Exchange(
+            return QueryAndAnswer(
                 .slots(SlotsQuery(after: slotEpoch - UInt64(behind))),
                 .slots(behind <= limits.slotChangeCountMax ? changes : whole))
         }
-        return [Exchange(.slots(SlotsQuery()), .slots(whole))] + later
+        return [QueryAndAnswer(.slots(SlotsQuery()), .slots(whole))] + later
     }
 
-    private func moveExchanges(_ countMax: UInt32) -> [Exchange] {
+    private func moveExchanges(_ countMax: UInt32) -> [QueryAndAnswer] {
         let items = moves.sorted { $0.key < $1.key }.map {
             SlotMoveInfo(move: $0.key, row: $0.value)
         }
@@ -201,9 +201,11 @@ extension Model {
 
     // MARK: People
 
-    private func accountExchanges(_ countMax: UInt32) -> [Exchange] {
+    private func accountExchanges(_ countMax: UInt32) -> [QueryAndAnswer] {
         let all = accounts.sorted { $0.key < $1.key }
-        func list(_ accounts: [(key: UInt64, value: Account)], of domain: String?) -> [Exchange] {
+        func list(_ accounts: [(key: UInt64, value: Account)], of domain: String?)
+            -> [QueryAndAnswer]
+        {
             pages(accounts.map { AccountInfo(account: $0.key, row: $0.value.row) }, countMax) {
                 .accounts(
                     AccountsQuery(after: $0?.account ?? 0, countMax: countMax, domain: domain))
@@ -227,7 +229,7 @@ extension Model {
                 .map { AccountTokenInfo(token: $0.key, row: $0.value) }
             if account.row.status != .deleted {
                 exchanges.append(
-                    Exchange(
+                    QueryAndAnswer(
                         .accountTokens(AccountTokensQuery(account: number)),
                         .accountTokens(AccountTokensAnswer(tokens: tokens))))
             }
@@ -235,12 +237,12 @@ extension Model {
                 var found = answer(about: account, number)
                 found.token = token
                 exchanges.append(
-                    Exchange(.account(AccountQuery(token: token.row.hash)), .account(found)))
+                    QueryAndAnswer(.account(AccountQuery(token: token.row.hash)), .account(found)))
             }
             exchanges += queries.flatMap { query in
                 [
-                    Exchange(.account(query), .account(answer(about: account, number))),
-                    Exchange(
+                    QueryAndAnswer(.account(query), .account(answer(about: account, number))),
+                    QueryAndAnswer(
                         .credentials(CredentialsQuery(account: query)),
                         .credentials(credentials(of: account, number))),
                 ]
@@ -276,7 +278,7 @@ extension Model {
             login: login == LoginRow(failureCount: 0, failed: 0) ? nil : login)
     }
 
-    private func groupExchanges(_ countMax: UInt32) -> [Exchange] {
+    private func groupExchanges(_ countMax: UInt32) -> [QueryAndAnswer] {
         let items = groups.sorted { $0.key < $1.key }.map { number, group in
             var row = group
             row.memberCount = UInt32(members(of: number).count)
@@ -289,7 +291,7 @@ extension Model {
         }
         for item in items {
             exchanges.append(
-                Exchange(
+                QueryAndAnswer(
                     .group(GroupQuery(name: item.row.name)),
                     .groups(GroupsAnswer(groups: [item], hasMore: false))))
             let members = members(of: item.group).compactMap { number in

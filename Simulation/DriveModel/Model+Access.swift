@@ -317,7 +317,7 @@ extension Model {
 
     mutating func take(_ delivery: DeliveryRow, from source: UInt64, time: UInt64) {
         guard delivery.principal == Principal(kind: .user, number: owner) else { return }
-        let place = Place(drive: source, item: delivery.item)
+        let place = ForeignItemID(drive: source, item: delivery.item)
         if let row = delivery.shared, shared[place] == nil {
             notices.append(
                 NoticeRow(
@@ -430,7 +430,7 @@ extension Model.UncreatedDrive {
     package mutating func deliver(_ delivery: DeliverToDrive) -> DriveErrorCode? {
         let result = heard.hear(delivery)
         if result.isNew {
-            let place = Model.Place(drive: delivery.source, item: delivery.delivery.item)
+            let place = Model.ForeignItemID(drive: delivery.source, item: delivery.delivery.item)
             told[place] = delivery.delivery.shared == nil ? nil : delivery.delivery
         }
         return result.refused

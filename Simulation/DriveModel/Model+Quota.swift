@@ -5,7 +5,7 @@ internal import Schema
 extension Model {
     /// A unit of content for the quota: one occurrence of a chunk in a file, or the part of a
     /// manifest that isn't compared chunk by chunk.
-    struct Piece: Hashable {
+    struct ContentSegment: Hashable {
         let name: [UInt8]
         let byteCount: UInt64
     }
@@ -48,11 +48,12 @@ extension Model {
         let chunks = stride(from: 0, to: bytes.count, by: 36).map { Array(bytes[$0..<($0 + 36)]) }
         version.pieces = chunks.enumerated().map { place, chunk in
             let repetition = chunks[..<place].count { $0 == chunk }
-            return Piece(name: chunk + "\(repetition)".utf8, byteCount: Self.byteCount(of: chunk))
+            return ContentSegment(
+                name: chunk + "\(repetition)".utf8, byteCount: Self.byteCount(of: chunk))
         }
         let rest = version.byteCount - Self.byteCount(of: bytes)
         if rest > 0 {
-            version.pieces.append(Piece(name: Array("\(manifest)".utf8), byteCount: rest))
+            version.pieces.append(ContentSegment(name: Array("\(manifest)".utf8), byteCount: rest))
         }
         version.hasManifest = manifest != 0
         version.lengths = pages.flatMap { page in

@@ -44,7 +44,7 @@ package struct Model {
         package var modified: UInt64
         package var isKept = false
         package var checksum: FixedBytes<32>?
-        var pieces: [Piece] = []
+        var pieces: [ContentSegment] = []
         var chargedChunkCount = 0
         /// The length of each of `chunks`.
         var lengths: [UInt64] = []
@@ -55,7 +55,7 @@ package struct Model {
     /// The deliveries that a drive received before it was created.
     package struct UncreatedDrive {
         package var heard: [UInt64: DeliveryPlace] = [:]
-        package var told: [Place: DeliveryRow] = [:]
+        package var told: [ForeignItemID: DeliveryRow] = [:]
 
         package init() {}
     }
@@ -90,7 +90,7 @@ package struct Model {
     }
 
     /// Identifies an item of another drive.
-    package struct Place: Hashable {
+    package struct ForeignItemID: Hashable {
         package let drive: UInt64
         package let item: UInt64
 
@@ -125,7 +125,7 @@ package struct Model {
     package var clearedCounts: [UInt64: UInt64] = [:]
     /// The last delivery from each other drive, and the shared items that are in force.
     package var heard: [UInt64: DeliveryPlace] = [:]
-    package var shared: [Place: SharedRow] = [:]
+    package var shared: [ForeignItemID: SharedRow] = [:]
     package var byteCountMax: UInt64
     /// Deleted items that aren't swept yet. They still count towards the item limit and the quota.
     package var deleted: [UInt64: Item] = [:]

@@ -169,7 +169,7 @@ package struct Cluster: Sendable {
         let byteCountStored = incoming?.id == piece.id ? incoming?.byteCount ?? 0 : 0
         guard piece.offset == byteCountStored else { return }
         let byteCount = byteCountStored + piece.byteCount
-        members[place].store.incoming = Store.Incoming(
+        members[place].store.incoming = Store.IncomingSnapshotPart(
             id: piece.id, byteCount: byteCount, content: piece.content)
         step(piece.to, .snapshotStored(piece.id, byteCount: byteCount))
     }

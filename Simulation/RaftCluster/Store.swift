@@ -12,11 +12,11 @@ package struct Store: Hashable, Sendable {
     package private(set) var entries: [Entry] = []
     /// The state machine as of its last flush.
     package var state: AppliedState
-    package var incoming: Incoming?
+    package var incoming: IncomingSnapshotPart?
     package var loss = LostLogEntries()
 
     /// An incoming snapshot, stored in part.
-    package struct Incoming: Hashable, Sendable {
+    package struct IncomingSnapshotPart: Hashable, Sendable {
         let id: SnapshotID
         var byteCount: UInt64
         let content: AppliedState

@@ -136,12 +136,12 @@ extension Authenticator {
             LoginRequest(name: name, password: password), for: admitGuest(from: address))
     }
 
-    func admit(_ token: String, accepting: Requirement.Accepted = [.session, .apiToken])
+    func admit(_ token: String, accepting: AuthRequirement.Accepted = [.session, .apiToken])
         async throws -> Caller
     {
         var credentials = Credentials(from: "192.0.2.1")
         credentials.token = token
-        return try await admit(credentials, needing: Requirement(accepting, writes: true))
+        return try await admit(credentials, needing: AuthRequirement(accepting, writes: true))
     }
 }
 

@@ -219,7 +219,7 @@ final class SimulatedAccountUser: SimulatedCaller, @unchecked Sendable {
         credentials.token = token
         do {
             return try await authenticator.admit(
-                credentials, needing: Requirement([.session, .apiToken], writes: true))
+                credentials, needing: AuthRequirement([.session, .apiToken], writes: true))
         } catch let error as ServiceError where error.kind == .unauthenticated { return nil }
     }
 

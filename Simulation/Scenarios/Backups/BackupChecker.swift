@@ -42,7 +42,7 @@ final class BackupChecker: @unchecked Sendable {
         let groups: [UInt64]
     }
 
-    private struct Restored {
+    private struct RestoredState {
         let index: LogIndex
         let digest: StateDigest
         let time: UInt64
@@ -352,7 +352,7 @@ final class BackupChecker: @unchecked Sendable {
         _ machine: any StateMachine
     ) throws {
         let store = MemoryStore(on: InMemoryDisk())
-        let result = MutableBox<Result<[UInt64: Restored], any Error>?>(nil)
+        let result = MutableBox<Result<[UInt64: RestoredState], any Error>?>(nil)
         let restorer = VirtualWorld.Machine(name: "restorer", simulator: simulator)
         let archive = archive
         restorer.boot { process in
@@ -367,12 +367,12 @@ final class BackupChecker: @unchecked Sendable {
                         for group in manifest.groups {
                             try archive.restore(group, at: time, into: applier)
                         }
-                        var groups: [UInt64: Restored] = [:]
+                        var groups: [UInt64: RestoredState] = [:]
                         for group in manifest.groups.map(\.group) {
                             guard let (index, digest) = applier.digest(of: group),
                                 let time = applier.time(of: group)
                             else { continue }
-                            groups[group] = Restored(index: index, digest: digest, time: time)
+                            groups[group] = RestoredState(index: index, digest: digest, time: time)
                         }
                         return groups
                     }

@@ -29,7 +29,7 @@ final class ShardChecker: @unchecked Sendable {
         let answer: [UInt8]
     }
 
-    private struct Executed {
+    private struct ExecutedCommand {
         let step: UInt64
         let answer: [UInt8]
     }
@@ -44,7 +44,7 @@ final class ShardChecker: @unchecked Sendable {
     private(set) var step: UInt64 = 0
     /// The last index that was executed, by group.
     private(set) var indexes: [UInt64: UInt64] = [:]
-    private var executed: [UInt64: [[UInt8]: Executed]] = [:]
+    private var executed: [UInt64: [[UInt8]: ExecutedCommand]] = [:]
     private var models: [UInt64: Model] = [:]
     /// Deliveries to drives that don't exist yet.
     private var unmade: [UInt64: Model.UncreatedDrive] = [:]
@@ -170,7 +170,7 @@ final class ShardChecker: @unchecked Sendable {
             return note("an answer that is none: \(answerBytes)")
         }
         step += 1
-        executed[group, default: [:]][bytes] = Executed(step: step, answer: answerBytes)
+        executed[group, default: [:]][bytes] = ExecutedCommand(step: step, answer: answerBytes)
         let drive: UInt64
         switch command.body {
         case .transaction(let transaction): drive = transaction.drive
@@ -478,14 +478,14 @@ final class ShardChecker: @unchecked Sendable {
             if model.waitingCount > 0 {
                 return "drive \(drive) waits to tell others of \(model.waitingCount) changes"
             }
-            var granted: [Model.Place: AccessRole] = [:]
+            var granted: [Model.ForeignItemID: AccessRole] = [:]
             for source in drives {
                 guard let items = models[source].map({ [$0.items, $0.deleted] }) else { continue }
                 for (number, item) in items.joined() {
                     // A grant is delivered to one drive of its account.
                     let grant = item.grants.first { $0.told == drive && $0.role != .denied }
                     guard let grant, grant.granted > timeSetBack else { continue }
-                    granted[Model.Place(drive: source, item: number)] = grant.role
+                    granted[Model.ForeignItemID(drive: source, item: number)] = grant.role
                 }
             }
             let shared = model.shared.filter { $0.value.granted > timeSetBack }.mapValues(\.role)

@@ -49,7 +49,7 @@ final class AccessHistory {
     }
 
     /// A request through a share, from its first attempt to its answer.
-    struct Use {
+    struct AccessAttempt {
         let entry: Entry
         private let changeCount: Int
 

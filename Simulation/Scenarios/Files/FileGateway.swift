@@ -57,7 +57,8 @@ actor FileGateway: PlacementSubscriber {
     func guest(with code: String) async throws -> Caller {
         var credentials = Credentials(from: "guest")
         credentials.link = (code, nil)
-        return try await authenticator.admit(credentials, needing: Requirement(.link, writes: true))
+        return try await authenticator.admit(
+            credentials, needing: AuthRequirement(.link, writes: true))
     }
 
     nonisolated func run(_ body: @escaping @Sendable (isolated FileGateway) async -> Void) {

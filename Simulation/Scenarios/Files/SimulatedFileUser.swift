@@ -26,7 +26,7 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
         let action: FileAction
         /// Nil for a guest, who presents the link of `use`.
         let account: UInt64?
-        var use: AccessHistory.Use?
+        var use: AccessHistory.AccessAttempt?
     }
 
     let name: String
@@ -169,7 +169,8 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
             case 45..<52 where entry.account != nil: .move(entry.file)
             default: .download(entry.file)
             }
-        return Request(action: action, account: entry.account, use: AccessHistory.Use(entry))
+        return Request(
+            action: action, account: entry.account, use: AccessHistory.AccessAttempt(entry))
     }
 
     /// Often returns the same content as an earlier upload, whose chunks may be condemned.

@@ -105,48 +105,52 @@ package struct Fault: Equatable, Sendable {
             }
         }
 
-        var shape: Shape {
+        var shape: ParameterShape {
             switch self {
             case .crash, .kill, .stop, .upgrade:
-                Shape(nodes: 1, for: .milliseconds(5)...(.seconds(3)))
-            case .relapse: Shape(nodes: 1, for: .milliseconds(5)...(.seconds(1)), by: 1...5_000)
+                ParameterShape(nodes: 1, for: .milliseconds(5)...(.seconds(3)))
+            case .relapse:
+                ParameterShape(nodes: 1, for: .milliseconds(5)...(.seconds(1)), by: 1...5_000)
             case .killThenCrash:
-                Shape(nodes: 1, for: .milliseconds(5)...(.seconds(1)), by: 0...12)
-            case .blackout: Shape(nodes: 0, for: .milliseconds(5)...(.seconds(3)))
-            case .cut, .cutOneWay: Shape(nodes: 2, for: .milliseconds(50)...(.seconds(4)))
-            case .isolate, .mute: Shape(nodes: 1, for: .milliseconds(50)...(.seconds(4)))
-            case .drift: Shape(nodes: 1, by: -20_000...20_000)
-            case .jump: Shape(nodes: 1, by: -60_000...60_000)
-            case .leap: Shape(nodes: 1, by: 61...180)
-            case .slow: Shape(nodes: 1, for: .milliseconds(50)...(.seconds(4)), by: 2...100)
-            case .freeze: Shape(nodes: 1, for: .milliseconds(100)...(.seconds(3)))
-            case .stall: Shape(nodes: 1, for: .milliseconds(50)...(.seconds(6)), by: 100...4_000)
-            case .rotLog, .rotSnapshots, .rotState: Shape(nodes: 1, by: 1...4)
-            case .rotSilently, .loseWrite, .misdirect: Shape(nodes: 1)
-            case .loseSegment: Shape(nodes: 1, for: .milliseconds(5)...(.seconds(3)))
-            case .lie: Shape(nodes: 1, for: .milliseconds(5)...(.seconds(3)), by: 1...400)
-            case .breakStore: Shape(nodes: 1, for: .milliseconds(5)...(.seconds(3)), by: 0...1)
-            case .fill: Shape(nodes: 1, for: .milliseconds(50)...(.seconds(6)))
+                ParameterShape(nodes: 1, for: .milliseconds(5)...(.seconds(1)), by: 0...12)
+            case .blackout: ParameterShape(nodes: 0, for: .milliseconds(5)...(.seconds(3)))
+            case .cut, .cutOneWay: ParameterShape(nodes: 2, for: .milliseconds(50)...(.seconds(4)))
+            case .isolate, .mute: ParameterShape(nodes: 1, for: .milliseconds(50)...(.seconds(4)))
+            case .drift: ParameterShape(nodes: 1, by: -20_000...20_000)
+            case .jump: ParameterShape(nodes: 1, by: -60_000...60_000)
+            case .leap: ParameterShape(nodes: 1, by: 61...180)
+            case .slow:
+                ParameterShape(nodes: 1, for: .milliseconds(50)...(.seconds(4)), by: 2...100)
+            case .freeze: ParameterShape(nodes: 1, for: .milliseconds(100)...(.seconds(3)))
+            case .stall:
+                ParameterShape(nodes: 1, for: .milliseconds(50)...(.seconds(6)), by: 100...4_000)
+            case .rotLog, .rotSnapshots, .rotState: ParameterShape(nodes: 1, by: 1...4)
+            case .rotSilently, .loseWrite, .misdirect: ParameterShape(nodes: 1)
+            case .loseSegment: ParameterShape(nodes: 1, for: .milliseconds(5)...(.seconds(3)))
+            case .lie: ParameterShape(nodes: 1, for: .milliseconds(5)...(.seconds(3)), by: 1...400)
+            case .breakStore:
+                ParameterShape(nodes: 1, for: .milliseconds(5)...(.seconds(3)), by: 0...1)
+            case .fill: ParameterShape(nodes: 1, for: .milliseconds(50)...(.seconds(6)))
             case .fillThenCrash:
-                Shape(nodes: 1, for: .milliseconds(50)...(.seconds(6)), by: 1...500)
+                ParameterShape(nodes: 1, for: .milliseconds(50)...(.seconds(6)), by: 1...500)
             case .wipe, .rollback, .rollbackInBlackout:
-                Shape(nodes: 1, for: .milliseconds(5)...(.seconds(3)))
-            case .pause: Shape(nodes: 0, for: .seconds(3)...(.seconds(9)))
-            case .found: Shape(nodes: 3)
-            case .remove: Shape(nodes: 0, by: 0...999)
-            case .reshape: Shape(nodes: 3, by: 0...999)
-            case .transfer: Shape(nodes: 1, by: 0...999)
-            case .lose: Shape(nodes: 0, by: 0...999)
+                ParameterShape(nodes: 1, for: .milliseconds(5)...(.seconds(3)))
+            case .pause: ParameterShape(nodes: 0, for: .seconds(3)...(.seconds(9)))
+            case .found: ParameterShape(nodes: 3)
+            case .remove: ParameterShape(nodes: 0, by: 0...999)
+            case .reshape: ParameterShape(nodes: 3, by: 0...999)
+            case .transfer: ParameterShape(nodes: 1, by: 0...999)
+            case .lose: ParameterShape(nodes: 0, by: 0...999)
             case .setBack:
-                Shape(nodes: 0, for: .milliseconds(500)...(.seconds(3)), by: 0...999)
-            case .backup: Shape(nodes: 0, by: 0...999)
-            case .poison: Shape(nodes: 0, for: .seconds(2)...(.seconds(6)), by: 0...3)
+                ParameterShape(nodes: 0, for: .milliseconds(500)...(.seconds(3)), by: 0...999)
+            case .backup: ParameterShape(nodes: 0, by: 0...999)
+            case .poison: ParameterShape(nodes: 0, for: .seconds(2)...(.seconds(6)), by: 0...3)
             }
         }
     }
 
     /// The parameters that a kind of fault takes.
-    struct Shape {
+    struct ParameterShape {
         let nodeCount: Int
         let durations: ClosedRange<Duration>?
         let amounts: ClosedRange<Int>?

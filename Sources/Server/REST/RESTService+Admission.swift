@@ -69,7 +69,7 @@ extension RESTService {
         try await ticket.confirm(caller.client)
         caller.device = request.header("Cairn-Device").flatMap { UInt64($0, radix: 16) }
 
-        let call = Call(request, origin, caller, parameters, ticket)
+        let call = APICall(request, origin, caller, parameters, ticket)
         let isUpload = record.kind == .upload
         if isUpload { uploads.count.add(1, ordering: .relaxed) }
         defer {
@@ -84,7 +84,7 @@ extension RESTService {
         return response
     }
 
-    private func authenticate(_ credentials: Credentials, needing requirement: Requirement?)
+    private func authenticate(_ credentials: Credentials, needing requirement: AuthRequirement?)
         async throws -> Caller
     {
         guard let requirement else {
@@ -105,7 +105,7 @@ extension RESTService {
 
     /// Charges a response until the client has read it. The request keeps its slot while it waits,
     /// which stops the client from piling up more. The result of a change is always sent.
-    private func charge(_ response: Response, to call: Call, mayRefuse: Bool) async throws {
+    private func charge(_ response: Response, to call: APICall, mayRefuse: Bool) async throws {
         guard case .bytes(let bytes) = response.body, bytes.count > Self.freeResponseByteCount
         else { return }
         let responses = authenticator.admission.responses

@@ -6,7 +6,7 @@ package import JSON
 /// a file.
 package struct Key<Value: Sendable>: AnyKey {
     package let declaration: KeyDeclaration
-    let extract: @Sendable (KeyDeclaration.Stored?) -> Value
+    let extract: @Sendable (KeyDeclaration.FormattedValue?) -> Value
 
     package init(
         _ name: String, _ kind: Kind<Value>, default: Value, help: String,
@@ -14,7 +14,8 @@ package struct Key<Value: Sendable>: AnyKey {
         short: String = ""
     ) {
         declaration = KeyDeclaration(
-            name, kind, fallback: .value(KeyDeclaration.Stored(`default`, as: kind)), help: help,
+            name, kind, fallback: .value(KeyDeclaration.FormattedValue(`default`, as: kind)),
+            help: help,
             reach: reach, isSecret: isSecret, short: short)
         extract = { KeyDeclaration.value(in: $0) }
     }
@@ -65,13 +66,13 @@ package struct KeyDeclaration: AnyKey {
     }
 
     package enum Fallback: Sendable {
-        case value(Stored)
+        case value(FormattedValue)
         case absent
         case required
     }
 
     /// A value together with its written form.
-    package struct Stored: Sendable {
+    package struct FormattedValue: Sendable {
         let value: any Sendable
         package let json: JSONValue
 
@@ -94,7 +95,7 @@ package struct KeyDeclaration: AnyKey {
     package let isSecret: Bool
     /// The letters of a switch's short forms, such as the `l` of `-l`.
     let short: String
-    let read: @Sendable (RawValue) throws(Refusal) -> Stored
+    let read: @Sendable (RawValue) throws(Refusal) -> FormattedValue
 
     package var declaration: KeyDeclaration { self }
 
@@ -121,14 +122,14 @@ package struct KeyDeclaration: AnyKey {
         self.reach = reach
         self.isSecret = isSecret
         self.short = short
-        read = { raw throws(Refusal) in Stored(try kind.read(raw), as: kind) }
+        read = { raw throws(Refusal) in FormattedValue(try kind.read(raw), as: kind) }
         if case .value(let stored) = fallback {
             precondition(
                 (try? read(.json(stored.json))) != nil, "the default of \(name) is not allowed")
         }
     }
 
-    static func value<Value>(in stored: Stored?) -> Value {
+    static func value<Value>(in stored: FormattedValue?) -> Value {
         guard let value = stored?.value as? Value else {
             preconditionFailure("a key has a value of its own type, or was refused")
         }

@@ -23,7 +23,7 @@ package enum Source: Equatable, Sendable, CustomStringConvertible {
 package struct Settings: Sendable {
     struct Entry: Sendable {
         let declaration: KeyDeclaration
-        let stored: KeyDeclaration.Stored?
+        let stored: KeyDeclaration.FormattedValue?
         let source: Source
     }
 

@@ -24,7 +24,7 @@ struct SettingsResolver<Action: Sendable> {
 
     private struct ResolvedValue {
         /// The parsed value, or nil if it was invalid.
-        let stored: KeyDeclaration.Stored?
+        let stored: KeyDeclaration.FormattedValue?
         let source: Source
     }
 

@@ -10,7 +10,7 @@ internal import Schema
 /// 2. No result depends on what is cached.
 /// 3. Cached paths are valid until a folder of their drive is moved, renamed or deleted.
 package final class AncestorCache {
-    private struct Place: Hashable {
+    private struct ItemKey: Hashable {
         let drive: UInt64
         let item: UInt64
     }
@@ -24,14 +24,14 @@ package final class AncestorCache {
     }
 
     /// The item rows of folders. `folders` and `names` also hold only folders.
-    private var items: GenerationalCache<Place, ItemRow>
-    private var folders: GenerationalCache<Place, EntryRow>
+    private var items: GenerationalCache<ItemKey, ItemRow>
+    private var folders: GenerationalCache<ItemKey, EntryRow>
     /// Encoded rows of files and folders by key, including keys that have no row.
     private var rows: RowCache
     /// Hashes of the names in each folder that was empty when it was first seen. A set may have
     /// extra hashes, but a name whose hash is missing is free. Hashes are valid only in this
     /// process.
-    private var names: GenerationalCache<Place, Set<Int>>
+    private var names: GenerationalCache<ItemKey, Set<Int>>
     private var paths: GenerationalCache<Path, UInt64>
     private var drives: GenerationalCache<UInt64, (row: DriveRow, era: UInt64)>
     private var slots: [UInt32: SlotRow] = [:]
@@ -84,20 +84,20 @@ package final class AncestorCache {
     // MARK: Rows
 
     func item(_ item: UInt64, in drive: UInt64) -> ItemRow? {
-        items.value(Place(drive: drive, item: item))
+        items.value(ItemKey(drive: drive, item: item))
     }
 
     func put(_ row: ItemRow, _ item: UInt64, in drive: UInt64) {
-        items.put(row, Place(drive: drive, item: item))
+        items.put(row, ItemKey(drive: drive, item: item))
     }
 
     func folder(_ folder: UInt64, in drive: UInt64) -> EntryRow? {
-        folders.value(Place(drive: drive, item: folder))
+        folders.value(ItemKey(drive: drive, item: folder))
     }
 
     func put(_ entry: EntryRow, in drive: UInt64) {
         guard entry.folder != nil else { return }
-        folders.put(entry, Place(drive: drive, item: entry.item))
+        folders.put(entry, ItemKey(drive: drive, item: entry.item))
     }
 
     /// Whether the key belongs to a table whose rows may be cached by key.
@@ -120,7 +120,7 @@ package final class AncestorCache {
     }
 
     func isFree(_ name: NameKey, in folder: UInt64, of drive: UInt64) -> Bool {
-        let place = Place(drive: drive, item: folder)
+        let place = ItemKey(drive: drive, item: folder)
         guard let known = names.value(place) else {
             guard folders.value(place)?.folder?.childCount == 0 else { return false }
             names.put([], place)
@@ -167,7 +167,7 @@ package final class AncestorCache {
         changedDrive = drive
         // `items` holds no files.
         for (number, item) in changed.items where changed.entries[number]??.kind != .file {
-            let place = Place(drive: drive, item: number)
+            let place = ItemKey(drive: drive, item: number)
             if let item {
                 if !items.replace(item, place), changed.entries[number]??.kind == .folder {
                     items.put(item, place)
@@ -182,7 +182,7 @@ package final class AncestorCache {
             if row == nil { unsafe rows.replace(key.span.bytes, nil) } else { put(row, at: key) }
         }
         for (folder, name) in changed.names {
-            let place = Place(drive: drive, item: folder)
+            let place = ItemKey(drive: drive, item: folder)
             names.change(place) { _ = $0.insert(name.hashValue) }
             if names.value(place)?.count ?? 0 > Self.nameCountMax { names.remove(place) }
         }
@@ -190,7 +190,7 @@ package final class AncestorCache {
             if let entry {
                 put(entry, in: drive)
             } else {
-                folders.remove(Place(drive: drive, item: number))
+                folders.remove(ItemKey(drive: drive, item: number))
             }
         }
         guard let row = changed.drive else { return }

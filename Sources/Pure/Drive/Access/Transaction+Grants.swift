@@ -291,7 +291,7 @@ extension Transaction {
         guard isFirm || before?.isFirm != true else {
             throw refusal(.roleTooHigh, item: walk.number)
         }
-        let fee = before == nil ? Fee.row : before?.fee
+        let fee = before == nil ? MetadataFee.row : before?.fee
         replaceFee(before?.fee, with: fee)
         try self.put(
             LinkRow(

@@ -11,16 +11,18 @@ internal import Schema
 //    manifest's chunks count as its pages are swept, so its row in the table `doomed` names the maker.
 extension Transaction {
     /// The kind of user who created a version that has been removed.
-    enum Maker: UInt8 {
+    enum VersionCreator: UInt8 {
         case owner = 1
         case other = 2
     }
 
-    func maker(of version: VersionRow) -> Maker { version.user == drive.owner ? .owner : .other }
+    func maker(of version: VersionRow) -> VersionCreator {
+        version.user == drive.owner ? .owner : .other
+    }
 
     /// Nil unless the manifest is doomed, and was the content of a version.
-    func maker(ofDoomed manifest: UInt64) throws(Failure) -> Maker? {
-        try bytes(at: keys.doomed(manifest))?.first.flatMap { Maker(rawValue: $0) }
+    func maker(ofDoomed manifest: UInt64) throws(Failure) -> VersionCreator? {
+        try bytes(at: keys.doomed(manifest))?.first.flatMap { VersionCreator(rawValue: $0) }
     }
 
     func abandon(_ byteCount: UInt64, byOwner: Bool) {
@@ -33,7 +35,7 @@ extension Transaction {
     }
 
     /// Counts the chunks of a removed version, after their references are dropped (invariant 4).
-    func abandon(_ chunks: ChunkList, of maker: Maker) throws(Failure) {
+    func abandon(_ chunks: ChunkList, of maker: VersionCreator) throws(Failure) {
         guard drive.deleted == nil else { return }
         var seen: Set<ArraySlice<UInt8>> = []
         var byteCount: UInt64 = 0

@@ -127,7 +127,7 @@ extension Transaction {
     }
 
     func chunkFee(count: UInt64) -> UInt64 {
-        (count - min(count, limits.freeChunkCount)) * Fee.chunk
+        (count - min(count, limits.freeChunkCount)) * MetadataFee.chunk
     }
 
     /// The chunks that a row of the table `expiring` counts. An empty row counts none.

@@ -13,7 +13,7 @@ extension Transaction {
     typealias StoredVersion = (number: UInt64, row: VersionRow)
 
     /// A chunk, or the part of a manifest that isn't compared chunk by chunk.
-    private struct Piece: Hashable {
+    private struct ContentSegment: Hashable {
         let id: SIMD4<UInt64>
         let byteCount: UInt64
         /// A file's size counts a repeated chunk each time, so each repetition is a piece of its own.
@@ -46,7 +46,7 @@ extension Transaction {
     /// The bytes that each of these consecutive versions shares with those before it (invariant 1).
     func sharedByteCounts(of versions: [VersionRow]) throws(Failure) -> [UInt64] {
         guard versions.count > 1 else { return versions.map { _ in 0 } }
-        var lastHolders: [Piece: Int] = [:]
+        var lastHolders: [ContentSegment: Int] = [:]
         var counts: [UInt64] = []
         for (place, version) in versions.enumerated() {
             var shared: UInt64 = 0
@@ -75,7 +75,7 @@ extension Transaction {
         }
     }
 
-    private func pieces(of version: VersionRow) throws(Failure) -> [Piece] {
+    private func pieces(of version: VersionRow) throws(Failure) -> [ContentSegment] {
         var chunks = version.chunks ?? []
         if let number = version.manifest {
             for page in 0..<min(try manifest(number).pageCount, limits.comparedPageCount) {
@@ -88,21 +88,22 @@ extension Transaction {
         func integer(at start: Int, byteCount: Int) -> UInt64 {
             chunks[start..<(start + byteCount)].reversed().reduce(0) { $0 << 8 | UInt64($1) }
         }
-        var pieces: [Piece] = []
-        var repetitions: [Piece: Int] = [:]
+        var pieces: [ContentSegment] = []
+        var repetitions: [ContentSegment: Int] = [:]
         var rest = version.byteCount
         for start in (0..<count).lazy.map({ $0 * ChunkList.itemByteCount }) {
             var id = SIMD4<UInt64>()
             for word in id.indices { id[word] = integer(at: start + 8 * word, byteCount: 8) }
-            let chunk = Piece(
+            let chunk = ContentSegment(
                 id: id, byteCount: integer(at: start + ChunkList.idByteCount, byteCount: 4))
             let repetition = repetitions[chunk, default: 0] + 1
             repetitions[chunk] = repetition
-            pieces.append(Piece(id: id, byteCount: chunk.byteCount, repetition: repetition))
+            pieces.append(
+                ContentSegment(id: id, byteCount: chunk.byteCount, repetition: repetition))
             rest -= min(rest, chunk.byteCount)
         }
         if let number = version.manifest, rest > 0 {
-            pieces.append(Piece(id: SIMD4(repeating: number), byteCount: rest))
+            pieces.append(ContentSegment(id: SIMD4(repeating: number), byteCount: rest))
         }
         return pieces
     }

@@ -238,7 +238,7 @@ extension Transaction {
         try put(manifest, at: keys.manifest(number))
     }
 
-    func drop(manifest number: UInt64, of maker: Maker) throws(Failure) {
+    func drop(manifest number: UInt64, of maker: VersionCreator) throws(Failure) {
         var manifest = try manifest(number)
         guard manifest.versionCount > 0 else { throw damaged("a manifest", keys.manifest(number)) }
         manifest.versionCount -= 1
@@ -265,7 +265,7 @@ extension Transaction {
         try bytes(at: keys.data(manifest))
     }
 
-    private func doom(manifest number: UInt64, of maker: Maker?) throws(Failure) {
+    private func doom(manifest number: UInt64, of maker: VersionCreator?) throws(Failure) {
         try put(bytes: maker.map { [$0.rawValue] } ?? [], at: keys.doomed(number))
         requestSweep(at: time)
     }

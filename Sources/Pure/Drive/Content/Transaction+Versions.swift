@@ -55,7 +55,7 @@ extension Transaction {
     /// Makes a version current. The caller writes the entry.
     func setCurrent(_ version: VersionRow, in entry: inout EntryRow) throws(Failure) {
         var version = version
-        version.fee = Fee.version(chunkCount: try chunkCount(of: version))
+        version.fee = MetadataFee.version(chunkCount: try chunkCount(of: version))
         replaceFee(nil, with: version.fee)
         let number = (entry.version ?? 0) + 1
         entry.version = number

@@ -347,7 +347,7 @@ package struct DriveKeys: Sendable {
     }
 
     /// The drive and table of a row that moves with its slot.
-    struct Place {
+    struct RowLocation {
         let drive: UInt64
         /// The row's table, or nil if the row is an outbox delivery.
         let table: Table?

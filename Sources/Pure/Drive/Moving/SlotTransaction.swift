@@ -193,7 +193,7 @@ final class SlotTransaction: TypedRows {
     /// Replaces a row, and updates the shard's rows that are derived from it (invariant 5).
     private func replace(_ key: [UInt8], with value: [UInt8]?) throws(Failure) {
         let old = try bytes(at: key)
-        guard let place = DriveKeys.Place(key) else { throw damaged("a key", key) }
+        guard let place = DriveKeys.RowLocation(key) else { throw damaged("a key", key) }
         switch place.table {
         case .version, .page:
             let (before, after) = (try chunks(old, place, key), try chunks(value, place, key))
@@ -217,7 +217,7 @@ final class SlotTransaction: TypedRows {
     }
 
     private func chunks(
-        _ value: [UInt8]?, _ place: DriveKeys.Place, _ key: [UInt8]
+        _ value: [UInt8]?, _ place: DriveKeys.RowLocation, _ key: [UInt8]
     ) throws(Failure) -> ChunkList? {
         guard let value else { return nil }
         let bytes =

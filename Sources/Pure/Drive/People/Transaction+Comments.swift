@@ -13,8 +13,8 @@ extension Transaction {
             }
             comment.text = put.text
             comment.changed = time
-            replaceFee(comment.fee, with: Fee.comment(put.text))
-            comment.fee = Fee.comment(put.text)
+            replaceFee(comment.fee, with: MetadataFee.comment(put.text))
+            comment.fee = MetadataFee.comment(put.text)
             try self.put(comment, at: keys.comment(walk.number, number))
             return try tell(walk, number)
         }
@@ -23,7 +23,7 @@ extension Transaction {
         let number = takeNumber()
         let comment = CommentRow(
             user: actor.user, created: time, replyTo: put.replyTo, text: put.text,
-            fee: Fee.comment(put.text))
+            fee: MetadataFee.comment(put.text))
         replaceFee(nil, with: comment.fee)
         try self.put(comment, at: keys.comment(walk.number, number))
         if !isOwner {

@@ -48,7 +48,7 @@ extension Transaction {
         }
         let key = keys.details(item)
         var stored = after
-        stored.fee = after == DetailsRow() ? nil : Fee.details(after)
+        stored.fee = after == DetailsRow() ? nil : MetadataFee.details(after)
         replaceFee(try row(DetailsRow.self, at: key)?.fee, with: stored.fee)
         if after == DetailsRow() { try remove(key) } else { try put(stored, at: key) }
     }

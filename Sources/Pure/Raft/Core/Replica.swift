@@ -531,18 +531,18 @@ extension Replica {
 
 extension Effects {
     /// The length of each list of effects, for undoing a step that broke an invariant.
-    fileprivate struct Mark {
+    fileprivate struct EffectCounts {
         let counts: [8 of Int]
     }
 
-    fileprivate var mark: Mark {
-        Mark(counts: [
+    fileprivate var mark: EffectCounts {
+        EffectCounts(counts: [
             writes.count, messages.count, applies.count, logReads.count, answers.count, reads.count,
             snapshots.count, notices.count,
         ])
     }
 
-    fileprivate mutating func rewind(to mark: Mark) {
+    fileprivate mutating func rewind(to mark: EffectCounts) {
         writes.removeSubrange(mark.counts[0]...)
         messages.removeSubrange(mark.counts[1]...)
         applies.removeSubrange(mark.counts[2]...)

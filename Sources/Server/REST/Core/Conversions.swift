@@ -64,14 +64,14 @@ extension API.Collaborator {
 
 extension RESTService {
     /// Converts an item, and adds the names of its owner and its last editor if the caller may see them.
-    func describe(_ item: Item, _ call: Call) async -> API.Item {
+    func describe(_ item: Item, _ call: APICall) async -> API.Item {
         var described = API.Item(item)
         described.modifiedByName = await directory.name(of: item.modifiedBy, shownTo: call.caller)
         described.ownerName = await directory.name(of: item.id.drive.owner, shownTo: call.caller)
         return described
     }
 
-    func describe(_ page: Page<Item>, _ call: Call) async -> API.Page<API.Item> {
+    func describe(_ page: Page<Item>, _ call: APICall) async -> API.Page<API.Item> {
         await API.Page(page) { await describe($0, call) }
     }
 }

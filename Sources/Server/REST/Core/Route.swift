@@ -8,12 +8,13 @@ struct Route: Sendable {
     let operation: any APIOperation.Type
     let name: String
     let definition: OperationDefinition
-    let run: @Sendable (RESTService, Call) async throws -> Response
+    let run: @Sendable (RESTService, APICall) async throws -> Response
 
     /// `handler` is a method of the service, which returns the operation's output.
     init<Operation: APIOperation>(
         _ handler:
-            @escaping @Sendable (RESTService) -> (Operation, Call) async throws -> Operation.Output
+            @escaping @Sendable (RESTService) -> (Operation, APICall) async throws ->
+            Operation.Output
     ) {
         if let list = Operation.self as? any ListOperation.Type {
             self.init(Operation.self) { service, call in
@@ -38,7 +39,7 @@ struct Route: Sendable {
     /// `handler` makes the whole response, such as a download.
     init<Operation: APIOperation>(
         responding handler:
-            @escaping @Sendable (RESTService) -> (Operation, Call) async throws -> Response
+            @escaping @Sendable (RESTService) -> (Operation, APICall) async throws -> Response
     ) {
         self.init(Operation.self) { service, call in
             let input: Operation = try await call.input(service.authenticator)
@@ -48,7 +49,7 @@ struct Route: Sendable {
 
     private init(
         _ operation: any APIOperation.Type,
-        run: @escaping @Sendable (RESTService, Call) async throws -> Response
+        run: @escaping @Sendable (RESTService, APICall) async throws -> Response
     ) {
         self.operation = operation
         name = operation.name
@@ -57,19 +58,19 @@ struct Route: Sendable {
     }
 
     /// Nil if the operation needs no credentials.
-    var requirement: Requirement? {
-        let account: Requirement.Accepted = [.session, .apiToken]
+    var requirement: AuthRequirement? {
+        let account: AuthRequirement.Accepted = [.session, .apiToken]
         return switch definition.access {
         case .anonymous: nil
-        case .anyLogin: Requirement([account, .restrictedSession], writes: false)
-        case .twoFactorSetup: Requirement([.session, .restrictedSession], writes: true)
-        case .session: Requirement(.session, writes: true)
-        case .read: Requirement(account, writes: false)
-        case .write: Requirement(account, writes: true)
-        case .readOrLink: Requirement([account, .link], writes: false)
-        case .writeOrLink: Requirement([account, .link], writes: true)
+        case .anyLogin: AuthRequirement([account, .restrictedSession], writes: false)
+        case .twoFactorSetup: AuthRequirement([.session, .restrictedSession], writes: true)
+        case .session: AuthRequirement(.session, writes: true)
+        case .read: AuthRequirement(account, writes: false)
+        case .write: AuthRequirement(account, writes: true)
+        case .readOrLink: AuthRequirement([account, .link], writes: false)
+        case .writeOrLink: AuthRequirement([account, .link], writes: true)
         case .administrator:
-            Requirement(account, writes: definition.method != .get, needsAdministrator: true)
+            AuthRequirement(account, writes: definition.method != .get, needsAdministrator: true)
         }
     }
 }

@@ -7,7 +7,7 @@ internal import HTTP
 // Converts the fields and headers that describe an uploaded file.
 
 extension UploadRequest {
-    init(_ fields: API.FileFields, _ conditions: API.ConditionParameters, _ call: Call) throws {
+    init(_ fields: API.FileFields, _ conditions: API.ConditionParameters, _ call: APICall) throws {
         if let id = fields.file {
             guard fields.name == nil, fields.parent == nil else {
                 throw HTTPError(
@@ -29,7 +29,7 @@ extension UploadRequest {
     }
 }
 
-extension Call {
+extension APICall {
     /// Merges the conditions from the headers and the query with the equivalent body fields.
     func conditions(
         _ parameters: API.ConditionParameters, _ fields: API.ConditionFields = API.ConditionFields()

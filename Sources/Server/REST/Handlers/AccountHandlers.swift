@@ -11,7 +11,7 @@ extension RESTService {
         Route(listTokens), Route(createToken), Route(revokeToken), Route(findRecipients),
     ]
 
-    private func logIn(_ input: API.LogIn, _ call: Call) async throws -> API.Session {
+    private func logIn(_ input: API.LogIn, _ call: APICall) async throws -> API.Session {
         if input.usesCookie { try SessionCookie.requireSameOrigin(call.request) }
         var login = LoginRequest(name: input.name, password: input.password)
         login.code = input.code
@@ -31,18 +31,19 @@ extension RESTService {
         }
     }
 
-    private func getLoginLink(_ input: API.GetLoginLink, _ call: Call) async throws -> API.UserName
+    private func getLoginLink(_ input: API.GetLoginLink, _ call: APICall) async throws
+        -> API.UserName
     {
         API.UserName(try await authenticator.user(ofLoginLink: input.code, for: call.caller))
     }
 
-    private func logOut(_: API.LogOut, _ call: Call) async throws -> API.NoContent {
+    private func logOut(_: API.LogOut, _ call: APICall) async throws -> API.NoContent {
         try await authenticator.logOut(for: call.caller)
         call.responseHeaders.append(SessionCookie.header(nil, for: call.origin))
         return API.NoContent()
     }
 
-    private func getMe(_: API.GetMe, _ call: Call) async throws -> API.User {
+    private func getMe(_: API.GetMe, _ call: APICall) async throws -> API.User {
         var user = API.User(try await authenticator.account(for: call.caller))
         user.clusterTitle = try await authenticator.clusterTitle()
         let usage = try await files.usage(for: call.caller)
@@ -57,7 +58,7 @@ extension RESTService {
         return user
     }
 
-    private func findRecipients(_ input: API.FindRecipients, _ call: Call) async throws
+    private func findRecipients(_ input: API.FindRecipients, _ call: APICall) async throws
         -> API.Recipients
     {
         let found = try await authenticator.findRecipients(
@@ -70,7 +71,7 @@ extension RESTService {
 
     // MARK: Credentials
 
-    private func changePassword(_ input: API.ChangePassword, _ call: Call) async throws
+    private func changePassword(_ input: API.ChangePassword, _ call: APICall) async throws
         -> API.NoContent
     {
         try await authenticator.changePassword(
@@ -79,7 +80,7 @@ extension RESTService {
         return API.NoContent()
     }
 
-    private func createTwoFactorSecret(_: API.CreateTwoFactorSecret, _ call: Call) async throws
+    private func createTwoFactorSecret(_: API.CreateTwoFactorSecret, _ call: APICall) async throws
         -> API.TwoFactorSecret
     {
         API.TwoFactorSecret {
@@ -87,7 +88,7 @@ extension RESTService {
         }
     }
 
-    private func enableTwoFactor(_ input: API.EnableTwoFactor, _ call: Call) async throws
+    private func enableTwoFactor(_ input: API.EnableTwoFactor, _ call: APICall) async throws
         -> API.RecoveryCodes
     {
         let codes = try await authenticator.enableTwoFactor(
@@ -95,7 +96,7 @@ extension RESTService {
         return API.RecoveryCodes { $0.codes = codes }
     }
 
-    private func disableTwoFactor(_ input: API.DisableTwoFactor, _ call: Call) async throws
+    private func disableTwoFactor(_ input: API.DisableTwoFactor, _ call: APICall) async throws
         -> API.NoContent
     {
         try await authenticator.disableTwoFactor(
@@ -103,12 +104,14 @@ extension RESTService {
         return API.NoContent()
     }
 
-    private func listTokens(_: API.ListTokens, _ call: Call) async throws -> API.Page<API.Token> {
+    private func listTokens(_: API.ListTokens, _ call: APICall) async throws -> API.Page<API.Token>
+    {
         let tokens = try await authenticator.listTokens(for: call.caller)
         return API.Page(tokens.map { API.Token($0) }, total: tokens.count)
     }
 
-    private func createToken(_ input: API.CreateToken, _ call: Call) async throws -> API.NewToken {
+    private func createToken(_ input: API.CreateToken, _ call: APICall) async throws -> API.NewToken
+    {
         let (id, secret) = try await authenticator.createToken(
             input.name, isReadOnly: input.isReadOnly,
             confirmation: Confirmation(input.confirmation),
@@ -116,7 +119,9 @@ extension RESTService {
         return API.NewToken { ($0.id, $0.token) = ("\(id)", secret) }
     }
 
-    private func revokeToken(_ input: API.RevokeToken, _ call: Call) async throws -> API.NoContent {
+    private func revokeToken(_ input: API.RevokeToken, _ call: APICall) async throws
+        -> API.NoContent
+    {
         // No token has the number 0.
         try await authenticator.revokeToken(
             UInt64(input.token) ?? 0, confirmation: Confirmation(input.confirmation),

@@ -11,11 +11,12 @@ extension RESTService {
         Route(removeGroupMember), Route(listDomains), Route(addDomain), Route(removeDomain),
     ]
 
-    private func getClusterStatus(_: API.GetClusterStatus, _: Call) async throws -> API.FreeForm {
+    private func getClusterStatus(_: API.GetClusterStatus, _: APICall) async throws -> API.FreeForm
+    {
         API.FreeForm(try await node.clusterStatus())
     }
 
-    private func listAccounts(_ input: API.ListAccounts, _ call: Call) async throws
+    private func listAccounts(_ input: API.ListAccounts, _ call: APICall) async throws
         -> API.Page<API.Account>
     {
         let page = try await files.listAccounts(
@@ -23,7 +24,7 @@ extension RESTService {
         return await API.Page(page) { API.Account($0.account, used: $0.used) }
     }
 
-    private func createAccount(_ input: API.CreateAccount, _ call: Call) async throws
+    private func createAccount(_ input: API.CreateAccount, _ call: APICall) async throws
         -> API.Invitation
     {
         var new = NewAccount(name: input.name)
@@ -38,7 +39,7 @@ extension RESTService {
         return output
     }
 
-    private func updateAccount(_ input: API.UpdateAccount, _ call: Call) async throws
+    private func updateAccount(_ input: API.UpdateAccount, _ call: APICall) async throws
         -> API.Invitation
     {
         var change = AccountChange()
@@ -55,7 +56,8 @@ extension RESTService {
 
     // MARK: Groups and domains
 
-    private func listGroups(_: API.ListGroups, _ call: Call) async throws -> API.Page<API.Group> {
+    private func listGroups(_: API.ListGroups, _ call: APICall) async throws -> API.Page<API.Group>
+    {
         let groups = try await authenticator.listGroups(for: call.caller).map { group in
             API.Group {
                 ($0.id, $0.name, $0.memberCount) = ("\(group.id)", group.name, group.memberCount)
@@ -64,17 +66,19 @@ extension RESTService {
         return API.Page(groups, total: groups.count)
     }
 
-    private func createGroup(_ input: API.CreateGroup, _ call: Call) async throws -> API.Group {
+    private func createGroup(_ input: API.CreateGroup, _ call: APICall) async throws -> API.Group {
         let group = try await authenticator.createGroup(input.name, for: call.caller)
         return API.Group { ($0.id, $0.name) = ("\(group)", input.name.lowercased()) }
     }
 
-    private func deleteGroup(_ input: API.DeleteGroup, _ call: Call) async throws -> API.NoContent {
+    private func deleteGroup(_ input: API.DeleteGroup, _ call: APICall) async throws
+        -> API.NoContent
+    {
         try await authenticator.deleteGroup(GroupID(parameter: input.group), for: call.caller)
         return API.NoContent()
     }
 
-    private func addGroupMember(_ input: API.AddGroupMember, _ call: Call) async throws
+    private func addGroupMember(_ input: API.AddGroupMember, _ call: APICall) async throws
         -> API.NoContent
     {
         try await authenticator.addMember(
@@ -82,7 +86,7 @@ extension RESTService {
         return API.NoContent()
     }
 
-    private func removeGroupMember(_ input: API.RemoveGroupMember, _ call: Call) async throws
+    private func removeGroupMember(_ input: API.RemoveGroupMember, _ call: APICall) async throws
         -> API.NoContent
     {
         try await authenticator.removeMember(
@@ -91,18 +95,20 @@ extension RESTService {
         return API.NoContent()
     }
 
-    private func listDomains(_: API.ListDomains, _ call: Call) async throws -> API.Page<API.Domain>
+    private func listDomains(_: API.ListDomains, _ call: APICall) async throws
+        -> API.Page<API.Domain>
     {
         let names = try await authenticator.listDomains(for: call.caller)
         return API.Page(names.map { name in API.Domain { $0.name = name } }, total: names.count)
     }
 
-    private func addDomain(_ input: API.AddDomain, _ call: Call) async throws -> API.NoContent {
+    private func addDomain(_ input: API.AddDomain, _ call: APICall) async throws -> API.NoContent {
         try await authenticator.addDomain(input.name, for: call.caller)
         return API.NoContent()
     }
 
-    private func removeDomain(_ input: API.RemoveDomain, _ call: Call) async throws -> API.NoContent
+    private func removeDomain(_ input: API.RemoveDomain, _ call: APICall) async throws
+        -> API.NoContent
     {
         try await authenticator.removeDomain(input.name, for: call.caller)
         return API.NoContent()

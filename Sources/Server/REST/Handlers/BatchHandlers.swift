@@ -20,7 +20,7 @@ extension RESTService {
         let file: Result<BatchFile, any Error>
     }
 
-    func uploadBatch(_ input: API.UploadBatch, _ call: Call) async throws -> API.BatchResults {
+    func uploadBatch(_ input: API.UploadBatch, _ call: APICall) async throws -> API.BatchResults {
         let request = call.request
         guard ["If-Match", "If-None-Match"].allSatisfy({ request.header($0) == nil }) else {
             throw Precondition.invalid(
@@ -81,7 +81,7 @@ extension RESTService {
                     message: "a batch has at most \(batchFileCountMax) files; split it")
             }
             guard let end = body[start...].prefix(lineByteCountMax).firstIndex(of: 10),
-                let byteCount = (try? Call.json(Array(body[start..<end])))?["size"]?.integer,
+                let byteCount = (try? APICall.json(Array(body[start..<end])))?["size"]?.integer,
                 byteCount >= 0, byteCount <= body.count - end - 1
             else {
                 throw HTTPError(
@@ -96,10 +96,10 @@ extension RESTService {
         return parts
     }
 
-    private func entry(_ line: ArraySlice<UInt8>, _ data: ArraySlice<UInt8>, _ call: Call)
+    private func entry(_ line: ArraySlice<UInt8>, _ data: ArraySlice<UInt8>, _ call: APICall)
         -> BatchEntry
     {
-        let json = (try? Call.json(Array(line))) ?? object([])
+        let json = (try? APICall.json(Array(line))) ?? object([])
         let file = Result<BatchFile, any Error> {
             let entry = try API.BatchEntry { try $0.read(body: json, .reject) }
             return BatchFile(try UploadRequest(entry.file, API.ConditionParameters(), call), data)

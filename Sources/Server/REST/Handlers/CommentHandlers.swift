@@ -9,7 +9,7 @@ extension RESTService {
         Route(listComments), Route(addComment), Route(editComment), Route(deleteComment),
     ]
 
-    private func listComments(_ input: API.ListComments, _ call: Call) async throws
+    private func listComments(_ input: API.ListComments, _ call: APICall) async throws
         -> API.Page<API.Comment>
     {
         let page = try await files.comments(
@@ -28,21 +28,24 @@ extension RESTService {
         }
     }
 
-    private func addComment(_ input: API.AddComment, _ call: Call) async throws -> API.CommentID {
+    private func addComment(_ input: API.AddComment, _ call: APICall) async throws -> API.CommentID
+    {
         let id = try await files.addComment(
             input.text, on: call.item(input.item), replyingTo: input.replyTo.map(Self.comment),
             for: call.caller)
         return API.CommentID { $0.id = "\(id)" }
     }
 
-    private func editComment(_ input: API.EditComment, _ call: Call) async throws -> API.CommentID {
+    private func editComment(_ input: API.EditComment, _ call: APICall) async throws
+        -> API.CommentID
+    {
         let id = try Self.comment(input.comment)
         try await files.editComment(
             id, on: call.item(input.item), text: input.text, for: call.caller)
         return API.CommentID { $0.id = "\(id)" }
     }
 
-    private func deleteComment(_ input: API.DeleteComment, _ call: Call) async throws
+    private func deleteComment(_ input: API.DeleteComment, _ call: APICall) async throws
         -> API.NoContent
     {
         try await files.deleteComment(

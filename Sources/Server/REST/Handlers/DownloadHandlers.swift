@@ -14,7 +14,7 @@ extension RESTService {
         Route(responding: getThumbnail), Route(listFileChunks),
     ]
 
-    private func downloadFile(_ input: API.DownloadFile, _ call: Call) async throws -> Response {
+    private func downloadFile(_ input: API.DownloadFile, _ call: APICall) async throws -> Response {
         let content = try await files.content(
             of: call.item(input.id), version: input.version.map { UInt64($0) }, for: call.caller)
         let tag = "\(content.tag)"
@@ -59,7 +59,7 @@ extension RESTService {
     }
 
     /// A failure after the status ends the connection before the archive's central directory.
-    private func downloadZip(_ input: API.DownloadZip, _ call: Call) async throws -> Response {
+    private func downloadZip(_ input: API.DownloadZip, _ call: APICall) async throws -> Response {
         let caller = call.caller
         let tree = try await files.tree(of: input.ids.map(call.item), for: caller)
         if call.request.method != "HEAD" { try await files.startDownload(of: tree, for: caller) }
@@ -95,7 +95,7 @@ extension RESTService {
         }
     }
 
-    private func getThumbnail(_ input: API.GetThumbnail, _ call: Call) async throws -> Response {
+    private func getThumbnail(_ input: API.GetThumbnail, _ call: APICall) async throws -> Response {
         let content = try await files.content(
             of: call.item(input.id), version: input.version.map { UInt64($0) }, for: call.caller)
         let size: Thumbnails.Size =
@@ -124,7 +124,7 @@ extension RESTService {
         }
     }
 
-    private func listFileChunks(_ input: API.ListFileChunks, _ call: Call) async throws
+    private func listFileChunks(_ input: API.ListFileChunks, _ call: APICall) async throws
         -> API.FileChunks
     {
         let (content, page) = try await files.chunks(

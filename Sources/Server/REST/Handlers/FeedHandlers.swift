@@ -14,11 +14,12 @@ extension RESTService {
         Route(requestAccess),
     ]
 
-    private func listChanges(_ input: API.ListChanges, _ call: Call) async throws -> API.Changes {
+    private func listChanges(_ input: API.ListChanges, _ call: APICall) async throws -> API.Changes
+    {
         API.Changes(try await files.changes(ChangesRequest(input.selection), for: call.caller))
     }
 
-    private func waitForChanges(_ input: API.WaitForChanges, _ call: Call) async throws
+    private func waitForChanges(_ input: API.WaitForChanges, _ call: APICall) async throws
         -> API.Changes
     {
         call.releaseRequestSlot()
@@ -28,7 +29,7 @@ extension RESTService {
                 renewal: renewal(of: call)))
     }
 
-    private func openEvents(_ input: API.OpenEvents, _ call: Call) async throws -> Response {
+    private func openEvents(_ input: API.OpenEvents, _ call: APICall) async throws -> Response {
         let drive = try hexadecimal(input.drive, "drive").map { DriveID(rawValue: $0) }
         let watcher = try await files.watchChanges(
             in: drive, for: call.caller, renewal: renewal(of: call))
@@ -37,30 +38,30 @@ extension RESTService {
         )
     }
 
-    private func renewal(of call: Call) throws -> CallerRenewal {
+    private func renewal(of call: APICall) throws -> CallerRenewal {
         let credentials = try Credentials(of: call.request, from: call.origin)
         return { [self] in
             try requireService()
             return try await authenticator.renew(
-                credentials, needing: Requirement([.session, .apiToken], writes: false))
+                credentials, needing: AuthRequirement([.session, .apiToken], writes: false))
         }
     }
 
     // MARK: Activity
 
-    private func listActivity(_ input: API.ListActivity, _ call: Call) async throws
+    private func listActivity(_ input: API.ListActivity, _ call: APICall) async throws
         -> API.Page<API.Change>
     {
         try await activity(of: nil, input.paging, call)
     }
 
-    private func listItemActivity(_ input: API.ListItemActivity, _ call: Call) async throws
+    private func listItemActivity(_ input: API.ListItemActivity, _ call: APICall) async throws
         -> API.Page<API.Change>
     {
         try await activity(of: call.item(input.item), input.paging, call)
     }
 
-    private func activity(of item: ItemID?, _ paging: API.Paging, _ call: Call) async throws
+    private func activity(of item: ItemID?, _ paging: API.Paging, _ call: APICall) async throws
         -> API.Page<API.Change>
     {
         let page = try await files.activity(of: item, PageRequest(paging), for: call.caller)
@@ -73,7 +74,7 @@ extension RESTService {
 
     // MARK: Devices
 
-    private func registerDevice(_ input: API.RegisterDevice, _ call: Call) async throws
+    private func registerDevice(_ input: API.RegisterDevice, _ call: APICall) async throws
         -> API.NewDevice
     {
         let device = try await files.registerDevice(
@@ -81,7 +82,8 @@ extension RESTService {
         return API.NewDevice { $0.id = String(device, radix: 16) }
     }
 
-    private func listDevices(_: API.ListDevices, _ call: Call) async throws -> API.Page<API.Device>
+    private func listDevices(_: API.ListDevices, _ call: APICall) async throws
+        -> API.Page<API.Device>
     {
         let devices = try await files.devices(for: call.caller).map { device in
             API.Device {
@@ -97,7 +99,8 @@ extension RESTService {
         return API.Page(devices, total: devices.count)
     }
 
-    private func removeDevice(_ input: API.RemoveDevice, _ call: Call) async throws -> API.NoContent
+    private func removeDevice(_ input: API.RemoveDevice, _ call: APICall) async throws
+        -> API.NoContent
     {
         guard let device = UInt64(input.device, radix: 16) else {
             throw HTTPError(
@@ -109,7 +112,7 @@ extension RESTService {
 
     // MARK: Notifications
 
-    private func listNotifications(_ input: API.ListNotifications, _ call: Call) async throws
+    private func listNotifications(_ input: API.ListNotifications, _ call: APICall) async throws
         -> API.Page<API.Notification>
     {
         let page = try await files.notifications(PageRequest(input.paging), for: call.caller)
@@ -120,14 +123,14 @@ extension RESTService {
         }
     }
 
-    private func markNotificationsRead(_ input: API.MarkNotificationsRead, _ call: Call)
+    private func markNotificationsRead(_ input: API.MarkNotificationsRead, _ call: APICall)
         async throws -> API.NoContent
     {
         try await files.markNotificationsRead(upTo: input.notification, for: call.caller)
         return API.NoContent()
     }
 
-    private func requestAccess(_ input: API.RequestAccess, _ call: Call) async throws
+    private func requestAccess(_ input: API.RequestAccess, _ call: APICall) async throws
         -> API.NoContent
     {
         try await files.requestAccess(to: call.item(input.item), for: call.caller)

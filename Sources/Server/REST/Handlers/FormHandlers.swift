@@ -9,13 +9,13 @@ internal import World
 extension RESTService {
     /// Accepts a form with a file, or a form or JSON that lists the file's chunks. The fields may come in any
     /// order, because the file is saved only after the last field.
-    func uploadFromForm(_ input: API.UploadFromForm, _ call: Call) async throws -> Response {
+    func uploadFromForm(_ input: API.UploadFromForm, _ call: APICall) async throws -> Response {
         let request = call.request
         if request.header("Content-Type")?.hasPrefix("application/json") == true {
             var start = API.StartUpload { $0.conditions = input.conditions }
             let body = try await call.readBody(
                 isAnonymous: false, charging: authenticator.admission.memory)
-            try start.read(body: Call.json(body), .reject)
+            try start.read(body: APICall.json(body), .reject)
             return .json(try await startUpload(start, call).json)
         }
         let form = try Form(request)
@@ -84,7 +84,8 @@ private final class Form: ByteSource {
             switch part.name {
             case "file": return part
             case "metadata":
-                let json = try Call.json(await reader.readAll(byteCountMax: Self.listByteCountMax))
+                let json = try APICall.json(
+                    await reader.readAll(byteCountMax: Self.listByteCountMax))
                 // This check also bounds the number of members that are kept.
                 _ = try API.FormMetadata { try $0.read(body: json, .reject) }
                 if case .object(let added) = json.content { added.forEach(set) }

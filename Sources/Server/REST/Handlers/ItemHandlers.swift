@@ -11,14 +11,14 @@ extension RESTService {
         Route(emptyTrash),
     ]
 
-    private func findItem(_ input: API.FindItem, _ call: Call) async throws -> API.Item {
+    private func findItem(_ input: API.FindItem, _ call: APICall) async throws -> API.Item {
         let get = API.GetItem {
             ($0.id, $0.path, $0.includesAncestors) = ("root", input.path, input.includesAncestors)
         }
         return try await getItem(get, call)
     }
 
-    private func getItem(_ input: API.GetItem, _ call: Call) async throws -> API.Item {
+    private func getItem(_ input: API.GetItem, _ call: APICall) async throws -> API.Item {
         let path = (input.path ?? "").utf8.split(separator: UInt8(ascii: "/"))
         return await describe(
             try await files.item(
@@ -27,7 +27,7 @@ extension RESTService {
                     ? [.ancestors, .collaborators] : .collaborators, for: call.caller), call)
     }
 
-    private func updateItem(_ input: API.UpdateItem, _ call: Call) async throws -> Response {
+    private func updateItem(_ input: API.UpdateItem, _ call: APICall) async throws -> Response {
         let update = ItemUpdate(
             name: input.name, parent: try input.parent.map(call.item),
             description: input.description, tags: input.tags, isStarred: input.isStarred,
@@ -45,7 +45,7 @@ extension RESTService {
     }
 
     /// The response has no body if the caller can't see the item after a change.
-    private func describe(ifVisible item: Item?, _ call: Call) async -> API.Item {
+    private func describe(ifVisible item: Item?, _ call: APICall) async -> API.Item {
         guard let item else {
             call.status = 204
             return API.Item()
@@ -53,14 +53,14 @@ extension RESTService {
         return await describe(item, call)
     }
 
-    private func createFolder(_ input: API.CreateFolder, _ call: Call) async throws -> API.Item {
+    private func createFolder(_ input: API.CreateFolder, _ call: APICall) async throws -> API.Item {
         await describe(
             try await files.createFolder(
                 input.name, in: call.item(input.parent), modified: input.modified,
                 mode: input.mode?.bits, for: call.caller), call)
     }
 
-    private func listFolder(_ input: API.ListFolder, _ call: Call) async throws
+    private func listFolder(_ input: API.ListFolder, _ call: APICall) async throws
         -> API.Page<API.Item>
     {
         var page = await describe(
@@ -73,7 +73,8 @@ extension RESTService {
 
     // MARK: The trash
 
-    private func deleteItem(_ input: API.DeleteItem, _ call: Call) async throws -> API.NoContent {
+    private func deleteItem(_ input: API.DeleteItem, _ call: APICall) async throws -> API.NoContent
+    {
         let id = try call.item(input.id)
         let precondition = try Precondition(input.conditions, of: call.request)
         if input.isPermanent == true {
@@ -84,13 +85,14 @@ extension RESTService {
         return API.NoContent()
     }
 
-    private func restoreItem(_ input: API.RestoreItem, _ call: Call) async throws -> API.Item {
+    private func restoreItem(_ input: API.RestoreItem, _ call: APICall) async throws -> API.Item {
         let item = try await files.restore(
             call.item(input.id), to: input.parent.map(call.item), for: call.caller)
         return await describe(ifVisible: item, call)
     }
 
-    private func listTrash(_ input: API.ListTrash, _ call: Call) async throws -> API.Page<API.Item>
+    private func listTrash(_ input: API.ListTrash, _ call: APICall) async throws
+        -> API.Page<API.Item>
     {
         var page = await describe(
             try await files.listTrash(
@@ -100,14 +102,14 @@ extension RESTService {
         return page
     }
 
-    private func listSharedTrash(_ input: API.ListSharedTrash, _ call: Call) async throws
+    private func listSharedTrash(_ input: API.ListSharedTrash, _ call: APICall) async throws
         -> API.Page<API.Item>
     {
         await describe(
             try await files.listSharedTrash(PageRequest(input.paging), for: call.caller), call)
     }
 
-    private func emptyTrash(_: API.EmptyTrash, _ call: Call) async throws -> API.NoContent {
+    private func emptyTrash(_: API.EmptyTrash, _ call: APICall) async throws -> API.NoContent {
         try await files.emptyTrash(for: call.caller)
         return API.NoContent()
     }

@@ -5,7 +5,7 @@ internal import Files
 extension RESTService {
     static let searchRoutes = [Route(search), Route(listStarred), Route(listRecent)]
 
-    private func search(_ input: API.Search, _ call: Call) async throws -> API.SearchResults {
+    private func search(_ input: API.Search, _ call: APICall) async throws -> API.SearchResults {
         var filter = SearchFilter()
         filter.text = input.text?.nonEmpty
         filter.tag = input.tag?.nonEmpty
@@ -29,13 +29,13 @@ extension RESTService {
         return output
     }
 
-    private func listStarred(_ input: API.ListStarred, _ call: Call) async throws
+    private func listStarred(_ input: API.ListStarred, _ call: APICall) async throws
         -> API.Page<API.Item>
     {
         await describe(try await files.starred(PageRequest(input.paging), for: call.caller), call)
     }
 
-    private func listRecent(_ input: API.ListRecent, _ call: Call) async throws
+    private func listRecent(_ input: API.ListRecent, _ call: APICall) async throws
         -> API.Page<API.RecentFile>
     {
         var recent: [API.RecentFile] = []

@@ -11,24 +11,25 @@ extension RESTService {
     private static let document = Array(
         (OpenAPIDocument.json(of: router.routes.map(\.operation)).indentedText + "\n").utf8)
 
-    private func getOpenAPIDocument(_: API.GetOpenAPIDocument, _: Call) async throws -> Response {
+    private func getOpenAPIDocument(_: API.GetOpenAPIDocument, _: APICall) async throws -> Response
+    {
         Response(
             headers: [HeaderField("Content-Type", "application/json")], body: .bytes(Self.document))
     }
 
-    private func listGateways(_: API.ListGateways, _ call: Call) async throws -> API.Gateways {
+    private func listGateways(_: API.ListGateways, _ call: APICall) async throws -> API.Gateways {
         let urls = await gatewayURLs(call)
         return API.Gateways { $0.urls = urls }
     }
 
-    private func getNodeHistory(_ input: API.GetNodeHistory, _: Call) async throws
+    private func getNodeHistory(_ input: API.GetNodeHistory, _: APICall) async throws
         -> API.NodeHistory
     {
         await node.history(input.period)
     }
 
     /// A client behind a proxy can't reach the nodes, and the proxy fails over for it.
-    func gatewayURLs(_ call: Call) async -> [String] {
+    func gatewayURLs(_ call: APICall) async -> [String] {
         if call.origin.isProxied { return [call.origin.url] }
         return await node.gateways().map { "\(call.origin.isSecure ? "https" : "http")://\($0)" }
     }

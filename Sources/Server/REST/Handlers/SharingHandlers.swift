@@ -13,7 +13,8 @@ extension RESTService {
         Route(listAllLinks), Route(revokeAnyLink),
     ]
 
-    private func listShares(_ input: API.ListShares, _ call: Call) async throws -> API.AccessList {
+    private func listShares(_ input: API.ListShares, _ call: APICall) async throws -> API.AccessList
+    {
         let list = try await files.accessList(of: call.item(input.item), for: call.caller)
         let ownerName = await directory.name(of: list.owner)
         return API.AccessList {
@@ -24,7 +25,8 @@ extension RESTService {
         }
     }
 
-    private func createShares(_ input: API.CreateShares, _ call: Call) async throws -> API.NewShares
+    private func createShares(_ input: API.CreateShares, _ call: APICall) async throws
+        -> API.NewShares
     {
         let role = try input.permission.map { permission in
             guard case .role(let role) = ShareAccess(permission) else {
@@ -39,7 +41,7 @@ extension RESTService {
         return API.NewShares { ($0.first, $0.items) = (shares[0], shares) }
     }
 
-    private func createLink(_ input: API.CreateLink, _ call: Call) async throws -> API.NewLink {
+    private func createLink(_ input: API.CreateLink, _ call: APICall) async throws -> API.NewLink {
         let settings = ShareSettings(
             access: ShareAccess(input.permission), expires: input.expires, password: input.password,
             downloadLimit: input.downloadLimit.map { UInt64($0) }, isDisabled: input.isDisabled,
@@ -52,11 +54,11 @@ extension RESTService {
         }
     }
 
-    private func getShare(_ input: API.GetShare, _ call: Call) async throws -> API.Share {
+    private func getShare(_ input: API.GetShare, _ call: APICall) async throws -> API.Share {
         API.Share(try await files.share(call.share(input.id), for: call.caller))
     }
 
-    private func updateShare(_ input: API.UpdateShare, _ call: Call) async throws -> API.Share {
+    private func updateShare(_ input: API.UpdateShare, _ call: APICall) async throws -> API.Share {
         let settings = ShareSettings(
             access: input.permission.map { ShareAccess($0) }, expires: input.expires,
             password: input.password,
@@ -68,12 +70,14 @@ extension RESTService {
             try await files.updateShare(call.share(input.id), settings, for: call.caller))
     }
 
-    private func revokeShare(_ input: API.RevokeShare, _ call: Call) async throws -> API.NoContent {
+    private func revokeShare(_ input: API.RevokeShare, _ call: APICall) async throws
+        -> API.NoContent
+    {
         try await files.revokeShare(call.share(input.id), for: call.caller)
         return API.NoContent()
     }
 
-    private func listSharedWithMe(_ input: API.ListSharedWithMe, _ call: Call) async throws
+    private func listSharedWithMe(_ input: API.ListSharedWithMe, _ call: APICall) async throws
         -> API.Page<API.IncomingShare>
     {
         let page = try await files.sharedWithMe(PageRequest(input.paging), for: call.caller)
@@ -89,7 +93,7 @@ extension RESTService {
         }
     }
 
-    private func listSharedByMe(_ input: API.ListSharedByMe, _ call: Call) async throws
+    private func listSharedByMe(_ input: API.ListSharedByMe, _ call: APICall) async throws
         -> API.Page<API.OutgoingShare>
     {
         let page = try await files.sharedByMe(PageRequest(input.paging), for: call.caller)
@@ -102,7 +106,8 @@ extension RESTService {
         }
     }
 
-    private func getLink(_ input: API.GetLink, _ call: Call) async throws -> API.LinkDescription {
+    private func getLink(_ input: API.GetLink, _ call: APICall) async throws -> API.LinkDescription
+    {
         let link = try await files.describeLink(
             input.code, key: Credentials.linkKey(of: call.request), for: call.caller)
         return API.LinkDescription {
@@ -114,20 +119,20 @@ extension RESTService {
         }
     }
 
-    private func openLink(_ input: API.OpenLink, _ call: Call) async throws -> API.LinkKey {
+    private func openLink(_ input: API.OpenLink, _ call: APICall) async throws -> API.LinkKey {
         let key = try await authenticator.openLink(
             input.code, password: input.password, for: call.caller)
         return API.LinkKey { $0.key = key }
     }
 
-    private func listAuditTrail(_ input: API.ListAuditTrail, _ call: Call) async throws
+    private func listAuditTrail(_ input: API.ListAuditTrail, _ call: APICall) async throws
         -> API.Page<API.AuditEvent>
     {
         let page = try await files.auditTrail(PageRequest(input.paging), for: call.caller)
         return await API.Page(page) { API.AuditEvent($0) }
     }
 
-    private func listLinkLog(_ input: API.ListLinkLog, _ call: Call) async throws
+    private func listLinkLog(_ input: API.ListLinkLog, _ call: APICall) async throws
         -> API.Page<API.AuditEvent>
     {
         let page = try await files.accessLog(
@@ -135,14 +140,14 @@ extension RESTService {
         return await API.Page(page) { API.AuditEvent($0) }
     }
 
-    private func listAllLinks(_ input: API.ListAllLinks, _ call: Call) async throws
+    private func listAllLinks(_ input: API.ListAllLinks, _ call: APICall) async throws
         -> API.Page<API.Share>
     {
         let page = try await files.allLinks(PageRequest(input.paging), for: call.caller)
         return await API.Page(page) { API.Share($0) }
     }
 
-    private func revokeAnyLink(_ input: API.RevokeAnyLink, _ call: Call) async throws
+    private func revokeAnyLink(_ input: API.RevokeAnyLink, _ call: APICall) async throws
         -> API.NoContent
     {
         try await files.revokeAnyLink(call.share(input.id), for: call.caller)
@@ -150,7 +155,7 @@ extension RESTService {
     }
 }
 
-extension Call {
+extension APICall {
     /// Parses a share's id, which is an item's id, a dot and the recipient.
     fileprivate func share(_ id: String) throws -> ShareID {
         let parts = id.split(separator: ".", maxSplits: 1)

@@ -6,13 +6,13 @@ internal import HTTP
 extension RESTService {
     static let transferRoutes = [Route(responding: copyItem), Route(continueTransfer)]
 
-    private func copyItem(_ input: API.CopyItem, _ call: Call) async throws -> Response {
+    private func copyItem(_ input: API.CopyItem, _ call: APICall) async throws -> Response {
         let transfer = try await files.copy(
             call.item(input.item), to: call.item(input.parent), name: input.name, for: call.caller)
         return await response(to: transfer, status: API.CopyItem.status, call)
     }
 
-    private func continueTransfer(_ input: API.ContinueTransfer, _ call: Call) async throws
+    private func continueTransfer(_ input: API.ContinueTransfer, _ call: APICall) async throws
         -> API.Transfer
     {
         let transfer = try await files.continueTransfer(input.token, for: call.caller)
@@ -21,13 +21,13 @@ extension RESTService {
     }
 
     /// Answers the request that has begun a transfer: with the new item, or with 202 and a token.
-    func response(to transfer: Transfer, status: Int, _ call: Call) async -> Response {
+    func response(to transfer: Transfer, status: Int, _ call: APICall) async -> Response {
         let described = await describe(transfer, call)
         guard let item = described.item else { return .json(described.json, status: 202) }
         return .json(item.json, status: status, item.etag.map { [HeaderField("ETag", $0)] } ?? [])
     }
 
-    private func describe(_ transfer: Transfer, _ call: Call) async -> API.Transfer {
+    private func describe(_ transfer: Transfer, _ call: APICall) async -> API.Transfer {
         var described = API.Transfer {
             $0.itemCount = Int(clamping: transfer.done.itemCount)
             $0.byteCount = Int(clamping: transfer.done.byteCount)

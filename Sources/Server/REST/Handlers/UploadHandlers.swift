@@ -17,18 +17,19 @@ extension RESTService {
 
     // MARK: One request
 
-    private func uploadFile(_ input: API.UploadFile, _ call: Call) async throws -> API.SavedFile {
+    private func uploadFile(_ input: API.UploadFile, _ call: APICall) async throws -> API.SavedFile
+    {
         try await upload(to: .name(input.name, in: call.item(input.folder)), input.content, call)
     }
 
-    private func uploadVersion(_ input: API.UploadVersion, _ call: Call) async throws
+    private func uploadVersion(_ input: API.UploadVersion, _ call: APICall) async throws
         -> API.SavedFile
     {
         try await upload(to: .file(call.item(input.file)), input.content, call)
     }
 
     private func upload(
-        to target: UploadRequest.Target, _ content: API.ContentParameters, _ call: Call
+        to target: UploadRequest.Target, _ content: API.ContentParameters, _ call: APICall
     ) async throws -> API.SavedFile {
         let request = call.request
         var file = UploadRequest(target)
@@ -52,7 +53,7 @@ extension RESTService {
     }
 
     /// Converts a saved file, and adds its ETag to the response.
-    func describe(_ saved: SavedFile, _ call: Call) async -> API.SavedFile {
+    func describe(_ saved: SavedFile, _ call: APICall) async -> API.SavedFile {
         guard let item = saved.item else { return API.SavedFile(nil) }
         if let file = item.file { call.responseHeaders.append(HeaderField("ETag", "\(file.tag)")) }
         return API.SavedFile(await describe(item, call))
@@ -60,7 +61,8 @@ extension RESTService {
 
     // MARK: Chunks
 
-    func startUpload(_ input: API.StartUpload, _ call: Call) async throws -> API.ResumableUpload {
+    func startUpload(_ input: API.StartUpload, _ call: APICall) async throws -> API.ResumableUpload
+    {
         var file = try UploadRequest(input.upload.file, input.conditions, call)
         file.byteCount = input.upload.size
         return API.ResumableUpload(
@@ -69,7 +71,7 @@ extension RESTService {
                 hasMore: input.upload.hasMore, for: call.caller), call)
     }
 
-    private func declareChunks(_ input: API.DeclareChunks, _ call: Call) async throws
+    private func declareChunks(_ input: API.DeclareChunks, _ call: APICall) async throws
         -> API.ResumableUpload
     {
         API.ResumableUpload(
@@ -78,14 +80,17 @@ extension RESTService {
                 for: call.caller), call)
     }
 
-    private func uploadChunk(_ input: API.UploadChunk, _ call: Call) async throws -> API.NoContent {
+    private func uploadChunk(_ input: API.UploadChunk, _ call: APICall) async throws
+        -> API.NoContent
+    {
         try await files.receive(
             chunk: input.hash, of: Self.upload(input.upload),
             from: BodySource(request: call.request), for: call.caller)
         return API.NoContent()
     }
 
-    private func completeUpload(_ input: API.CompleteUpload, _ call: Call) async throws -> Response
+    private func completeUpload(_ input: API.CompleteUpload, _ call: APICall) async throws
+        -> Response
     {
         var completion = UploadCompletion(chunks: input.chunkOrder)
         completion.checksum = input.checksum
@@ -102,7 +107,8 @@ extension RESTService {
         }
     }
 
-    private func checkHash(_ input: API.CheckHash, _ call: Call) async throws -> API.KnownContent {
+    private func checkHash(_ input: API.CheckHash, _ call: APICall) async throws -> API.KnownContent
+    {
         guard input.checksum != nil || input.chunks != nil else {
             throw FieldError("is missing; give it, or `chunk_hashes`", name: "checksum", in: .body)
         }
@@ -118,7 +124,7 @@ extension RESTService {
 
     // MARK: Unfinished uploads
 
-    private func listUploads(_ input: API.ListUploads, _ call: Call) async throws
+    private func listUploads(_ input: API.ListUploads, _ call: APICall) async throws
         -> API.Page<API.Upload>
     {
         let page = try await files.uploads(
@@ -139,7 +145,8 @@ extension RESTService {
         }
     }
 
-    private func cancelUpload(_ input: API.CancelUpload, _ call: Call) async throws -> API.NoContent
+    private func cancelUpload(_ input: API.CancelUpload, _ call: APICall) async throws
+        -> API.NoContent
     {
         try await files.cancelUpload(Self.upload(input.upload), for: call.caller)
         return API.NoContent()
@@ -168,7 +175,7 @@ extension DeclaredChunks {
 }
 
 extension API.ResumableUpload {
-    fileprivate init(_ upload: ResumableUpload, _ call: Call) {
+    fileprivate init(_ upload: ResumableUpload, _ call: APICall) {
         self.init()
         id = "\(upload.id)"
         chunkSize = DeclaredChunks.defaultByteCount

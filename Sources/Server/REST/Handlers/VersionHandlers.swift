@@ -9,7 +9,7 @@ extension RESTService {
         Route(listVersions), Route(restoreVersion), Route(updateVersion), Route(deleteVersion),
     ]
 
-    private func listVersions(_ input: API.ListVersions, _ call: Call) async throws
+    private func listVersions(_ input: API.ListVersions, _ call: APICall) async throws
         -> API.VersionPage
     {
         let page = try await files.versions(
@@ -33,7 +33,8 @@ extension RESTService {
         return output
     }
 
-    private func restoreVersion(_ input: API.RestoreVersion, _ call: Call) async throws -> API.Item
+    private func restoreVersion(_ input: API.RestoreVersion, _ call: APICall) async throws
+        -> API.Item
     {
         await describe(
             try await files.restoreVersion(
@@ -41,7 +42,7 @@ extension RESTService {
                 if: Precondition(input.conditions, of: call.request), for: call.caller), call)
     }
 
-    private func updateVersion(_ input: API.UpdateVersion, _ call: Call) async throws
+    private func updateVersion(_ input: API.UpdateVersion, _ call: APICall) async throws
         -> API.NoContent
     {
         try await files.keepVersion(
@@ -50,7 +51,7 @@ extension RESTService {
         return API.NoContent()
     }
 
-    private func deleteVersion(_ input: API.DeleteVersion, _ call: Call) async throws
+    private func deleteVersion(_ input: API.DeleteVersion, _ call: APICall) async throws
         -> API.NoContent
     {
         try await files.deleteVersion(

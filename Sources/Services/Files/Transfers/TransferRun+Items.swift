@@ -14,7 +14,7 @@ internal import Storage
 //    is only copied into the caller's own drive.
 extension TransferRun {
     /// An item that is ready to be created in the target.
-    struct Draft {
+    struct PreparedItem {
         var info: ItemInfo
         var content: Content?
         var details: DetailsRow?
@@ -38,7 +38,7 @@ extension TransferRun {
     /// the request is spent in the middle of a large file. The next request repeats the step.
     mutating func copy(_ children: [ItemInfo], into folder: UInt64) async throws -> [UInt64?]? {
         var copies: [UInt64: UInt64] = [:]
-        var batch: [Draft] = []
+        var batch: [PreparedItem] = []
         for child in children {
             do {
                 guard let draft = try await draft(of: child, into: folder) else { return nil }
@@ -63,7 +63,7 @@ extension TransferRun {
     /// Creates the items in one command. It handles each alone if some exist already or are gone, or
     /// if the command is too large.
     private func place(
-        _ drafts: [Draft], into folder: UInt64, _ copies: inout [UInt64: UInt64]
+        _ drafts: [PreparedItem], into folder: UInt64, _ copies: inout [UInt64: UInt64]
     ) async throws {
         guard !drafts.isEmpty else { return }
         do {
@@ -91,7 +91,8 @@ extension TransferRun {
     }
 
     func commit(
-        _ drafts: [Draft], into folder: UInt64, _ onClash: OnClash, request: IdempotencyKey? = nil
+        _ drafts: [PreparedItem], into folder: UInt64, _ onClash: OnClash,
+        request: IdempotencyKey? = nil
     ) async throws -> DriveAnswer {
         let parent = ItemReference(number: folder)
         var operations: [DriveOperation] = []
@@ -143,8 +144,8 @@ extension TransferRun {
     }
 
     /// Returns nil if the request is spent before all chunks of a large file are declared.
-    mutating func draft(of info: ItemInfo, into folder: UInt64) async throws -> Draft? {
-        var draft = Draft(info: info)
+    mutating func draft(of info: ItemInfo, into folder: UInt64) async throws -> PreparedItem? {
+        var draft = PreparedItem(info: info)
         guard sourceDrive != targetDrive else { return draft }
         let number = info.entry.item
         if state.isMove, info.entry.hasDetails == true {
@@ -257,7 +258,7 @@ extension TransferRun {
     }
 }
 
-extension TransferRun.Draft {
+extension TransferRun.PreparedItem {
     fileprivate var upload: UInt64? {
         guard case .upload(let reference) = content?.source else { return nil }
         return reference.number

@@ -255,7 +255,7 @@ struct TransferRun {
     }
 
     private func checkSpace(for total: TransferCounts) async throws {
-        let fees = total.itemCount * (Fee.item + Fee.row)
+        let fees = total.itemCount * (MetadataFee.item + MetadataFee.row)
         let byteCount = min(total.byteCount + fees, Limits.fileByteCountMax)
         let begin = BeginUpload(byteCount: byteCount, item: ItemReference(number: state.parent))
         _ = try await files.query(.mayUpload(begin), in: targetDrive, caller)

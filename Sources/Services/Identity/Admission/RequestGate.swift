@@ -18,9 +18,9 @@ internal import World
 package final class RequestGate: Sendable {
     private struct State {
         /// The owners of recently valid credentials, by the credentials' hash.
-        var owners = RecentValues<Int, ClientID>()
+        var owners = BoundedCache<Int, ClientID>()
         /// The time at which each client's allowance of prompt refusals is full again.
-        var refusalsPaidAt = RecentValues<ClientID, Instant>()
+        var refusalsPaidAt = BoundedCache<ClientID, Instant>()
         var latest: (client: ClientID, time: Instant)?
         /// The last activity of any client other than `latest`.
         var previous: Instant?
@@ -232,7 +232,7 @@ extension Credentials {
 }
 
 /// A dictionary of bounded size, which forgets the entries that weren't set for the longest time.
-private struct RecentValues<Key: Hashable, Value> {
+private struct BoundedCache<Key: Hashable, Value> {
     private static var generationCountMax: Int { 16_384 }
 
     private var young: [Key: Value] = [:]

@@ -14,7 +14,7 @@ package struct Credentials: Sendable {
 }
 
 /// The right and the credentials that an operation needs. Everything else is refused.
-package struct Requirement: Sendable {
+package struct AuthRequirement: Sendable {
     package struct Accepted: OptionSet, Sendable {
         package let rawValue: UInt8
 

@@ -3,7 +3,8 @@ internal import Schema
 
 extension Authenticator {
     /// Turns credentials into a caller, or refuses them.
-    package func admit(_ credentials: Credentials, needing requirement: Requirement) async throws
+    package func admit(_ credentials: Credentials, needing requirement: AuthRequirement)
+        async throws
         -> Caller
     {
         let caller: Caller
@@ -21,7 +22,8 @@ extension Authenticator {
 
     /// Checks the credentials of a waiting request again. This is no new request, so it doesn't count
     /// against the rate limit.
-    package func renew(_ credentials: Credentials, needing requirement: Requirement) async throws
+    package func renew(_ credentials: Credentials, needing requirement: AuthRequirement)
+        async throws
         -> Caller
     {
         let caller = try await authenticate(credentials, accepting: requirement.accepted)
@@ -56,7 +58,7 @@ extension Authenticator {
     }
 
     private func authenticate(
-        _ credentials: Credentials, accepting accepted: Requirement.Accepted
+        _ credentials: Credentials, accepting accepted: AuthRequirement.Accepted
     ) async throws -> Caller {
         var caller = Caller(guestFrom: credentials.address)
         guard let (text, key) = credentials.link else {
@@ -87,7 +89,7 @@ extension Authenticator {
         return caller
     }
 
-    private static func check(_ caller: Caller, _ requirement: Requirement) throws {
+    private static func check(_ caller: Caller, _ requirement: AuthRequirement) throws {
         if caller.isReadOnly, requirement.writes { throw ServiceError.readOnly }
         if caller.needsTwoFactorSetup {
             guard requirement.accepted.contains(.restrictedSession) else {

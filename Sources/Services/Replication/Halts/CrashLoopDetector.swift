@@ -19,7 +19,7 @@ internal import World
 /// The file has little-endian numbers of 8 bytes: the number of suspect entries, then the group,
 /// index and crash count of each. A CRC-32C of these numbers follows.
 struct CrashLoopDetector {
-    private struct Suspect {
+    private struct SuspectEntry {
         let index: LogIndex
         var crashCount: UInt64
     }
@@ -32,7 +32,7 @@ struct CrashLoopDetector {
 
     private let file: (any File)?
     private let buffer = AlignedBuffer(capacity: byteCountMax)
-    private var suspects: [UInt64: Suspect] = [:]
+    private var suspects: [UInt64: SuspectEntry] = [:]
     /// The last watched entry of each group.
     private var watched: [UInt64: LogIndex] = [:]
     private var isWatching = false
@@ -67,7 +67,7 @@ struct CrashLoopDetector {
             if suspect.index == index { crashCount = suspect.crashCount }
         }
         var afterCrash = suspects
-        afterCrash[group] = Suspect(index: index, crashCount: crashCount + 1)
+        afterCrash[group] = SuspectEntry(index: index, crashCount: crashCount + 1)
         write(afterCrash)
         isWatching = true
     }
@@ -90,13 +90,13 @@ struct CrashLoopDetector {
     mutating func allowRetry() {
         guard !suspects.isEmpty else { return }
         suspects = suspects.mapValues {
-            Suspect(index: $0.index, crashCount: min($0.crashCount, Self.crashCountMax - 1))
+            SuspectEntry(index: $0.index, crashCount: min($0.crashCount, Self.crashCountMax - 1))
         }
         write(suspects)
         try? file?.syncData()
     }
 
-    private func write(_ suspects: [UInt64: Suspect]) {
+    private func write(_ suspects: [UInt64: SuspectEntry]) {
         var bytes: [UInt8] = []
         bytes.append(littleEndian: UInt64(suspects.count))
         for (group, suspect) in suspects.sorted(by: { $0.key < $1.key }) {
@@ -110,7 +110,7 @@ struct CrashLoopDetector {
         try? file?.write([buffer], at: 0)
     }
 
-    private func read() -> [UInt64: Suspect] {
+    private func read() -> [UInt64: SuspectEntry] {
         try? file?.read(into: buffer, at: 0)
         let bytes = buffer.withBytes { [UInt8](copying: $0) }
         guard bytes.count >= 16,
@@ -119,9 +119,9 @@ struct CrashLoopDetector {
         let end = 8 + Int(bytes.littleEndian(at: 0)) * Self.suspectByteCount
         let checksum = unsafe CRC32C.checksum(of: bytes.span.bytes.extracting(0..<end))
         guard bytes.littleEndian(at: end) == UInt64(checksum) else { return [:] }
-        var found: [UInt64: Suspect] = [:]
+        var found: [UInt64: SuspectEntry] = [:]
         for offset in stride(from: 8, to: end, by: Self.suspectByteCount) {
-            found[bytes.littleEndian(at: offset)] = Suspect(
+            found[bytes.littleEndian(at: offset)] = SuspectEntry(
                 index: LogIndex(bytes.littleEndian(at: offset + 8)),
                 crashCount: bytes.littleEndian(at: offset + 16))
         }

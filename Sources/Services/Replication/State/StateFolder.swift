@@ -26,7 +26,7 @@ struct StateFolder: Sendable {
     /// Opens the store in the folder called `name`, and creates it if it is missing.
     let openStore: @Sendable () throws(StoreError) -> any Store
 
-    struct Opened {
+    struct OpenedStore {
         let store: any Store
         var notice: NodeEvent?
         /// Whether the store has lost, or may have lost, the node's earlier data.
@@ -34,13 +34,13 @@ struct StateFolder: Sendable {
     }
 
     /// Opens the store. A missing store counts as lost unless the node is new.
-    func open(isNew: Bool) throws -> Opened {
+    func open(isNew: Bool) throws -> OpenedStore {
         let names = try files.list(".")
         let isMissing = !names.contains(Self.name) && !isNew
         if isMissing { try createMarker(Self.lossName) }
         do throws(StoreError) {
             if let reason = try damageReason() { throw StoreError(.corrupt, reason) }
-            return Opened(
+            return OpenedStore(
                 store: try openStore(), notice: isMissing ? .storeMissing : nil,
                 isLost: isMissing || names.contains(Self.lossName))
         } catch {
@@ -50,7 +50,7 @@ struct StateFolder: Sendable {
             let (folder, byteCount) = try setAside()
             let notice = NodeEvent.storeSetAside(
                 folder: folder, byteCount: byteCount, reason: error.reason)
-            return Opened(store: try openStore(), notice: notice, isLost: true)
+            return OpenedStore(store: try openStore(), notice: notice, isLost: true)
         }
     }
 

@@ -22,11 +22,11 @@ package struct RequestOrigin: Equatable, Sendable {
     /// `header` returns the values of all fields with a name, separated by commas.
     package init(peer: String, isTLS: Bool, _ proxy: ProxySettings, header: (String) -> String?) {
         let isTrusted = proxy.trusts(peer: peer)
-        var client = Hop()
+        var client = ProxyHop()
         // A client can send these headers too, and each proxy appends to them. So the client is the
         // last hop that isn't a trusted proxy.
-        for hop in isTrusted ? Hop.all(header).reversed() : [] {
-            client = Hop(
+        for hop in isTrusted ? ProxyHop.all(header).reversed() : [] {
+            client = ProxyHop(
                 address: hop.address ?? client.address, scheme: hop.scheme ?? client.scheme,
                 host: hop.host ?? client.host)
             guard let address = hop.address, proxy.trusts(address) else { break }
@@ -37,7 +37,7 @@ package struct RequestOrigin: Equatable, Sendable {
             proxy.publicURL != nil && proxy.publicURL == WebOrigin(isSecure: true, host: host)
         address = client.address?.description ?? peer
         isSecure = client.scheme.map { ["https", "wss"].contains($0) } ?? (isTLS || isAtSecureURL)
-        isProxied = client != Hop() || isSecure != isTLS
+        isProxied = client != ProxyHop() || isSecure != isTLS
         site = WebOrigin(isSecure: isSecure, host: host)
         publicURL = proxy.publicURL
     }
@@ -57,19 +57,20 @@ package struct RequestOrigin: Equatable, Sendable {
 }
 
 /// What one proxy says about the request that it received.
-private struct Hop: Equatable {
+private struct ProxyHop: Equatable {
     var address: IPAddress?
     var scheme: String?
     var host: String?
 
     /// Returns the hops from the client to the nearest proxy. Most proxies set `X-Forwarded-For` and
     /// pass on a client's `Forwarded` unchanged, so that header counts only without the former.
-    static func all(_ header: (String) -> String?) -> [Hop] {
+    static func all(_ header: (String) -> String?) -> [ProxyHop] {
         let addresses = items(header("X-Forwarded-For"))
         if addresses.isEmpty, let forwarded = header("Forwarded") {
-            return items(forwarded).map { Hop(element: $0) }
+            return items(forwarded).map { ProxyHop(element: $0) }
         }
-        var hops = addresses.isEmpty ? [Hop()] : addresses.map { Hop(address: address(in: $0)) }
+        var hops =
+            addresses.isEmpty ? [ProxyHop()] : addresses.map { ProxyHop(address: address(in: $0)) }
         hops[hops.count - 1].scheme = items(header("X-Forwarded-Proto")).last?.lowercased()
         hops[hops.count - 1].host = items(header("X-Forwarded-Host")).last
         return hops
@@ -89,7 +90,7 @@ private struct Hop: Equatable {
     }
 }
 
-extension Hop {
+extension ProxyHop {
     /// Parses an element of `Forwarded` (RFC 7239), such as `for=192.0.2.1;proto=https`.
     fileprivate init(element: String) {
         let pairs = Self.items(element.lowercased(), separator: ";")

@@ -46,7 +46,7 @@ package final class Log: Sendable {
         var isWriterAwake = false
     }
 
-    private struct Components {
+    private struct ComponentLevels {
         var level: LogSeverity
         var levels: [String: LogSeverity]
         var byName: [String: LogComponent] = [:]
@@ -58,7 +58,7 @@ package final class Log: Sendable {
     private let sink: any LogSink
     private let writer: DispatchQueue?
     private let queue: Mutex<Queue>
-    private let components: Mutex<Components>
+    private let components: Mutex<ComponentLevels>
     /// Locked while writing to the sink. The buffer is swapped with the queue's.
     private let writing = Mutex<[UInt8]>([])
     private let writtenTotal: Counter
@@ -80,7 +80,7 @@ package final class Log: Sendable {
             Queue(
                 repeats: LogRateLimiter(
                     admittedMax: options.repeatsMax, window: options.repeatsWindow)))
-        components = Mutex(Components(level: options.level, levels: options.levels))
+        components = Mutex(ComponentLevels(level: options.level, levels: options.levels))
         writtenTotal = metrics.counter("cairn_log_lines_total", "Log lines queued for writing.")
         suppressedTotal = metrics.counter(
             "cairn_log_lines_suppressed_total", "Log lines suppressed as repeats.")

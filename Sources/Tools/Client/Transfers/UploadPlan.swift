@@ -43,7 +43,7 @@ extension Transfers {
         let name: FileName
     }
 
-    private struct FolderPair: Sendable {
+    private struct FolderMapping: Sendable {
         let local: LocalPath
         let remote: RemoteFolder
     }
@@ -57,7 +57,7 @@ extension Transfers {
     package func planUpload(_ sources: [String], to destination: String) async throws -> UploadPlan
     {
         let (top, pairs) = try await run { try self.planSources(sources, to: destination, $0) }
-        let parts = await walk(pairs) { pair -> (UploadPlan, [FolderPair]) in
+        let parts = await walk(pairs) { pair -> (UploadPlan, [FolderMapping]) in
             do { return try await self.run { try self.planFolder(pair, $0) } } catch {
                 self.report(.failed(pair.local.text, error))
                 return (UploadPlan(), [])
@@ -86,7 +86,7 @@ extension Transfers {
 
     private func planSources(
         _ sources: [String], to destination: String, _ client: APIClient
-    ) throws -> (UploadPlan, [FolderPair]) {
+    ) throws -> (UploadPlan, [FolderMapping]) {
         guard !Self.wasRepaired(destination) else {
             throw TransferError("the destination \(destination) is not valid UTF-8")
         }
@@ -154,8 +154,8 @@ extension Transfers {
         "the name is not valid UTF-8; rename it, for example with convmv")
 
     private func planFolder(
-        _ pair: FolderPair, _ client: APIClient
-    ) throws -> (UploadPlan, [FolderPair]) {
+        _ pair: FolderMapping, _ client: APIClient
+    ) throws -> (UploadPlan, [FolderMapping]) {
         let content = try entries(in: pair.local)
         var (plan, pairs) = try planEntries(content.entries, in: pair.remote, client)
         if content.isEmpty { plan.emptyFolders.append((pair.local.text, pair.remote)) }
@@ -203,13 +203,13 @@ extension Transfers {
 
     private func planEntries(
         _ entries: [Entry], in folder: RemoteFolder, _ client: APIClient
-    ) throws -> (UploadPlan, [FolderPair]) {
+    ) throws -> (UploadPlan, [FolderMapping]) {
         let entries = withoutCollisions(
             entries, name: { $0.name }, source: { $0.source.text },
             destination: { folder.path.appending($0.text).text })
         let items = try folder.items(named: entries.map(\.name.text), client)
         var plan = UploadPlan()
-        var pairs: [FolderPair] = []
+        var pairs: [FolderMapping] = []
         for entry in entries {
             let item = items[entry.name.text]
             let path = folder.path.appending(entry.name.text)
@@ -239,7 +239,7 @@ extension Transfers {
                 {
                     plan.touchedFolders.append((entry.source.text, item.id, status))
                 }
-                pairs.append(FolderPair(local: entry.source, remote: remote))
+                pairs.append(FolderMapping(local: entry.source, remote: remote))
             } catch { report(.failed(entry.source.text, error)) }
         }
         return (plan, pairs)

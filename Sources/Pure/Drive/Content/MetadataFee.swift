@@ -5,7 +5,7 @@ package import Schema
 /// Items, grants and uploads are charged by their counts, so changing their fees is like changing a
 /// stored format. Other rows state the fee that was charged for them, and their removal refunds
 /// exactly that. Rows from before there were fees state none.
-package enum Fee {
+package enum MetadataFee {
     /// The fee of a file or folder covers its name and its index rows.
     package static let item: UInt64 = 512
     package static let upload: UInt64 = 1_024
@@ -29,7 +29,8 @@ package enum Fee {
 extension DriveRow {
     /// The quota that the drive's metadata takes. `byteCountUsed` doesn't include it.
     package var byteCountOfMetadata: UInt64 {
-        itemCount * Fee.item + UInt64(uploadCount) * Fee.upload + (grantCount ?? 0) * Fee.row
+        itemCount * MetadataFee.item + UInt64(uploadCount) * MetadataFee.upload + (grantCount ?? 0)
+            * MetadataFee.row
             + (fees ?? 0)
     }
 }

@@ -4,7 +4,7 @@ internal import JSON
 internal import World
 
 // Reads JSON bodies within the client's share of memory.
-extension Call {
+extension APICall {
     private static let bodyByteCountMax = 1 << 20
     /// An anonymous body is charged to no account, so it must be small. Logins are far smaller.
     private static let anonymousBodyByteCountMax = 4 << 10

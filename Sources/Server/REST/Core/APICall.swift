@@ -5,7 +5,7 @@ internal import Identity
 internal import JSON
 
 /// One request with its caller, and the parts of the response that aren't in its body.
-final class Call {
+final class APICall {
     let request: Request
     let origin: RequestOrigin
     /// A guest, for operations that need no credentials.
