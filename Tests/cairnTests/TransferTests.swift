@@ -125,7 +125,7 @@ import Testing
             mkdir busy; echo calm >busy/calm; echo 0 >busy/small
             head -c 100000 /dev/zero >busy/medium; head -c 9000000 /dev/zero >busy/large
             while :; do for name in small medium large; do echo 1 1<>busy/$name; done; sleep 0.01; done &
-            timeout 60 cairn put busy; code=$?; kill $!; exit $code
+            timeout 60 cairn put busy; code=$?; kill -KILL $!; exit $code
             """)
         #expect(put.code == 1, "\(put)")
         for name in ["small", "medium", "large"] {
