@@ -12,11 +12,13 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+from conftest import User, cluster
 
 PORT = int(os.environ["LOCAL_PORT"])
 WATCHER_COUNT = int(os.environ.get("WATCHERS", 10_000))
 TLS = ssl._create_unverified_context()
 SOURCE_COUNT = 16  # a node takes a few thousand connections from one address
+ACCOUNT_COUNT = 8  # an account gets at most an eighth of a node's connections
 
 
 def upgrade(token):
@@ -64,12 +66,12 @@ async def watch(token, node, source=None, on_change=lambda: None):
     return watcher
 
 
-async def idle(token):
+async def idle(tokens):
     """Opens all connections, prints "open", and holds them until standard input is closed."""
     watchers = []
     for start in range(0, WATCHER_COUNT, 50):
         watchers += await asyncio.gather(*(
-            watch(token, 1 + number % 3, f"127.0.1.{1 + number // 3 % SOURCE_COUNT}")
+            watch(tokens[number % len(tokens)], 1 + number % 3, f"127.0.1.{1 + number // 3 % SOURCE_COUNT}")
             for number in range(start, min(start + 50, WATCHER_COUNT))))
     print("open", flush=True)
     await asyncio.get_running_loop().run_in_executor(None, sys.stdin.read)
@@ -115,13 +117,24 @@ def delays(user, folder):
         return thread.submit(asyncio.run, measure()).result()
 
 
-def test_idle_watchers_cost_others_nothing(anna, bob, folder):
+@pytest.fixture
+def raised_watcher_limit():
+    """Lets a few accounts open all the watchers, which stand for those of many accounts."""
+    for node in "123":
+        cluster("restart", node, CAIRN_CLIENT_WATCHERS_MAX=str(WATCHER_COUNT))
+    yield
+    for node in "123":
+        cluster("restart", node)
+
+
+def test_idle_watchers_cost_others_nothing(anna, folder, raised_watcher_limit):
     if resource.getrlimit(resource.RLIMIT_NOFILE)[1] < WATCHER_COUNT + 100:
         pytest.skip("too few files may be open here")
+    tokens = [User(f"watcher-{number}").token for number in range(ACCOUNT_COUNT)]
     puts_per_second(anna, folder)
     alone = [puts_per_second(anna, folder), statistics.median(delays(anna, folder))]
     watchers = subprocess.Popen(
-        [sys.executable, __file__, bob.token], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        [sys.executable, __file__, *tokens], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
     assert watchers.stdout.readline() == "open\n"
     beside = [puts_per_second(anna, folder), statistics.median(delays(anna, folder))]
     assert watchers.communicate("")[0] == f"{WATCHER_COUNT}\n"  # none was disconnected
@@ -134,4 +147,4 @@ def test_idle_watchers_cost_others_nothing(anna, bob, folder):
 
 if __name__ == "__main__":
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
-    asyncio.run(idle(sys.argv[1]))
+    asyncio.run(idle(sys.argv[1:]))
