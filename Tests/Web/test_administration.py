@@ -91,9 +91,9 @@ def test_the_status_follows_a_node_that_fails_and_returns(open_page, anna, folde
 
 def test_charts_show_requests_latency_and_space(open_page):
     page = open_page("/drive/admin")
-    for title in "Requests per minute", "Latency", "Disk space":
+    for title in "Requests per minute", "Response time", "Disk space":
         chart = page.get_by_role("img", name=f"{title} since 1 hour ago")
         assert chart.locator(".chart-line-0").get_attribute("d").startswith("M")
     page.get_by_label("Period of the charts").select_option("day")
-    expect(page.get_by_role("img", name="Latency since 24 hours ago")).to_be_visible()
+    expect(page.get_by_role("img", name="Response time since 24 hours ago")).to_be_visible()
     assert Axe().run(page).response["violations"] == []

@@ -2,7 +2,7 @@
 
 import zipfile
 
-from conftest import drop, names, row
+from conftest import drop, names, row, url
 from playwright.sync_api import expect
 
 
@@ -99,11 +99,43 @@ def test_the_owner_sees_the_log_of_a_link_and_the_audit_trail(open_page, anna, f
     row(page, "logged.txt").click()
     page.keyboard.press("Alt+a")
     page.get_by_role("button", name="Anyone with the link: Viewer").click()
-    page.get_by_role("menuitem", name="Access log").click()
-    expect(page.get_by_text("A guest downloaded from “logged.txt”").first).to_be_visible()
+    page.get_by_role("menuitem", name="Download history").click()
+    expect(page.get_by_text("A guest downloaded from the link to “logged.txt”").first).to_be_visible()
     page = open_page("/drive/settings")
-    page.get_by_role("button", name="Show audit trail").click()
+    page.get_by_role("button", name="Show activity log").click()
     expect(page.get_by_text("created or changed a link to “logged.txt”")).to_be_visible()
+
+
+def test_only_a_link_that_accepts_uploads_gets_upload_limits(open_page, anna, folder):
+    inbox = anna.create_folder("Inbox", folder)
+    page = open_page(f"/drive/folder/{folder}", permissions=["clipboard-read", "clipboard-write"])
+    row(page, "Inbox").click()
+    page.get_by_role("searchbox").wait_for()
+    page.keyboard.press("Alt+a")
+    page.get_by_role("button", name="Link settings").click()
+    role = page.get_by_label("Anyone with the link")
+    expect(role).to_have_value("read")
+    expect(page.get_by_text("Upload limits")).to_be_hidden()
+    role.select_option("upload")
+    page.get_by_text("Upload limits").click()
+    page.get_by_label("Total size in GB").fill("0.5")
+    page.get_by_label("Number of files").fill("3")
+    page.get_by_role("button", name="Create and copy link").click()
+    expect(page.get_by_text("0 of 3 files uploaded")).to_be_visible()
+    [link] = anna.api("GET", f"shares?resource_id={inbox}")["items"]
+    assert (link["upload_limit"], link["upload_file_limit"]) == (500_000_000, 3)
+
+
+def test_own_results_show_their_folder_if_the_account_loads_last(open_page, anna, folder):
+    name = f"late{folder.split('-')[1]}.txt"
+    anna.put(folder, name, b"x")
+    page, held = open_page(service_workers="block"), []
+    page.goto("about:blank")
+    page.route("**/api/v1/me", lambda route: held.append(route))
+    page.goto(f"{url()}/drive/search?q={name}")
+    expect(row(page, name)).not_to_contain_text("Shared by")
+    held[0].continue_()
+    expect(row(page, name).locator(".path")).to_have_text(anna.api("GET", f"files/{folder}")["name"])
 
 
 def test_an_editor_can_change_a_shared_folder_until_access_is_removed(open_page, anna, bob, folder):

@@ -130,6 +130,8 @@ async function start() {
     show(initialPlace, initialListing);
     try {
         update({ user: await initialUser });
+        // A list that came before the account couldn't tell whose items it shows.
+        if (state.listing?.items[0]?.path) state.listing.onchange();
     } catch (error) {
         if (error.status === 401) return; // startup continues after the login
         // The page has opened without an account, so it reloads when the server is reachable again.

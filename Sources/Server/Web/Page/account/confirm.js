@@ -1,5 +1,6 @@
 // Changes to credentials need a recent login. An older session confirms them with its password.
 import { field, form, openDialog } from "../base/dialogs.js";
+import { h } from "../base/dom.js";
 
 export function codeField() {
     return field("Two-factor or recovery code", {
@@ -21,6 +22,7 @@ export async function sendConfirmed(api, method, path, body = {}) {
     const { has_two_factor: needsCode } = await api("GET", "me");
     return new Promise((resolve, reject) => {
         const fields = [
+            h("p", {}, "You logged in a while ago, so this change needs your password."),
             field("Your password", {
                 name: "current_password",
                 type: "password",

@@ -200,13 +200,13 @@ customElements.define(
         }
 
         #auditSection() {
-            const onclick = () => openAuditLog("Audit trail", "audit", this.host.api);
+            const onclick = () => openAuditLog("Activity log", "audit", this.host.api);
             return h(
                 "section",
                 {},
-                h("h2", {}, "Audit trail"),
+                h("h2", {}, "Activity log"),
                 h("p.hint", {}, "See who has shared or permanently deleted your files, and when."),
-                h("button.command.outlined", { type: "button", onclick }, "Show audit trail"),
+                h("button.command.outlined", { type: "button", onclick }, "Show activity log"),
             );
         }
 

@@ -2,9 +2,14 @@
 import { h, replaceKeepingFocus } from "../base/dom.js";
 import { sizeText, timeText } from "../base/format.js";
 
-export function unfinishedUploadsSection({ api, showError }) {
+export function unfinishedUploadsSection({ api, user, showError }) {
     const list = h("ul.panel-list", {});
-    const section = h("section", {}, h("h2", {}, "Unfinished uploads"), list);
+    const hint = h(
+        "p.hint",
+        {},
+        "These use your storage until they finish, expire or are cancelled.",
+    );
+    const section = h("section", {}, h("h2", {}, "Unfinished uploads"), hint, list);
     const cancel = async (upload) => {
         try {
             await api("DELETE", `uploads/${upload.upload_id}`);
@@ -16,8 +21,8 @@ export function unfinishedUploadsSection({ api, showError }) {
     const row = (upload) => {
         const name = upload.name ?? "Unnamed file";
         const notes = [
-            `${sizeText(upload.reserved)} reserved`,
-            upload.user_name && `by ${upload.user_name}`,
+            sizeText(upload.reserved),
+            upload.user_name && upload.user_id !== user?.user_id && `by ${upload.user_name}`,
             `expires ${timeText(upload.expires_at)}`,
         ];
         return h(

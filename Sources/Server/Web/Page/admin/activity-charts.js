@@ -16,12 +16,12 @@ const chartKinds = [
     {
         title: "Requests per minute",
         format: (count) => count.toLocaleString("en"),
-        lines: [["All", "requests"], ["Throttled", "throttled"], ["Failed", "failed"]],
+        lines: [["All", "requests"], ["Over the limit", "throttled"], ["Failed", "failed"]],
     },
     {
-        title: "Latency",
+        title: "Response time",
         format: (microseconds) => `${Number((microseconds / 1000).toPrecision(2))} ms`,
-        lines: [["Median", "latency_p50_us"], ["99th percentile", "latency_p99_us"]],
+        lines: [["Typical", "latency_p50_us"], ["Slowest 1%", "latency_p99_us"]],
     },
     {
         title: "Disk space",
@@ -51,14 +51,16 @@ export function activityCharts(api) {
         try {
             const { node, samples } = await api("GET", `admin/history?period=${period}`);
             if (period !== picker.value) return; // a newer request is running
-            note.textContent = `Node ${node}, which serves this page, since its last start.`;
+            note.textContent =
+                `Measured on the server that shows this page (node ${node}) since it started.`;
             charts.replaceChildren(
                 ...chartKinds.map((kind) => chart(kind, samples, chartPeriods[period])),
             );
             element.hidden = false;
         } catch (error) {
+            if (error.status === 403) return element.remove(); // the status section shows this error
             note.textContent = errorMessage(error);
-            element.hidden = error.status === 403; // the status section shows this error
+            element.hidden = false;
         }
     }
     return { element, refresh };

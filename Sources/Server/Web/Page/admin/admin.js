@@ -211,6 +211,7 @@ customElements.define(
                 "section",
                 {},
                 h("h2", {}, "Groups and domains"),
+                h("p.hint", {}, "Share with a whole team, or with all users of an email domain."),
                 table("Groups and domains", ["Share as", "Members", "Action"], [
                     ...groupRows,
                     ...domainRows,
@@ -257,7 +258,7 @@ customElements.define(
         #editUser(user, groups) {
             const memberships = new Set(user.group_ids);
             const fields = [
-                field("Quota in GB (leave empty for the default)", {
+                field("Storage limit in GB (leave empty for the default)", {
                     name: "gigabytes",
                     inputmode: "decimal",
                     value: user.quota === null ? "" : user.quota / 1e9,
@@ -280,7 +281,7 @@ customElements.define(
                             ? Math.round(values.gigabytes * 1e9)
                             : null;
                         if (!(quota >= 0)) {
-                            throw { message: "Enter the quota as a number, such as 2.5." };
+                            throw { message: "Enter the limit as a number, such as 2.5." };
                         }
                         const status = values.isActive ? "active" : "disabled";
                         // Send the fields that can fail validation first.

@@ -7,10 +7,14 @@ import { table } from "./table.js";
 const levelIcons = { ok: "check", unknown: "clock", warning: "warning", error: "warning" };
 const groupNames = { control: "accounts and settings", map: "key-value store" };
 const listedGroupCountMax = 4;
+const leaderColumn = 3;
 
 // `status` is the response of `GET admin/status`.
 export function renderClusterStatus(status) {
     const { level, title, text } = overallHealth(status);
+    // A single node leads everything, so it needs no column for that.
+    const hasLeaders = status.nodes.length > 1;
+    const columns = (cells) => hasLeaders ? cells : cells.toSpliced(leaderColumn, 1);
     return [
         h(
             `div.status-banner.level-${level}`,
@@ -21,15 +25,21 @@ export function renderClusterStatus(status) {
         h(
             "div.cards",
             {},
-            card("Replica health", replicaHealth(status)),
+            card("Copies of files", replicaHealth(status)),
             card("Repair", repairProgress(status)),
             card("Disk usage", diskUsage(status.nodes)),
         ),
         h("h2", {}, "Nodes"),
+        h(
+            "p.hint",
+            {},
+            "A node is a server that runs Cairn.",
+            hasLeaders && " A leader coordinates changes. If it fails, the others elect a new one.",
+        ),
         table(
             "Nodes",
-            ["Node", "Status", "Disk usage", "Leader for", "Problems"],
-            status.nodes.map(nodeRow),
+            columns(["Node", "Status", "Disk usage", "Leader for", "Problems"]),
+            status.nodes.map(nodeRow).map(columns),
         ),
     ];
 }
@@ -57,7 +67,7 @@ function diskUsage(nodes) {
         title: `${sizeText(used)} of ${sizeText(capacity)}`,
         text: reporting.length < nodes.length
             ? `On ${reporting.length} of ${nodes.length} nodes`
-            : "On all nodes, including replicas. Files up to 16 KB aren't counted.",
+            : "Includes all copies. Files up to 16 kB aren't counted.",
         fraction,
     };
 }

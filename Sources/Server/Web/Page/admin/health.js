@@ -31,6 +31,9 @@ function faultToleranceText(status) {
     const nodes = nodesInService(status);
     if (mayFail < 0) return "Some files are unavailable until more nodes are back.";
     if (mayFail > 0) return `The cluster tolerates the failure of ${countText(mayFail, "node")}.`;
+    if (nodes.length === 1) {
+        return "Cairn runs on a single server, so keep a backup. Three servers can survive losing one.";
+    }
     return nodes.every((node) => node.reachable)
         ? "The cluster can't tolerate a node failure. That takes at least three nodes."
         : "The cluster can't tolerate another node failure. Bring the unreachable nodes back.";
@@ -87,6 +90,8 @@ export function repairProgress({ storage, nodes }) {
     return {
         level: storage.state === "healthy" ? "ok" : "unknown",
         title: "Idle",
-        text: "No repair is running.",
+        text: nodesInService({ nodes }).length === 1
+            ? "A single server has no other copy to repair from."
+            : "Lost or damaged copies are replaced automatically.",
     };
 }

@@ -33,7 +33,7 @@ function indicators(item) {
         h(
             "span.indicator",
             { title: "Symbolic link" },
-            icon("link"),
+            icon("shortcut"),
             h("span.visually-hidden", {}, "symbolic link"),
         ),
         item.type === "folder" && h("span.visually-hidden", {}, "folder"),
@@ -88,7 +88,7 @@ function subtitle(item) {
     }
     if (item.isInOwnersTrash) return h("span.path", {}, `Owned by ${item.owner_name}`);
     if (item.shared_by) return h("span.path.shared-with", {}, `Shared by ${item.shared_by}`);
-    if (!item.path) return null;
+    if (!item.path || !state.user) return null;
     const folders = item.path.split("/").slice(1, -1);
     if (item.owner_id === state.user?.user_id) {
         return h("span.path", {}, folders.join(" / ") || "Files");

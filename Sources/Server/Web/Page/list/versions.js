@@ -77,11 +77,15 @@ function versionRow(item, version, reload) {
     return h(
         "li",
         {},
-        h("span", { title: time }, timeText(version.modified_at)),
-        h("span.hint", {}, notes.filter(Boolean).join(", ")),
-        !state.access && (isOwner || !version.keep_forever) && keepButton,
+        h(
+            "div",
+            {},
+            h("p", { title: time }, timeText(version.modified_at)),
+            h("p.hint", {}, notes.filter(Boolean).join(", ")),
+        ),
         !isCurrent && iconButton("undo", `Restore version from ${time}`, restore),
         !isCurrent && isOwner && iconButton("trash", `Delete version from ${time}`, remove),
+        !state.access && (isOwner || !version.keep_forever) && keepButton,
         h("a.icon-button", {
             href: downloadURL(item, version.version_id),
             download: item.name,

@@ -97,9 +97,11 @@ export function showAccount() {
     storageMeter.replaceChildren(
         h("progress", { max: 1, value: fraction, "aria-label": "Storage used" }),
         h("p", {
-            title: `${sizeText(quota.used)} of files, ${sizeText(quota.metadata)} of metadata`,
+            title: `${sizeText(quota.used)} of files, ${
+                sizeText(quota.metadata)
+            } of names, comments and other details`,
         }, `${sizeText(used)} of ${sizeText(quota.total)} used`),
-        ...quota.reserved ? [h("p", {}, `${sizeText(quota.reserved)} reserved by uploads`)] : [],
+        ...quota.reserved ? [h("p", {}, `${sizeText(quota.reserved)} in unfinished uploads`)] : [],
     );
 }
 

@@ -9,11 +9,11 @@ function eventText(event) {
     const item = `“${event.resource_name}”`;
     const role = roleNames[event.permission];
     const action = {
-        shared: `gave ${event.recipient} the role “${role}” on ${item}`,
-        unshared: `removed the share of ${item} with ${event.recipient}`,
+        shared: `shared ${item} with ${event.recipient} (${role})`,
+        unshared: `stopped sharing ${item} with ${event.recipient}`,
         link_saved: `created or changed a link to ${item} (${role})`,
         link_removed: `deleted a link to ${item}`,
-        link_downloaded: `downloaded from ${item}`,
+        link_downloaded: `downloaded from the link to ${item}`,
         deleted: `permanently deleted ${item}`,
         version_deleted: `deleted version ${event.version} of ${item}`,
         device_added: "linked a device",

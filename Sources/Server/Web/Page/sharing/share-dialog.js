@@ -12,7 +12,7 @@ import { showError, showToast } from "../base/toasts.js";
 import { hasRoute } from "../api/routes.js";
 import { api } from "../api/client.js";
 import { loadPreference, savePreference, state } from "../base/state.js";
-import { uploadLimitFields, uploadLimits, uploadNotes } from "./upload-limits.js";
+import { showUploadLimits, uploadLimitFields, uploadLimits, uploadNotes } from "./upload-limits.js";
 
 const assignablePermissions = ["write", "comment", "read"];
 const expiryOptions = { "Never": 0, "In 1 day": 1, "In 7 days": 7, "In 30 days": 30 };
@@ -146,7 +146,7 @@ function openLinkSettings(item, oncreated) {
                     h("span", {}, "Anyone with the link"),
                     h(
                         "select",
-                        { name: "permission" },
+                        { name: "permission", onchange: ({ target }) => showUploadLimits(target) },
                         [
                             ...assignablePermissions.toReversed(),
                             ...(item.type === "folder" ? ["upload"] : []),
@@ -347,8 +347,8 @@ function shareRow(share, item, isOwnDrive, onchanged) {
         { title: "Copy link", icon: "link", run: () => copyKnownLink(share) },
         isLink && isOwnDrive && hasRoute("GET shares/{}/log") &&
         {
-            title: "Access log",
-            run: () => openAuditLog("Access log", `shares/${share.share_id}/log`, api),
+            title: "Download history",
+            run: () => openAuditLog("Download history", `shares/${share.share_id}/log`, api),
         },
         isLink &&
         {

@@ -6,7 +6,7 @@ import { countText, sizeText } from "../base/format.js";
 export function uploadLimitFields() {
     return h(
         "details",
-        {},
+        { hidden: true },
         h("summary", {}, "Upload limits"),
         field("Total size in GB (optional)", {
             name: "gigabytes",
@@ -21,6 +21,14 @@ export function uploadLimitFields() {
             "By default, a link accepts 10,000 files and half your storage, up to 10 GB.",
         ),
     );
+}
+
+// Only a link that accepts uploads has upload limits. Call this when the form's role has changed.
+export function showUploadLimits({ form, value: permission }) {
+    const section = form.querySelector("details");
+    if (!section) return;
+    section.hidden = !["write", "upload"].includes(permission);
+    for (const input of section.querySelectorAll("input")) input.disabled = section.hidden;
 }
 
 // Converts the values of these fields to those of the API.
