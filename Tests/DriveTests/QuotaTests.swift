@@ -39,6 +39,22 @@ import Testing
         #expect(try shard.row()?.byteCountUsed == 100)
     }
 
+    @Test func `versions that expire on both sides of a kept one pass their charge on`() throws {
+        var limits = Limits()
+        (limits.comparedVersionCount, limits.versionAgeMax) = (1, 100 * Shard.second)
+        var shard = try Shard(limits: limits)
+        let file = try #require(try shard.done(ContentTests.make("a", Self.chunks(1))).item)
+        for (base, chunk) in zip(UInt64(1)..., [2, 3, 3] as [UInt8]) {
+            _ = try shard.done(ContentTests.save(file, base: base, Self.chunks(chunk)))
+        }
+        _ = try shard.done(.keepVersion(KeepVersion(item: .item(file), version: 2, isKept: true)))
+        shard.time += 101 * Shard.second
+        try shard.sweep()
+        #expect(try shard.versions(of: file).map(\.number) == [4, 2])
+        #expect(try shard.row()?.byteCountUsed == 200)
+        #expect(try shard.problems() == [])
+    }
+
     @Test func `a full drive saves known content, refuses new content, and deletes`() throws {
         var shard = try Shard()
         let chunks = ContentTests.chunk(1, byteCount: 50_000)

@@ -80,6 +80,20 @@ import World
         _ = try #require(call.result).get()
     }
 
+    @Test func `another account can't hide its changes behind the reader's device`() throws {
+        let team = try share("team", of: anna)
+        let device = try node.run { [bob] in
+            try await $0.registerDevice("phone", kind: "mobile", system: nil, for: bob)
+        }
+        let request = ChangesRequest(from: .cursor(try changes(.now).cursor), device: device)
+        var (phone, impostor) = (bob, anna)
+        (phone.device, impostor.device) = (device, device)
+        try folder("mine", of: phone)
+        try folder("plans", in: team, of: impostor)
+        let page = try node.run { [bob] in try await $0.changes(request, for: bob) }
+        #expect(page.changes.map(\.path) == ["/team/plans"])
+    }
+
     @Test func `an expired share is reported as deleted`() throws {
         let team = try share(
             "team", of: anna, expires: WallTime(stored: node.now.stored + 10_000_000_000))

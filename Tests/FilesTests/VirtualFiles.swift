@@ -27,6 +27,9 @@ final class VirtualFiles: @unchecked Sendable {
     let simulator = Simulator(seed: 1)
     private let machine: VirtualWorld.Machine
     private var parts: (files: Files, groups: LocalClient, lane: any Lane)?
+    /// The use cases as they are after the cluster was restored from a backup.
+    private(set) var restored: Files?
+    private(set) var authenticator: Authenticator?
     private var tasks: ClusterBackgroundTasks?
 
     init() throws {
@@ -67,16 +70,22 @@ final class VirtualFiles: @unchecked Sendable {
         tasks = host.assumeIsolated { ClusterBackgroundTasks.begin(on: $0, slots: slots) }
         let lane = process.makeLane("gateway", mayBlock: false)
         let blocking = process.makeLane("hashing", mayBlock: true)
+        var options = Authenticator.Options()
+        options.hashCost = .negligible
         let authenticator = Authenticator(
             groups, Admission(on: process.makeLane("admission", mayBlock: false)),
-            clock: world.clock, random: world.random, on: blocking, Authenticator.Options())
+            clock: world.clock, random: world.random, on: blocking, options)
         let storage = StorageClient(
             1, local: nil, on: lane, over: world.messages, byteCountMax: 1 << 20,
             peerName: { _ in nil })
-        let files = Files(
-            groups, storage, ChunkHasher(on: [blocking]), authenticator, notifier,
-            clock: world.clock, epoch: 1)
-        parts = (files, groups, lane)
+        func files(epoch: UInt64) -> Files {
+            Files(
+                groups, storage, ChunkHasher(on: [blocking]), authenticator, notifier,
+                clock: world.clock, epoch: epoch)
+        }
+        parts = (files(epoch: 1), groups, lane)
+        restored = files(epoch: 2)
+        self.authenticator = authenticator
     }
 
     var now: WallTime { parts?.lane.clock.wallTime() ?? WallTime(stored: 0) }
@@ -97,6 +106,20 @@ final class VirtualFiles: @unchecked Sendable {
         return Caller(
             account: AccountID(rawValue: user.account.account), name: name,
             drive: DriveID(rawValue: user.drive), quota: 1 << 30)
+    }
+
+    func command(_ body: ControlCommandBody) throws {
+        let (_, groups, lane) = try #require(parts)
+        let answer = try run { _ in
+            try await groups.command(control: body, by: 0, until: lane.clock.now() + .seconds(5))
+        }
+        try #require(answer.refused == nil)
+    }
+
+    /// The code of the error, or nil if the call succeeds.
+    func refusal<Value>(_ body: @escaping @Sendable (Files) async throws -> Value) -> String? {
+        do { try run(body) } catch { return ServiceError(error)?.code ?? "\(error)" }
+        return nil
     }
 
     func begin<Value>(_ body: @escaping @Sendable (Files) async throws -> Value) throws -> Call<

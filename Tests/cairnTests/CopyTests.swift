@@ -1,8 +1,9 @@
 import APIModel
 import Client
 import Crypto
-import Glibc
+import Foundation  // Threads and sleeping.
 import JSON
+import Synchronization
 import TestSupport
 import Testing
 
@@ -21,6 +22,7 @@ import Testing
             try checkSmallTransfers(users)
             try checkLargeTransfers(users)
             try checkManyChunks(users)
+            try checkSavesDuringCopy(users)
             #expect(server.stop() == 0)
         }
     }
@@ -160,25 +162,10 @@ import Testing
         let (anna, bob) = (try users.anna.client(), try users.bob.client())
         for user in [users.anna, users.bob] { try users.setQuota(of: user, 10_000_000_000) }
         let folder = try anna.makeFolders(at: "team/disks").id
-        let (chunk, count) = ([UInt8](repeating: 3, count: 1 << 16), 9_000)
-        let hash = unsafe SHA256.digest(of: chunk.span.bytes).hex
-        func post(_ path: String, _ members: [(String, JSONValue.Content)]) throws -> JSONValue {
-            try APIClient.value(
-                of: anna.send("POST", path, .bytes(Array(object(members).text.utf8))))
-        }
-        let begun = try post(
-            "files/upload/init",
-            [
-                ("name", .string("disk")), ("parent_folder_id", .string(folder)),
-                ("size", number(count << 16)),
-                ("chunk_hashes", array(Array(repeating: hash.json, count: count))),
-                ("chunk_sizes", array(Array(repeating: chunk.count.json, count: count))),
-            ])
-        let upload = try #require(begun["upload_id"]?.string)
-        _ = try anna.send("PUT", "files/upload/\(upload)/chunks/\(hash)", .bytes(chunk))
-        let file = try post("files/upload/complete", [("upload_id", .string(upload))])["id"]?.string
+        let count = 9_000
+        let file = try anna.putDisk(of: 3, chunkCount: count, in: folder)
         for _ in 0..<2 {
-            try anna.call(API.CopyItem { ($0.item, $0.parent) = (file ?? "", folder) })
+            try anna.call(API.CopyItem { ($0.item, $0.parent) = (file, folder) })
         }
 
         let used = try bob.usage("used")
@@ -188,6 +175,36 @@ import Testing
         #expect(try bob.usage("used") == used + 3 * (count << 16))
         let path = "files/\(try bob.item(at: "disks/disk").id)/download"
         #expect(try bob.send("GET", path, .none, ["Range: bytes=-3"]).body == [3, 3, 3])
+    }
+
+    /// A copy has the pages of one version, although its source alternates between two.
+    private func checkSavesDuringCopy(_ users: Users) throws {
+        let (anna, bob) = (try users.anna.client(), try users.bob.client())
+        let folder = try anna.item(at: "team/disks").id
+        let file = try anna.putDisk(of: 4, chunkCount: 9_000, in: folder)
+        let isCopied = Atomic(false)
+        let stopped = DispatchSemaphore(value: 0)
+        let saved = Mutex<Result<Void, any Error>>(.success(()))
+        Thread.detachNewThread { [user = users.anna] in
+            let result = Result {
+                let client = try user.client()
+                for previous in 1...200 where !isCopied.load(ordering: .relaxed) {
+                    try client.call(
+                        API.RestoreVersion { ($0.file, $0.version) = (file, "\(previous)") })
+                }
+            }
+            saved.withLock { $0 = result }
+            stopped.signal()
+        }
+        let copy = Result { try bob.complete(API.CopyItem { $0.item = file }) { _ in } }
+        isCopied.store(true, ordering: .relaxed)
+        stopped.wait()
+        try saved.withLock { $0 }.get()
+        let path = "files/\(try #require(try copy.get()).id)/download"
+        let samples = try (0..<9).map { page in
+            try bob.send("GET", path, .none, ["Range: bytes=\(page << 26)-\(page << 26)"]).body
+        }
+        #expect(Set(samples) == [[3]] || Set(samples) == [[4]], "\(samples)")
     }
 
     private func move(_ item: String, to folder: String) -> API.UpdateItem {
@@ -204,6 +221,27 @@ extension APIClient {
     fileprivate func put(_ name: String, _ bytes: [UInt8], in folder: String) throws -> String {
         let response = try send("PUT", "folders/\(folder)/files/\(name)", .bytes(bytes))
         return try #require(try Self.value(of: response)["id"]?.string)
+    }
+
+    /// Saves the file `disk`, which repeats one byte in chunks of 64 KiB.
+    fileprivate func putDisk(of byte: UInt8, chunkCount: Int, in folder: String) throws -> String {
+        let chunk = [UInt8](repeating: byte, count: 1 << 16)
+        let hash = unsafe SHA256.digest(of: chunk.span.bytes).hex
+        func post(_ path: String, _ members: [(String, JSONValue.Content)]) throws -> JSONValue {
+            try Self.value(of: send("POST", path, .bytes(Array(object(members).text.utf8))))
+        }
+        let begun = try post(
+            "files/upload/init",
+            [
+                ("name", .string("disk")), ("parent_folder_id", .string(folder)),
+                ("size", number(chunkCount << 16)),
+                ("chunk_hashes", array(Array(repeating: hash.json, count: chunkCount))),
+                ("chunk_sizes", array(Array(repeating: chunk.count.json, count: chunkCount))),
+            ])
+        let upload = try #require(begun["upload_id"]?.string)
+        _ = try send("PUT", "files/upload/\(upload)/chunks/\(hash)", .bytes(chunk))
+        let file = try post("files/upload/complete", [("upload_id", .string(upload))])
+        return try #require(file["id"]?.string)
     }
 
     fileprivate func share(_ item: String, _ permission: String) throws {

@@ -284,6 +284,13 @@ import Testing
         try send(last)
         var response = try client.send(complete)
         #expect(response.status == 202)
+        // With this cursor, another upload would skip the check of its pages.
+        let other = try client.call(start("other", [(hash(last), last.count)])).id
+        try client.call(
+            API.UploadChunk { ($0.upload, $0.hash) = (other, hash(last)) }, body: .bytes(last))
+        let cursor = try APIClient.value(of: response)["cursor"]?.string
+        let skipping = API.CompleteUpload { ($0.upload, $0.cursor) = (other, cursor) }
+        #expect(try refusal { try client.call(skipping) } == "400 cursor_invalid")
         for _ in 0..<5 where response.status == 202 {
             complete.cursor = try APIClient.value(of: response)["cursor"]?.string
             response = try client.send(complete)

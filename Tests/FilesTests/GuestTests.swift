@@ -1,0 +1,80 @@
+import Files
+import Identity
+import Schema
+import Testing
+import VirtualWorld
+
+/// The limits on those who come through a link.
+@Suite struct GuestTests {
+    private let node: VirtualFiles
+    private let authenticator: Authenticator
+    private let anna: Caller
+
+    init() throws {
+        node = try VirtualFiles()
+        authenticator = try #require(node.authenticator)
+        _ = try node.addUser("root")
+        anna = try node.addUser("anna")
+    }
+
+    private func link(_ settings: ShareSettings = ShareSettings()) throws -> (ItemID, code: String)
+    {
+        try node.run { [anna] in
+            let folder = try await $0.createFolder("team", in: .root(of: anna.drive), for: anna).id
+            return (folder, try await $0.createLink(to: folder, settings, for: anna).code)
+        }
+    }
+
+    private func admit(_ code: String, token: String? = nil) throws -> Caller {
+        try node.run { [authenticator] _ in
+            var credentials = Credentials(from: "192.0.2.1")
+            (credentials.link, credentials.token) = ((code, nil), token)
+            return try await authenticator.admit(
+                credentials, needing: Requirement([.link, .session], writes: false))
+        }
+    }
+
+    @Test func `a link ends when the account of its creator is disabled`() throws {
+        let code = try link().code
+        _ = try admit(code)
+        try node.command(
+            .setAccountStatus(SetAccountStatus(account: anna.account.rawValue, status: .disabled)))
+        node.simulator.run(for: .seconds(2))
+        #expect(throws: Authenticator.noLink) { try admit(code) }
+    }
+
+    @Test func `guesses at a link's password are limited across all networks`() throws {
+        let code = try link(ShareSettings(password: "open sesame")).code
+        let refusals = (1...110).map { number in
+            node.refusal { [authenticator] _ in
+                try await authenticator.openLink(
+                    code, password: "guess", for: Caller(guestFrom: "10.\(number).0.1"))
+            }
+        }
+        #expect(refusals.prefix(100).allSatisfy { $0 == "wrong_password" })
+        #expect(refusals.suffix(10).contains("too_many_attempts"))
+    }
+
+    @Test func `logging in doesn't let a guest copy past the download limit`() throws {
+        let (folder, code) = try link(ShareSettings(downloadLimit: 1))
+        _ = try node.addUser("bob")
+        let session = try node.run { [authenticator] _ in
+            try await authenticator.logIn(
+                LoginRequest(name: "bob", password: "bob"), for: Caller(guestFrom: "192.0.2.1"))
+        }
+        let bob = try admit(code, token: session.token)
+        #expect(
+            node.refusal { try await $0.copy(folder, to: .root(of: bob.drive), for: bob) }
+                == "forbidden")
+    }
+
+    @Test func `a body counts towards the memory for as long as it is kept`() throws {
+        let (guest, memory) = (try admit(link().code), authenticator.admission.memory)
+        let held = try node.run {
+            let source = InMemoryByteSource([UInt8](repeating: 1, count: 100_000))
+            let body = try await $0.read(bodyOf: nil, atMost: 1 << 20, from: source, for: guest)
+            return withExtendedLifetime(body) { memory.usage.held }
+        }
+        #expect(held >= 100_000 && memory.usage.held == 0)
+    }
+}
