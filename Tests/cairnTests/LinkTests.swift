@@ -85,7 +85,10 @@ import World
                     + (client === fixture.guest ? ["Cairn-Link: \(code)"] : [])
             ).status
         }
-        #expect(try plant("guest", "/etc", by: fixture.guest) == 403)
+        let refusal = #expect(throws: APIClient.Refused.self) {
+            try plant("guest", "/etc", by: fixture.guest)
+        }
+        #expect(refusal?.status == 403)
         let begin = """
             {"name":"x","size":1,"parent_folder_id":"\(id)","mime_type":"inode/symlink",
             "chunk_hashes":["\(String(repeating: "ab", count: 32))"]}
