@@ -6,12 +6,13 @@ struct PartitionQuotas {
     let zoneCount: Int
     /// The number of replicas of one partition that a zone may hold.
     let copyCountPerZone: Int
-    /// Each member's share before rounding.
+    /// The number of partition replicas that each member should hold, before rounding.
     let ideal: [Double]
     /// Each member's share in whole partitions. They add up to all replicas of all partitions.
     let quotas: [Int]
 
-    /// `loads` are the members' current loads. Where rounding leaves a choice, it avoids moves.
+    /// `loads` has the number of partition replicas that each member holds now. Where rounding
+    /// leaves a choice, the quotas avoid moving replicas.
     init(of members: [PlacementMember], holding loads: [Int]) {
         var numbers: [String: Int] = [:]
         var zoneCount = 0

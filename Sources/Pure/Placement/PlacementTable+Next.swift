@@ -78,7 +78,8 @@ private struct PlacementTableBuilder {
         partition * Self.width..<partition * Self.width + copyCount
     }
 
-    /// Whether the slot is empty, or its member holds more than its quota.
+    /// Whether a partition replica needs a new owner: it has none, or its owner holds more than its
+    /// quota.
     private func hasToMove(_ slot: Int) -> Bool {
         let place = places[slot]
         return place == Self.noOwner || loads[Int(place)] > shares.quotas[Int(place)]
@@ -98,7 +99,7 @@ private struct PlacementTableBuilder {
         }
     }
 
-    /// Counts the replicas of the slot's partition in a zone, excluding the slot itself.
+    /// Counts a partition's replicas in a zone, excluding the replica at `slot`.
     private func count(inZone zone: Int, besides slot: Int) -> Int {
         var count = 0
         for other in slots(of: slot / Self.width) where other != slot {
@@ -141,14 +142,14 @@ private struct PlacementTableBuilder {
         }
     }
 
-    /// Finds the shortest chain of moves: each member takes a slot and passes another one on. The
-    /// chain ends at a member that lacks a partition.
+    /// Places a partition replica through the shortest chain of moves: each member takes one
+    /// replica and passes another one on. The chain ends at a member that is below its quota.
     private mutating func moveOverOthers(_ slot: Int) {
         var held = [[Int]](repeating: [], count: loads.count)
         for (slot, place) in places.enumerated() where place != Self.noOwner {
             held[Int(place)].append(slot)
         }
-        // The slot that each member would take.
+        // The partition replica that each member would take in the chain of moves.
         var taken = [Int?](repeating: nil, count: loads.count)
         var reached: [Int] = []
         func reach(from slot: Int, _ reached: inout [Int], _ taken: inout [Int?]) -> Int? {

@@ -56,7 +56,8 @@ extension GroupClient {
             if pending.delayCount > 0 { return delay(caller, failure) }
             requests[caller]?.delayCount = 1
         case .none:
-            // This refusal is the command's outcome, so no earlier attempt was carried out.
+            // The refusal says that an operator has skipped the command's log entry, so no earlier
+            // attempt had an effect.
             if failure.reason == .skipped { requests[caller]?.mayBeDone = false }
             if failure.reason == .sessionExpired, pending.command.number > 0 {
                 groups[pending.group]?.sessions.removeAll { $0.name == pending.command.session }

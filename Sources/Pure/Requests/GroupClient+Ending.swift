@@ -33,7 +33,8 @@ extension GroupClient {
         effects.answers.append(.init(answer, to: caller))
     }
 
-    /// Remembers a command whose outcome is unknown. Rule 7: it can be resubmitted under its id.
+    /// Remembers a command whose outcome is unknown. Rule 7: it can be resubmitted under its
+    /// idempotency ID.
     private mutating func remember(
         _ id: UInt128, _ pending: PendingRequest, _ answer: ClientAnswerBody
     ) {

@@ -44,7 +44,8 @@ extension GroupClient {
                 + "little later", retryAfter: .milliseconds(100))
     }
 
-    /// Resumes an earlier command that has the same id, so that it is applied once (rule 7).
+    /// Resumes an earlier command that has the same idempotency ID, so that it is applied once
+    /// (rule 7).
     private mutating func resume(
         _ id: UInt128, _ pending: inout PendingRequest, into effects: inout Effects
     ) {

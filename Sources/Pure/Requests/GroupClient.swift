@@ -140,7 +140,8 @@ package struct GroupClient: Sendable {
     let settings: Settings
     package internal(set) var slots: SlotMap
     var now = Duration.zero
-    /// Pending requests by the caller's number. The client's own requests count from `ownFirst`.
+    /// Pending requests, by the number that the caller gave them. Requests that the client makes
+    /// itself are numbered from `ownFirst`.
     var requests: [UInt64: PendingRequest] = [:]
     var byteCount = 0
     var groups: [UInt64: GroupQueue] = [:]
@@ -150,9 +151,9 @@ package struct GroupClient: Sendable {
     var isReadingSlots = false
     /// The random state for the jitter of the next delay.
     var seed: UInt64
-    /// Commands with an id that are under way, or whose outcome is unknown.
+    /// Commands with an idempotency ID that are under way, or whose outcome is unknown.
     var commands: [UInt128: IdempotentCommand] = [:]
-    /// The ids in `commands` whose outcome is unknown, oldest first.
+    /// The idempotency IDs of the commands whose outcome is unknown, oldest first.
     var unsettled: [UInt128] = []
 
     /// The failure that shut the client down.

@@ -74,14 +74,16 @@ struct GroupQueue: Sendable {
     }
 
     var node = 0
-    /// The number of nodes that were abandoned since the group last answered.
+    /// The number of times that the client has switched to another node since the group last
+    /// answered.
     var leftCount = 0
     var backoff: Backoff?
     var sessions: [CommandSession] = []
     var openingCount = 0
-    /// Waiting commands that have no number yet.
+    /// Waiting commands that have no sequence number yet.
     var unnumbered = CallerIDQueue()
-    /// All other requests that wait for the group.
+    /// Requests that are ready to be sent to the group: all except commands without a sequence
+    /// number.
     var ready = CallerIDQueue()
     var requestCount = 0
     var byteCount = 0

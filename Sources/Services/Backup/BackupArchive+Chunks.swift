@@ -5,7 +5,7 @@ internal import Replication
 package import Schema
 
 // File contents in backups. A backup needs every chunk that its states or its logs refer to. That
-// covers all files at any moment between the backup's earliest time and its cut.
+// covers all files at any moment between the backup's earliest time and its latest time.
 extension BackupArchive {
     /// All chunks that a backup needs, whether or not they are in the store.
     package func chunks(of manifest: BackupManifest) throws(BackupError) -> Set<Digest> {

@@ -14,7 +14,8 @@ extension BackupArchive {
         guard isLogOnly else {
             var previous: [UInt64: [BackupBlock]] = [:]
             for group in last?.groups ?? [] {
-                // If a list is damaged, the group's blocks are fetched again.
+                // If the previous backup's list of a group's blocks is damaged, all of the group's
+                // blocks are fetched again.
                 previous[group.group] = try? blocks(of: group)
             }
             return BackupRun(

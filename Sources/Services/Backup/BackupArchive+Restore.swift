@@ -50,11 +50,11 @@ extension BackupArchive {
 }
 
 extension BackupManifest {
-    /// The earliest time that can be restored. Any later time up to the backup's cut can be
-    /// restored too.
+    /// The earliest time that can be restored. Any later time up to the backup's own point in time
+    /// can be restored too.
     package var earliest: UInt64 { groups.map(\.state.time).max() ?? time }
 
-    /// The total size of the states, lists and logs that the manifest names.
+    /// The total size of the states, block lists and logs that the manifest names.
     package var byteCount: UInt64 {
         groups.reduce(0) { sum, group in
             (group.lists + group.logs).reduce(sum + group.stateByteCount) { $0 + $1.byteCount }

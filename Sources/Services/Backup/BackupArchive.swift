@@ -109,9 +109,9 @@ package struct BackupArchive: Sendable {
         guard isRemoved else { throw .noBackup(name) }
     }
 
-    /// Keeps the newest `stateCount` states. Of the backups that continue a state, it keeps the
-    /// first and the last one, whose log covers all moments between. Returns the names of the
-    /// removed backups.
+    /// Prunes old backups, keeping the newest `stateCount` full backups. Of each full backup and
+    /// the log-only backups that continue it, the first and the last are kept; the last one's log
+    /// covers all moments between. Returns the names of the removed backups.
     package func keep(_ stateCount: Int) throws(BackupError) -> [String] {
         var chains: [[Entry]] = []
         for entry in try list().backups {

@@ -84,12 +84,13 @@ package struct BackupRun: Sendable {
     }
 
     package enum Failure: Error, Equatable, Sendable, CustomStringConvertible {
-        /// The log no longer reaches back to the last backup, or that backup has lost a part.
+        /// A full backup is needed: the group's log no longer reaches back to the last backup, or
+        /// that backup has lost a part.
         case needsStates(group: UInt64)
         /// The log was truncated before it was read, or the member hasn't applied it in time.
         case tooSlow(group: UInt64)
         case groupsChanged
-        /// A recovery has changed the log.
+        /// A recovery from quorum loss has changed the group's log.
         case logChanged(group: UInt64)
         case damagedOnTheWay(group: UInt64)
         /// The exported state doesn't match the digest that the replicas agreed on.
@@ -213,7 +214,7 @@ package struct BackupRun: Sendable {
         }
     }
 
-    // MARK: The cut
+    // MARK: The backup's point in time
 
     private mutating func mark(into effects: inout Effects) {
         phase = .marking

@@ -7,7 +7,8 @@ package import Schema
 package struct BackupSourceOrder<Member: Hashable & Sendable>: Sendable {
     private var members: [UInt64: [Member]] = [:]
 
-    /// Each attempt, counted from 0, starts with a different member of each group.
+    /// Orders the members for one backup attempt. Each attempt, counted from 0, starts with a
+    /// different member of each group.
     package init(_ candidates: [UInt64: [(leads: Bool, member: Member)]], attempt: Int) {
         var firstCounts: [Member: Int] = [:]
         for (group, candidates) in candidates.sorted(by: { $0.key < $1.key }) {

@@ -41,7 +41,7 @@ package struct FolderBackupStore: BackupStore {
         }
         for name in found {
             let path = "\(folder)/\(name)"
-            // Blobs are in folders whose names have two digits.
+            // A name of two characters is a subfolder of blobs, so list its contents too.
             if name.utf8.count == 2 { names += try list(path) } else { names.append(path) }
         }
         return names
@@ -72,7 +72,7 @@ package struct FolderBackupStore: BackupStore {
             try file.syncData()
             try files.rename(draft, to: name)
         } catch {
-            // Frees the space, in case the disk is full.
+            // Remove the temporary file to free its space, in case the disk is full.
             do throws(FileError) { try files.remove(draft) } catch {}
             throw error
         }

@@ -27,7 +27,8 @@ package struct StateMachineFactory: StateMachine {
     private let control: Control
     private let drive: Drive
     private let orderedMap = OrderedMap()
-    /// The memory budget that all shards share. Nil gives each shard a budget of its own.
+    /// The memory budget that all shards share for caching the ancestors of items. Nil gives each
+    /// shard a budget of its own.
     private let budget: AncestorCacheBudget?
     private let watch: DriveChangeNotifier?
 

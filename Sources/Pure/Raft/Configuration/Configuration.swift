@@ -16,7 +16,7 @@ package struct Configuration: Hashable, Sendable {
     package let learners: NodeSet
     /// Voters that become learners when the joint state is left.
     package let learnersNext: NodeSet
-    /// The leader leaves the joint state by itself as soon as it is committed.
+    /// Whether the leader leaves the joint configuration automatically once that is committed.
     package let autoLeave: Bool
 
     /// The configuration before the first member is added.
@@ -75,7 +75,7 @@ extension Configuration {
     /// The voters of the old configuration; empty unless the configuration is joint.
     package var outgoing: Majority { quorum.outgoing }
 
-    /// The voters of both halves.
+    /// The voters of both the old and the new configuration.
     package var voters: NodeSet { quorum.voters }
 
     /// All members that receive the log. `learnersNext` are among the outgoing voters.
@@ -89,19 +89,21 @@ extension Configuration {
         isVoter(id) || learners.contains(id)
     }
 
-    /// The highest index that a quorum of each half has acknowledged.
+    /// The highest index that a quorum has acknowledged. In joint consensus, that takes a majority
+    /// of both the old and the new voters.
     package func committedIndex(_ acknowledged: (NodeID) -> LogIndex) -> LogIndex {
         quorum.committedIndex(acknowledged)
     }
 
-    /// The result of a vote: won when both halves have won, lost as soon as either half has lost.
+    /// The result of a vote. In joint consensus, it is won when both the old and the new voters
+    /// have a majority for it, and lost as soon as either set can't reach one.
     package func outcome(_ vote: (NodeID) -> Bool?) -> VoteOutcome {
         quorum.outcome(vote)
     }
 }
 
 extension Configuration: CustomStringConvertible {
-    /// `voters=(2 3)&&(1) learners=(4) learners_next=(1) autoleave`
+    /// Formats as `voters=(2 3)&&(1) learners=(4) learners_next=(1) autoleave`.
     package var description: String {
         var text = "voters=\(quorum)"
         if !learners.isEmpty { text += " learners=\(learners)" }

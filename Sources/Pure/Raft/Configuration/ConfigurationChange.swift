@@ -42,8 +42,8 @@ extension Configuration {
         return draft.change(autoLeave: false)
     }
 
-    /// Goes from `(1 2 3)` to `(…)&&(1 2 3)`. The changes apply to the incoming half, and the
-    /// current voters keep their vote until `leavingJoint`.
+    /// Enters joint consensus. The changes apply to the new set of voters, and the current voters
+    /// keep their vote until `leavingJoint`.
     package func enteringJoint(
         _ changes: [MemberChange], autoLeave: Bool
     ) throws(ConfigurationChangeError) -> ConfigurationChange {
@@ -56,7 +56,8 @@ extension Configuration {
         return draft.change(autoLeave: autoLeave)
     }
 
-    /// Goes from `(4 5)&&(1 2 3)` to `(4 5)`. The members in `learnersNext` become learners.
+    /// Leaves joint consensus: only the new voters remain. The members in `learnersNext` become
+    /// learners.
     package func leavingJoint() throws(ConfigurationChangeError) -> ConfigurationChange {
         guard isJoint else { throw .notJoint(self) }
         var draft = ConfigurationDraft(of: self)
@@ -101,7 +102,8 @@ private struct ConfigurationDraft {
         case .addLearner(let id):
             if !isTracked(id) { started.insert(id) }
             remove(id)
-            // A voter in the outgoing half can't be a learner at the same time.
+            // A voter of the old configuration still votes during joint consensus, and so can't be
+            // a learner at the same time.
             if outgoing.contains(id) { learnersNext.insert(id) } else { learners.insert(id) }
         case .remove(let id):
             remove(id)

@@ -1,4 +1,5 @@
-/// Two majorities that must both agree. Either may be empty, and then the other decides alone.
+/// The old and the new voters of joint consensus. A majority of each set must agree. Either may be
+/// empty, and then the other decides alone.
 package struct JointMajority: Hashable, Sendable {
     /// The voters of the new configuration.
     package let incoming: Majority
@@ -19,7 +20,8 @@ package struct JointMajority: Hashable, Sendable {
         min(incoming.committedIndex(acknowledged), outgoing.committedIndex(acknowledged))
     }
 
-    /// The result of a vote: won when both halves have won, lost as soon as either half has lost.
+    /// The result of a vote: won when a majority of both the old and the new voters grant it, lost
+    /// as soon as either set can't reach a majority.
     package func outcome(_ vote: (NodeID) -> Bool?) -> VoteOutcome {
         switch (incoming.outcome(vote), outgoing.outcome(vote)) {
         case (.lost, _), (_, .lost): .lost

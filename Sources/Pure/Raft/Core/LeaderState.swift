@@ -26,7 +26,8 @@ struct LeaderState: Hashable, Sendable {
 
     /// Whether a membership change may be ready for its next step.
     var checksMembership = true
-    /// The leader's last log index at the two latest checks of whether new members keep up.
+    /// The leader's last log index at each of its two latest checks of whether new members keep up
+    /// with the log.
     var lastBefore = LogIndex.zero
     var lastNow = LogIndex.zero
 

@@ -1,8 +1,9 @@
 /// Commit and apply.
 extension Replica {
-    /// Commits the entries that are durable on a quorum of each half, but only up to an entry of
-    /// this term. An older entry can be on a quorum and still be replaced (figure 8 of the Raft
-    /// paper). It is committed along with the first entry of this term.
+    /// Commits the entries that are durable on a quorum (in joint consensus, of both the old and
+    /// the new voters), but only up to an entry of the current term. An entry of an older term can
+    /// be on a quorum and still be replaced (figure 8 of the Raft paper), so it is committed only
+    /// along with the first entry of the current term.
     mutating func advanceCommit(_ effects: inout Effects) {
         let index = quorumDurable
         guard index > commit, log.term(at: index) == term else { return }
@@ -11,8 +12,9 @@ extension Replica {
         idleTicks = 0
     }
 
-    /// The highest index that is durable on a quorum of each half. The leader counts its own
-    /// completed writes, and acknowledgements from admitted stores.
+    /// The highest index that is durable on a quorum (in joint consensus, of both the old and the
+    /// new voters). The leader counts its own completed writes, and acknowledgements from stores
+    /// that the membership names.
     var quorumDurable: LogIndex {
         let membership = membership
         let own = log.durable
@@ -36,8 +38,8 @@ extension Replica {
 
     // MARK: Apply
 
-    /// Hands out entries that are committed and locally durable, up to a bound. They must be
-    /// durable, because the state must never get ahead of the log.
+    /// Passes entries that are committed and locally durable to the state machine, up to a size
+    /// limit. They must be durable, because the state must never get ahead of the log.
     mutating func handOut(_ effects: inout Effects) {
         guard incoming?.isInstalling != true, !awaitsLogReadToApply else { return }
         let limit = min(commit, log.durable)

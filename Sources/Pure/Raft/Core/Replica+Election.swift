@@ -30,7 +30,8 @@ extension Replica {
     private mutating func searchLeader(_ effects: inout Effects) {
         guard membership[id] != nil || membership.members.isEmpty else { return }
         searchCount += 1
-        // Back off, because there may be no member left to answer or to admit this one.
+        // Search for a leader less and less often, because there may be no member left to answer or
+        // to admit this one.
         guard searchCount.nonzeroBitCount == 1 || searchCount % 64 == 0 else { return }
         let voters = Array(configuration.voters)
         requestVotes(
@@ -67,8 +68,9 @@ extension Replica {
             && incoming?.isInstalling != true
     }
 
-    /// Draws between one and two election timeouts, plus a delay for lower priorities. So the
-    /// preferred member usually campaigns first, and every other member still gets its turn.
+    /// Picks a random timeout of one to two times `electionTicks`, plus a delay for lower
+    /// priorities. So the preferred member usually campaigns first, and every other member still
+    /// gets its turn.
     mutating func drawElectionTimeout() {
         let highest = membership.members.map(\.priority).max() ?? 0
         let steps = Int(highest) - Int(membership[id]?.priority ?? highest)
@@ -211,7 +213,8 @@ extension Replica {
             role == (answer.isPreVote ? .preCandidate : .candidate),
             answer.campaignTerm == (answer.isPreVote ? term.next : term)
         else { return }
-        // A store that the group hasn't admitted has forgotten the voter's promises.
+        // Ignore a vote from a store that the membership doesn't name: after a disk wipe, the voter
+        // has forgotten its earlier votes.
         guard message.from == id || membership.admits(message.from, message.incarnation) else {
             return
         }
@@ -286,7 +289,8 @@ extension Replica {
         drawElectionTimeout()
     }
 
-    /// Whether the leader has recently heard a quorum of trusted voters in each half.
+    /// Whether the leader has recently heard from a quorum of voters that haven't lost their data.
+    /// In joint consensus, both the old and the new voters need a quorum.
     func hearsQuorum(of configuration: Configuration) -> Bool {
         let membership = membership
         let limit = settings.electionTicks

@@ -32,8 +32,8 @@ extension Replica {
         leaderRound = max(leaderRound, append.round)
         let end = append.previousIndex + append.entries.count
         if append.previousIndex <= commit {
-            // The leader has the committed entries too. Only the last common one needs a
-            // comparison.
+            // The leader also has all entries that are committed here. So compare only the last
+            // committed entry that the append covers.
             let overlap = min(end, commit)
             let theirs =
                 overlap == append.previousIndex
@@ -42,8 +42,9 @@ extension Replica {
                 return diverged(at: overlap, theirs: theirs, &effects)
             }
             if isFenced, overlap < log.base.index {
-                // A leader that an operator appointed may have a different entry there. The state
-                // that was built from this member's entry can't be compared with it.
+                // After a recovery from quorum loss, the appointed leader may have a different
+                // entry at a committed index. This member's state may then be wrong, and must be
+                // rebuilt.
                 return needRebuild(at: overlap, &effects)
             }
             if end <= commit {

@@ -81,7 +81,7 @@ extension Replica {
 
     // MARK: Steps toward the target
 
-    /// Takes the next step towards the target, if the previous step is committed.
+    /// Takes the next step towards the target membership, if the previous step is committed.
     mutating func continueMembership(_ effects: inout Effects) {
         guard leadership.checksMembership, membershipIndex <= commit,
             commit >= leadership.termStart, leadership.transfer == nil
@@ -102,9 +102,9 @@ extension Replica {
         endProbation(&effects)
     }
 
-    /// Ends the probation of newcomers that have kept up long enough since their promotion. They
-    /// then keep their vote through any outage. This is recorded in the log, or each new leader
-    /// would restart the probation.
+    /// Ends the probation (during which lagging causes demotion) of new voters that have kept up
+    /// long enough since their promotion. They then keep their vote through any outage. This is
+    /// recorded in the log, or each new leader would restart the probation.
     private mutating func endProbation(_ effects: inout Effects) {
         let described = membership.members.map { member in
             var member = member
@@ -131,8 +131,8 @@ extension Replica {
         let described = described.map { member in
             var member = member
             if target.voters.contains(member.id) && !voters.contains(member.id) {
-                // The member's votes count from here on, if they come from the store that caught
-                // up.
+                // Record the promoted member's incarnation, so that only votes from the store that
+                // caught up count.
                 member.incarnation = position(of: member.id).flatMap { peers[$0].incarnation }
                 member.isNewcomer = true
             }
@@ -164,7 +164,8 @@ extension Replica {
 
     private mutating func leaveJoint(_ effects: inout Effects) {
         let configuration = configuration
-        // A member that was demoted for a lost disk is now a learner, so any store is accepted.
+        // A member that was demoted for a lost disk is now a learner, so it may rejoin with any
+        // store incarnation.
         let described = membership.members.map { member in
             var member = member
             if member.incarnation == .void {

@@ -23,7 +23,8 @@ extension Replica {
         guard commit == log.last, applied == log.last, log.durable == log.last, readers.isEmpty,
             leadership.transfer == nil, incoming == nil, !membership.configuration.isJoint,
             membership.target == nil,
-            // Probation ends by the leader's clock, which stops in a quiescent group.
+            // Don't become quiescent while a new voter is on probation: the probation is timed by
+            // the leader's ticks, which would stop.
             !membership.members.contains(where: \.isNewcomer)
         else { return false }
         return peers.allSatisfy {

@@ -15,7 +15,8 @@ struct PendingReads: Hashable, Sendable {
         case remote(NodeID, attempt: UInt64)
     }
 
-    /// Reads that are not yet part of a round or an attempt.
+    /// Reads that aren't yet waiting for a heartbeat round, and haven't been forwarded to the
+    /// leader.
     fileprivate var waiting: [Reader] = []
     /// Reads that wait for the leader's current heartbeat round.
     fileprivate var confirming: [Reader] = []
@@ -25,9 +26,9 @@ struct PendingReads: Hashable, Sendable {
     /// Numbers start at random, so that answers from before a restart don't match.
     fileprivate var asked: [Reader] = []
     fileprivate var attempt: UInt64
-    /// The first attempt for the reads in `asked`. An answer to this or any later attempt is
-    /// accepted. Otherwise reads would never finish if a round trip took longer than the retry
-    /// interval.
+    /// The number of the first request to the leader for the currently forwarded reads. An answer
+    /// to this or any later attempt is accepted. Otherwise reads would never finish if a round trip
+    /// took longer than the retry interval.
     fileprivate var attemptFirst: UInt64 = 0
     fileprivate var attemptTicks = 0
     /// Confirmed reads whose index is not applied yet. Indexes ascend at a leader. At a follower
@@ -108,7 +109,8 @@ extension Replica {
         readers.confirming.removeAll(keepingCapacity: true)
     }
 
-    /// The latest round that a quorum of each half has answered.
+    /// The latest heartbeat round that a quorum has answered (in joint consensus, of both the old
+    /// and the new voters).
     private var roundConfirmed: UInt64 {
         let membership = membership
         let own = leadership.round

@@ -25,8 +25,8 @@ extension Replica {
             damagedThrough: loss.through, leader: leaderHeard)
     }
 
-    /// The leader that this member hears. Such a leader has a quorum, even if this member reaches
-    /// no other.
+    /// The leader that this member has recently heard from. Such a leader has a quorum, even if
+    /// this member can't reach any other member.
     private var leaderHeard: NodeID? {
         role == .follower && leaderSilentTicks < settings.electionTicks ? leader : nil
     }
@@ -50,8 +50,9 @@ extension Replica {
         appointment = RecoveryLeaderAppointment(term: term, membership: membership, report: report)
     }
 
-    /// Starts to lead once the appointment's term is durable. If a crash lost the term, a second
-    /// appointment in the same epoch could write different entries at the same indexes.
+    /// Starts to lead after an operator's recovery, once the new term is durable. If a crash lost
+    /// the term, a second appointment in the same epoch could write different entries at the same
+    /// indexes.
     mutating func leadAsAppointed(_ effects: inout Effects) {
         guard let appointment, isHardStateDurable else { return }
         self.appointment = nil

@@ -14,7 +14,8 @@ extension Replica {
         peers.removeAll { membership[$0.id] == nil }
         for member in membership.members where member.id != id && position(of: member.id) == nil {
             var peer = Progress(id: member.id, isWitness: member.isWitness, next: log.last + 1)
-            // Assume the admitted incarnation until an answer names another one.
+            // Assume that the peer has the store incarnation that the membership names, until an
+            // answer names another one.
             peer.incarnation = member.incarnation
             peers.append(peer)
         }
@@ -53,7 +54,7 @@ extension Replica {
         }
     }
 
-    /// Sends the commit index to a member that is about to be removed.
+    /// Sends a last message, with the commit index, to a member that is about to be removed.
     mutating func sendLast(to position: Int, _ effects: inout Effects) {
         let previous = peers[position].next - 1
         guard peers[position].mode == .replicate, let term = log.term(at: previous) else { return }

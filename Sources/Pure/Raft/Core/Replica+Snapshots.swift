@@ -5,7 +5,7 @@
 /// member that has the snapshot. Compaction waits for it, up to a bound; the log doesn't.
 struct IncomingSnapshot: Hashable, Sendable {
     var description: SnapshotDescription
-    /// The member that is asked for the next piece.
+    /// The member that is asked for the next piece of the snapshot.
     var source: NodeID
     var byteCountStored: UInt64
     /// Ticks since the last progress.
@@ -138,7 +138,7 @@ extension Replica {
         if built?.description.id == id { built = nil }
     }
 
-    /// Repeats an offer that may have got lost.
+    /// Offers the snapshot to a follower again, because the offer may have been lost.
     mutating func tickOffer(_ position: Int, _ effects: inout Effects) {
         guard peers[position].mode == .snapshot else { return }
         peers[position].offerTicks += 1

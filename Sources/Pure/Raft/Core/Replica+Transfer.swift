@@ -39,8 +39,8 @@ extension Replica {
                 if isDiskStalled { return stepDown(.diskStalled, &effects) }
             }
         } else if !isDiskFit {
-            // A disk on probation isn't urgent, so attempts are paced: each failed one keeps
-            // callers waiting.
+            // A recent disk fault, unlike a current stall, isn't urgent. So attempts to transfer
+            // leadership are spaced out, because each failed one keeps callers waiting.
             let isDue = !disk.isOnProbation || isDiskStalled || isTransferPaced
             if let successor = bestSuccessor {
                 guard isDue else { return }

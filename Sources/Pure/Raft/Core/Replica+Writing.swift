@@ -79,8 +79,8 @@ extension Replica {
         max(disk.probeAgeTicks, log.oldestOutstandingTick.map { now - $0 } ?? 0)
     }
 
-    /// The stall time that is reported to other members. A disk that is full or on probation counts
-    /// as stalled.
+    /// The disk stall time that is reported to other members. A disk that is full or had a recent
+    /// fault counts as stalled.
     var diskStallTicks: Int {
         disk.takesWrites && !disk.isOnProbation
             ? silentDiskTicks : max(silentDiskTicks, settings.diskStallTicks)

@@ -150,7 +150,7 @@ package struct Replica: Hashable, Sendable {
     var writePersisted = WriteSequenceNumber(0)
     /// The last write whose term and vote are durable. Never behind `writePersisted`.
     package internal(set) var writePromised = WriteSequenceNumber(0)
-    /// Answers that wait until their term and vote are durable.
+    /// Outgoing answers to vote requests that wait until their term and vote are durable.
     var held: [HeldMessage] = []
 
     struct HeldMessage: Hashable, Sendable {
@@ -215,7 +215,7 @@ package struct Replica: Hashable, Sendable {
     /// commands.
     var lacksState = false
     var incoming: IncomingSnapshot?
-    /// The part of a snapshot that was already stored before the restart.
+    /// The part of an incoming snapshot that was already stored before the restart.
     var stored: StoredSnapshot?
 
     struct StoredSnapshot: Hashable, Sendable {
@@ -342,8 +342,8 @@ package struct Replica: Hashable, Sendable {
             continueTransfer(&effects)
             for position in peers.indices { send(to: position, &effects) }
         }
-        // Clear a repaired loss permanently. A later term restarts verification, which must not
-        // look like damage.
+        // Forget the record of lost log entries once they are recovered. Otherwise a later term, in
+        // which the log is matched against the leader's again, would look like new damage.
         if !hasMissingEntries { loss = LostLogEntries() }
         writeHardState(&effects)
         if role != .leader { acknowledge(&effects) }
@@ -451,8 +451,8 @@ extension Replica {
     /// Whether this member holds the state, according to its own membership.
     package var holdsState: Bool { membership[id]?.isWitness == false }
 
-    /// Whether the term has a newer epoch than the membership. A recovery may have excluded this
-    /// member.
+    /// Whether the current term is from a later recovery from quorum loss (a newer epoch) than the
+    /// membership. That recovery may have excluded this member.
     var isFenced: Bool { term.epoch > membership.epoch }
 
     /// Whether this member neither grants nor refuses votes, because its log can't be trusted.
@@ -521,7 +521,8 @@ extension Replica {
         effects.notices.append(.roleChanged(role, term, leader: leader))
     }
 
-    /// Only the first violation is kept, because later ones may be its consequences.
+    /// Records a broken invariant. Only the first violation is kept, because later ones may be its
+    /// consequences.
     mutating func fail(_ text: String) {
         if violation == nil {
             violation = InvariantViolation("member \(id) term \(term) \(role): \(text)")

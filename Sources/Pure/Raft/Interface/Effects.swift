@@ -292,7 +292,7 @@ extension Effects: CustomStringConvertible {
 }
 
 extension Write: CustomStringConvertible {
-    /// `write w4: truncate from 7, append 7/3 empty, term 3 vote 1 commit 6`
+    /// Formats as `write w4: truncate from 7, append 7/3 empty, term 3 vote 1 commit 6`.
     package var description: String {
         var parts: [String] = []
         if let base { parts.append("begin \(base)") }

@@ -37,7 +37,7 @@ package enum Payload: Hashable, Sendable {
 }
 
 extension Entry: CustomStringConvertible {
-    /// `7/2 command(256)`: index, term, payload.
+    /// Formats as index, term and payload: `7/2 command(256)`.
     package var description: String { "\(index)/\(term) \(payload)" }
 }
 
@@ -57,7 +57,7 @@ extension Payload: CustomStringConvertible {
 package typealias Entries = ArraySlice<Entry>
 
 extension Entries {
-    /// `5/2 command(256), 6/2 empty`, or `5/2…9/2` for more than three.
+    /// Formats as `5/2 command(256), 6/2 empty`, or as `5/2…9/2` for more than three entries.
     package var text: String {
         guard let first, let last else { return "none" }
         return count <= 3

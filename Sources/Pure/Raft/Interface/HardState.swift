@@ -24,7 +24,7 @@ extension HardState {
 }
 
 extension HardState: CustomStringConvertible {
-    /// `term 3 vote 2 commit 17`
+    /// Formats as `term 3 vote 2 commit 17`.
     package var description: String {
         "term \(term) vote \(vote?.description ?? "none") commit \(commit)"
     }
@@ -45,7 +45,8 @@ package struct LogBase: Hashable, Sendable {
         self.membershipIndex = membershipIndex
     }
 
-    /// The base of a new group on each of its founders. A member that joins later passes `.empty`.
+    /// The start of a new group's log, on each of its initial members. A member that joins later
+    /// passes `.empty`.
     package static func founding(_ membership: Membership) -> LogBase {
         LogBase(index: .zero, term: .zero, membership: membership, membershipIndex: .zero)
     }

@@ -48,7 +48,8 @@ package struct InitialState: Sendable {
 package struct LostLogEntries: Hashable, Sendable {
     /// The highest lost index; zero if nothing is lost.
     package private(set) var through = LogIndex.zero
-    /// The highest lost term. Zero if it is unknown, or if other promises may be lost too.
+    /// The highest term of the lost entries. Zero if it is unknown, or if votes or other
+    /// acknowledgements may be lost too.
     package private(set) var term = Term.zero
     /// Only an earlier incarnation acknowledged the lost entries. A group that admits the current
     /// incarnation as a voter doesn't rely on those acknowledgements.

@@ -24,7 +24,7 @@ package enum Input: Hashable, Sendable {
     /// The term and vote of this write and all earlier writes are durable. The rest is not, because
     /// the disk has no space for it. So a member with a full disk can still vote and follow.
     case promised(WriteSequenceNumber)
-    /// Everything handed out through this index is applied.
+    /// The state machine has applied all entries through this index.
     case applied(LogIndex)
     /// The state machine is durable through this index, so the log before it may be compacted.
     case flushed(LogIndex)

@@ -111,7 +111,7 @@ package struct MembershipPlan: Hashable, Sendable {
 }
 
 extension Membership: CustomStringConvertible {
-    /// `voters=(1 2 3) learners=(4) target=(1 2 4)`
+    /// Formats as `voters=(1 2 3) learners=(4) target=(1 2 4)`.
     package var description: String {
         var text = configuration.description
         if let target { text += " target=\(target.voters)" }

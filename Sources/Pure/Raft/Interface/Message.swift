@@ -33,7 +33,8 @@ package struct Message: Hashable, Sendable {
         /// The leader tells its successor to campaign at once.
         case campaignNow
         case readRequest(attempt: UInt64)
-        /// The index at which reads of that attempt are linearizable; nil if the sender can't say.
+        /// The leader's answer to a follower's read request: the index that must be applied for the
+        /// reads to be linearizable. Nil if the sender can't tell.
         case readAnswer(attempt: UInt64, index: LogIndex?)
         case propose(ProposalID, [[UInt8]])
         case proposalAnswer(ProposalID, ProposalOutcome)
@@ -45,7 +46,7 @@ package struct VoteRequest: Hashable, Sendable {
     package let isPreVote: Bool
     /// The term that the sender wants to lead: its current term, or the next one in a pre-vote.
     package let campaignTerm: Term
-    /// Numbers the sender's attempt. Answers count only for this attempt.
+    /// Numbers the sender's election attempt. Answers count only for this attempt.
     package let round: UInt64
     package let lastIndex: LogIndex
     package let lastTerm: Term
@@ -125,7 +126,7 @@ package struct Heartbeat: Hashable, Sendable {
 }
 
 package struct Acknowledgement: Hashable, Sendable {
-    /// The latest round the sender has seen from this leader.
+    /// The latest heartbeat round the sender has seen from this leader.
     package let round: UInt64
     /// The last index that is durable at the sender and known to match the leader's log.
     package let match: LogIndex
@@ -166,7 +167,7 @@ package struct Acknowledgement: Hashable, Sendable {
 }
 
 extension Message: CustomStringConvertible {
-    /// `1→2 term 3 append 7/2 +2 [8/3 command(5), 9/3 empty] commit 7 round 4`
+    /// Formats as `1→2 term 3 append 7/2 +2 [8/3 command(5), 9/3 empty] commit 7 round 4`.
     package var description: String { "\(from)→\(to) term \(term) \(body)" }
 }
 

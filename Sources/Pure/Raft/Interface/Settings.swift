@@ -54,7 +54,8 @@ package struct Settings: Hashable, Sendable {
     // MARK: Membership
 
     package var memberCountMax = 16
-    /// Ticks for which a newcomer must have kept up before it is promoted.
+    /// Ticks for which a new member must have kept up with the log before it is promoted from
+    /// learner to voter.
     package var promotionTicks = 40
     /// Ticks until a newcomer's probation ends. A newcomer that stayed behind this long becomes a
     /// learner again; one that kept up this long becomes an ordinary voter.
@@ -161,7 +162,7 @@ package struct GroupResourceBudget: Hashable, Sendable {
         self.applyingByteCountMax = applyingByteCountMax
     }
 
-    /// This share, clamped to the settings.
+    /// This group's memory and disk budget, clamped to the settings.
     package func bounded(by settings: Settings) -> GroupResourceBudget {
         let message = settings.messageByteCountMax
         return GroupResourceBudget(

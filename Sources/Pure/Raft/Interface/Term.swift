@@ -40,7 +40,7 @@ extension Term: ExpressibleByIntegerLiteral {
 }
 
 extension Term: CustomStringConvertible {
-    /// `7`, or `2:7` in the second epoch.
+    /// Formats as `7`, or as `2:7` for term 7 of epoch 2.
     package var description: String {
         let round = rawValue & (1 << Self.roundBitCount - 1)
         return epoch == 0 ? "\(round)" : "\(epoch):\(round)"

@@ -18,7 +18,8 @@ struct EntryWindow: Hashable, Sendable {
     private var batches: [Batch] = []
     private var head = 0
     private(set) var byteCount = 0
-    /// The first index in the window, or the next to come if it is empty.
+    /// The index of the first entry in memory, or of the next entry to be appended if there is
+    /// none.
     private(set) var first: LogIndex
 
     init(first: LogIndex) { self.first = first }

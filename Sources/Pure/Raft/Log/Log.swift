@@ -12,7 +12,7 @@ struct Log: Hashable, Sendable {
     private(set) var window: EntryWindow
     /// The memberships from the base on, in ascending order. Never empty, because the base has one.
     private(set) var memberships: [IndexedMembership]
-    /// Everything up to here survives a crash, in this member's log or in its state.
+    /// Every entry up to this index survives a crash, in this member's log or in its state.
     private(set) var durable: LogIndex
     private var outstanding: [PendingWrite] = []
     private var sizes: LogSizeEstimator
@@ -55,7 +55,8 @@ struct Log: Hashable, Sendable {
         memberships.last { $0.index <= index } ?? memberships[0]
     }
 
-    /// The base that the log would have if it began after `index`.
+    /// The index, term and membership at which the log would begin if it were compacted through
+    /// `index`.
     func base(at index: LogIndex) -> LogBase? {
         guard let term = term(at: index) else { return nil }
         let placed = membership(asOf: index)
@@ -184,7 +185,8 @@ private struct LogSizeEstimator: Hashable, Sendable {
     }
 
     var spacing: Int
-    /// The marks in ascending order. The first mark is at or before the base.
+    /// Samples of the log's cumulative size, in ascending order. The first is at or before the
+    /// start of the log.
     private var marks: [Mark]
     private var end: Mark
 
@@ -200,7 +202,7 @@ private struct LogSizeEstimator: Hashable, Sendable {
         return end.total - mark.total
     }
 
-    /// The highest marked index that is followed by at least `byteCount` bytes.
+    /// The highest sampled index that is followed by at least `byteCount` bytes.
     func index(leaving byteCount: Int) -> LogIndex {
         if byteCount <= 0 { return end.index }
         return (marks.last { end.total - $0.total >= byteCount } ?? marks[0]).index

@@ -18,7 +18,7 @@ struct Progress: Hashable, Sendable {
 
     let id: NodeID
     let isWitness: Bool
-    /// The store that was last heard from. Nil until then.
+    /// The incarnation of the member's store, from its last message. Nil until the first message.
     var incarnation: Incarnation?
     /// The member has lost entries that it had acknowledged. Its acknowledgements don't count until
     /// the group has made it a learner.
@@ -109,7 +109,7 @@ struct Progress: Hashable, Sendable {
 }
 
 extension Progress: CustomStringConvertible {
-    /// `2: replicate match 7 next 9 inflight 1`
+    /// Formats as `2: replicate match 7 next 9 inflight 1`.
     var description: String {
         "\(id): \(mode) match \(match) next \(next) inflight \(inflight.count)"
             + (isPaused ? " paused" : "") + (isRolledBack ? " rolled back" : "")

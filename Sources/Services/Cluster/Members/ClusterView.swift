@@ -45,9 +45,11 @@ package struct ClusterView: Equatable, Sendable {
         package var learners: NodeSet
         /// The current voters.
         package var present: NodeSet
-        /// Whether a new step may be planned, because the latest one is committed and isn't joint.
+        /// Whether the next membership change may be planned, because the latest configuration is
+        /// committed and isn't joint.
         package var takesPlans: Bool
-        /// The membership index that a plan must name.
+        /// The log index of the current membership. A planned change must name it, so that stale
+        /// plans are refused.
         package var plannedOn: LogIndex
         /// Voters that may lack a part of the leader's log.
         package var behind: NodeSet
@@ -71,7 +73,8 @@ package struct ClusterView: Equatable, Sendable {
     package var nodes: [Node]
     /// The voters of each shard, as the control group has recorded them.
     package var members: [UInt64: NodeSet]
-    /// The indexes of these memberships in the shards' own logs.
+    /// For each shard, the index in its own log of the membership that the control group has
+    /// recorded.
     package var membershipIndexes: [UInt64: LogIndex] = [:]
     /// The nodes that an operator has pinned each shard to.
     package var homes: [UInt64: NodeSet] = [:]

@@ -45,7 +45,8 @@ package struct GroupReconciler: Sendable {
         /// Groups without a row in the control group. They run on the control group's voters.
         package var unlisted: [UInt64] = []
         package var voterCountMax = MembershipPlanner.voterCountMax
-        /// Overrides the cluster's setting.
+        /// How long a node may be unreachable before it counts as lost. Overrides the cluster's
+        /// setting.
         package var lostTime: Duration?
         /// How long a node may be unreachable before other nodes are preferred to it.
         package var awayTime: Duration = .seconds(2)
@@ -115,8 +116,8 @@ package struct GroupReconciler: Sendable {
     }
 
     package enum Step: Equatable, Sendable {
-        /// Founds the group if `isFirst`. Otherwise creates an empty replica, which the leader
-        /// fills.
+        /// Creates a replica. With `isFirst` it is the first replica of a new group. Otherwise it
+        /// starts empty, and the leader fills it.
         case create(UInt64, isFirst: Bool)
         case clear(UInt64)
         case change(group: UInt64, to: NodeSet, learners: NodeSet, plannedOn: LogIndex)
@@ -132,13 +133,13 @@ package struct GroupReconciler: Sendable {
     }
 
     static let pageCountMax: UInt32 = 1000
-    /// Tables older than this count as stale.
+    /// A copy of the control group's tables that is older than this counts as stale.
     static let freshTime: Duration = .seconds(2)
 
     package let own: NodeID
     package let incarnation: Incarnation
     package var settings: Settings
-    /// The tables as last read. Nil before the first read.
+    /// The control group's node and shard tables as last read. Nil before the first read.
     package private(set) var map: ClusterMap?
     /// The groups that this node should have, as of the last check, and whether it votes in each.
     package private(set) var home: [UInt64: Bool] = [:]
@@ -149,7 +150,7 @@ package struct GroupReconciler: Sendable {
     private var readingAt = LogIndex.zero
     private var mapSince = Instant(nanoseconds: 0)
     private var seen = LogIndex.zero
-    /// Whether the tables were read since the last check.
+    /// Whether the control group's tables were read since the last check.
     private var isNews = false
     /// Whether the control group's node and shard tables must be read again before an unneeded
     /// replica can be removed (invariant 3).
@@ -263,7 +264,8 @@ package struct GroupReconciler: Sendable {
         for node in heard.keys.sorted() where map.node(node) == nil { heard[node] = nil }
     }
 
-    /// Whether this node's store founds the shard (invariant 2).
+    /// Whether this node's store is the one chosen to create the new shard's first replica
+    /// (invariant 2).
     private func isFirst(of shard: ShardRow) -> Bool {
         shard.state == .starting && shard.founder == incarnation.rawValue
     }
@@ -309,7 +311,8 @@ package struct GroupReconciler: Sendable {
         map.shards[group] != nil || settings.unlisted.contains(group)
     }
 
-    /// Reports this node's incarnation, versions and addresses if its row is out of date.
+    /// Reports this node's incarnation, format versions and addresses to the control group, if the
+    /// node table is out of date.
     private func report(_ row: ClusterNodeRow, into steps: inout [Step]) {
         guard !isKnown(by: row) else { return }
         steps.append(
@@ -330,7 +333,8 @@ package struct GroupReconciler: Sendable {
             && (settings.addresses.isEmpty || row.addresses == settings.addresses)
     }
 
-    /// Whether this node's row has its current incarnation, versions and addresses.
+    /// Whether the control group's node table has this node's current incarnation, format versions
+    /// and addresses.
     package var isKnown: Bool { map?.node(own).map(isKnown) ?? false }
 
     /// Removes replicas that are no longer needed (invariant 3).

@@ -1,6 +1,6 @@
 package import Raft
 
-/// One step that brings the groups closer to the node table.
+/// One step that brings the groups' memberships in line with the cluster's table of nodes.
 package enum MembershipStep: Equatable, Sendable {
     /// Changes the membership of a group that this node leads.
     case change(group: UInt64, to: NodeSet, learners: NodeSet = [], plannedOn: LogIndex)
@@ -8,7 +8,7 @@ package enum MembershipStep: Equatable, Sendable {
     case handOver(group: UInt64, to: NodeSet)
     /// Records a shard's voters, and the index of that membership in the shard's log.
     case note(shard: UInt64, NodeSet, at: LogIndex)
-    /// Lets a new shard take drives.
+    /// Allows drives to be placed on a new shard.
     case serve(shard: UInt64)
     /// Activates a new node that has joined all its groups.
     case activate(NodeID)
@@ -127,7 +127,8 @@ package enum MembershipPlanner {
         }
         let isOneTooMany = group.present.count > goal.voters.count
         let leavers = group.present.subtracting(goal.voters).subtracting([goal.own])
-        // Unreachable voters go first: while they count, fewer of the others may fail.
+        // Remove unreachable voters first: while they count toward the quorum, fewer of the others
+        // may fail.
         let dead = leavers.intersection(goal.away)
         for leaver in Array(dead) + leavers.subtracting(dead) where isOneTooMany {
             let left = group.present.subtracting([leaver])

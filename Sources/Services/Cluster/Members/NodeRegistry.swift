@@ -74,13 +74,14 @@ package struct NodeRegistry: Sendable {
     /// A node's state in the cluster. Only a node that this cluster has removed is reported as
     /// removed (invariant 3).
     package func standing(of number: UInt64) async throws -> NodeState {
-        // Read this first: a node that registers between the two reads must not appear to be
-        // removed.
+        // Read the next unassigned node number before the node's row: a node that registers between
+        // the two reads must not appear to be removed.
         let nodeNext = try await control.cluster().nodeNext
         if let item = try await control.nodes().first(where: { $0.node == number }) {
             return item.row.state
         }
-        // A node that joined a cluster recovered without this node is unknown here, not removed.
+        // A node whose number was never assigned here is unknown, not removed. The cluster may have
+        // been recovered from a state before the node joined.
         guard number < nodeNext else { throw ControlError(code: .noNode, subject: number) }
         // The number was assigned once, so the node was removed and its row deleted.
         return .removed
@@ -110,7 +111,8 @@ package struct NodeRegistry: Sendable {
             do {
                 try await control.command(.removeCertificate(remove), origin: origin)
             } catch let error as ControlError where error.code == .noCertificate {
-                // Invariant 1: requests may be repeated. Another attempt has already removed it.
+                // Invariant 1: requests may be repeated. Another attempt has already removed the
+                // old certificate.
             }
         }
         let add = AddCertificate(node: own.node, certificate: certificate)

@@ -17,7 +17,7 @@ extension NodeAddress {
 }
 
 extension ClusterNodeRow {
-    /// The position in `addresses` determines an address's purpose.
+    /// The address at which other nodes connect to this node. It is the first in `addresses`.
     package var addressForNodes: Endpoint? { addresses.first?.endpoint }
     package var addressForClients: Endpoint? { addresses.dropFirst().first?.endpoint }
     package var addressForChunks: Endpoint? { addresses.dropFirst(2).first?.endpoint }
@@ -25,7 +25,7 @@ extension ClusterNodeRow {
 }
 
 extension FormatVersions {
-    /// The versions that the node last reported.
+    /// The format versions that the node last reported.
     package init(_ row: ClusterNodeRow) {
         self.init(row.versionMin...Swift.max(row.versionMin, row.versionMax))
     }

@@ -19,7 +19,7 @@ package struct StorageSummary {
     package let reports: [StorageReport]
     package let silentNodes: [UInt64]
     package let failedDisks: [UInt64]
-    /// The replicas that each chunk can have on the nodes that answer.
+    /// The number of replicas that each chunk can have, given the nodes that answer.
     private let replicaCount: Int
     /// The IDs of lost chunks. Any node may have found them, even one that stores no chunks.
     package let lost: [String]
@@ -34,8 +34,8 @@ package struct StorageSummary {
         lost = Set(all.flatMap { $0.storage?.lost ?? [] }).sorted()
     }
 
-    /// The reports that have counted partitions under the latest placement. Counts under different
-    /// placements may overlap, and so can't be added up.
+    /// The nodes' reports whose replica counts are based on the latest placement table. Counts
+    /// based on different tables may overlap, and so can't be added up.
     private var counts: [StorageReport] {
         func stage(_ report: StorageReport) -> (UInt64, Int) {
             (report.epoch ?? 0, report.isPlacementChanging == false ? 1 : 0)
@@ -47,10 +47,10 @@ package struct StorageSummary {
     }
 
     private var countedCount: Int { counts.reduce(0) { $0 + Int($1.partitionCount) } }
-    /// Partitions that no node has counted. Their state is unknown.
+    /// The number of chunk partitions whose replicas no node has counted. Their health is unknown.
     package var uncountedCount: Int { max(0, PlacementTable.partitionCount - countedCount) }
-    /// Whether all partitions have been counted. A node may be counted twice while another doesn't
-    /// answer, so the sum alone proves nothing.
+    /// Whether the replicas of all chunk partitions have been counted. The nodes' totals alone
+    /// don't prove that: partitions may be counted twice while a node doesn't answer.
     package var isCounted: Bool {
         uncountedCount == 0 && reports.allSatisfy { $0.checked != 0 || $0.diskFailure != nil }
     }
@@ -63,7 +63,7 @@ package struct StorageSummary {
 
     package var belowTargetCount: UInt64 { reports.reduce(0) { $0 + $1.belowTargetCount } }
     package var awaitedCount: Int { reports.reduce(0) { $0 + Int($1.awaitedCount) } }
-    /// The time of the oldest count.
+    /// The time of the oldest of the nodes' counts of chunk replicas.
     package var checked: UInt64 { isCounted ? counts.map(\.checked).min() ?? 0 : 0 }
 
     package var missingCount: UInt64 { reports.compactMap(\.missingCount).reduce(0, +) }

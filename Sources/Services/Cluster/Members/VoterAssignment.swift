@@ -21,7 +21,7 @@ package struct VoterAssignment {
     private var loads: [NodeID: Int] = [:]
     /// The assigned voters of each shard.
     package private(set) var voters: [UInt64: NodeSet] = [:]
-    /// The voters of the control group, and of groups that it doesn't list.
+    /// The voters of the control group, and of groups that aren't in its shard table.
     package private(set) var control: NodeSet = []
     /// The learners of the control group.
     package private(set) var readers: NodeSet = []
@@ -30,7 +30,8 @@ package struct VoterAssignment {
         nodes = Dictionary(view.nodes.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
         control = voters(
             from: view.members[controlGroup] ?? [], countMax: view.voterCountMax, isLoad: false)
-        // Draining nodes come first: they need the group's tables most.
+        // Draining nodes become learners of the control group first, because they need its tables
+        // most.
         let others = view.nodes.filter { $0.isHere && !control.contains($0.id) }
             .sorted { ($0.isFit ? 1 : 0, $0.id) < ($1.isFit ? 1 : 0, $1.id) }
         let countMax = max(0, view.memberCountMax - control.count - 2)
@@ -105,7 +106,8 @@ package struct VoterAssignment {
         return assigned.count { $0 != node && nodes[$0]?.zone == zone }
     }
 
-    /// The best new voter (invariant 2).
+    /// Chooses a new voter: from the zone with the fewest voters, then the node with the fewest
+    /// groups (invariant 2).
     private func best(of others: NodeSet, for assigned: NodeSet) -> NodeID? {
         others.min { rank($0, in: assigned) < rank($1, in: assigned) }
     }

@@ -54,7 +54,8 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
         try await bytes(ask(.group(group), until: deadline) { _ in .read(query) })
     }
 
-    /// Returns once the group has accepted an entry, which shows that it has a leader.
+    /// Appends an entry that only records the time. Returns once the group has accepted it, which
+    /// shows that the group has a leader.
     package func mark(group: UInt64, until deadline: Instant) async throws(Failure) {
         _ = try await time(of: group, until: deadline)
     }
@@ -90,7 +91,8 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
                         continuation.resume(returning: $0)
                     }
                 }
-                // If the task was already cancelled, the handler ran before the request existed.
+                // If the task was already cancelled, its cancellation handler ran before the
+                // request existed.
                 if Task.isCancelled { cancel(caller) }
             }
         } onCancel: {

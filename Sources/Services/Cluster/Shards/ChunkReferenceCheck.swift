@@ -13,15 +13,16 @@ package import Schema
 package struct ChunkReferenceCheck {
     package enum Input: Sendable {
         case begin
-        /// Answers to the queries. In this case and the next, nil means that no answer came.
+        /// The answer with the slot table. Here and in a shard's answer, nil means that no answer
+        /// came.
         case table(SlotsAnswer?)
         case references(shard: UInt64, ReferencesAnswer?)
     }
 
     package enum Outcome: Equatable, Sendable {
-        /// One value for each chunk, in the order of the chunks.
+        /// Whether any shard refers to each chunk, in the order in which the chunks were given.
         case areReferenced([Bool])
-        /// The result is unknown. The caller should try again later.
+        /// It is unknown whether the chunks are referenced. The caller should try again later.
         case unknown
     }
 
@@ -44,7 +45,8 @@ package struct ChunkReferenceCheck {
     private var waiting: Set<UInt64> = []
     private var roundCount = 0
 
-    /// Each chunk ID has 32 bytes. With `isOfFiles`, uploads in progress don't count.
+    /// Each chunk ID has 32 bytes. With `isOfFiles`, only references from files count, not those
+    /// from uploads in progress.
     package init(chunks: [[UInt8]], isOfFiles: Bool = false) {
         precondition(chunks.allSatisfy { $0.count == 32 }, "an id has 32 bytes")
         query = ReferencesQuery(chunks: chunks.flatMap { $0 }, isOfFiles: isOfFiles ? true : nil)

@@ -55,9 +55,9 @@ extension LocalClient {
         return bytes.flatMap { decoded(ShardQueryAnswer.self, $0)?.answer }
     }
 
-    /// The next page of chunks that versions or uploads refer to, sorted by ID and after `last`.
-    /// Empty at the end; nil if a shard doesn't answer. May miss chunks of a drive that moves
-    /// meanwhile.
+    /// The next page of chunks that file versions or uploads refer to, sorted by ID and after
+    /// `last`. Empty at the end; nil if a shard doesn't answer. May miss chunks of a drive that
+    /// moves meanwhile.
     package func referencedChunks(
         after last: FixedBytes<32>?, by table: SlotsAnswer? = nil, until deadline: Instant
     ) async -> [[UInt8]]? {

@@ -22,7 +22,8 @@ package struct OutboxDelivery {
         case looked(DeliveriesAnswer?)
         /// The result of a delivery. `isDone` is true if the target has the delivery.
         case delivered(Delivery, isDone: Bool)
-        /// The target expects another delivery. `DeliveryPlace` names the last one that it has.
+        /// The target drive refused the delivery as out of order. `DeliveryPlace` names the last
+        /// delivery that it has received.
         case refused(Delivery, DeliveryPlace)
         case cleared(Delivery, isDone: Bool)
     }
@@ -33,13 +34,14 @@ package struct OutboxDelivery {
         package var deliver: [Delivery] = []
         package var resume: [Resumption] = []
         package var clear: [Delivery] = []
-        /// Whether the round has ended.
+        /// Whether this pass over the outbox has ended.
         package var isOver = false
 
         package init() {}
     }
 
-    /// A delivery that follows `after`, regardless of its sequence number (invariant 5).
+    /// A delivery that the target drive must accept as the next one after `after`, even if the
+    /// sequence numbers have a gap (invariant 5).
     package struct Resumption: Equatable, Sendable {
         package let delivery: Delivery
         package let after: DeliveryPlace
@@ -57,21 +59,23 @@ package struct OutboxDelivery {
 
     static let pairCountMax = 4
     static let pageCountMax: UInt32 = 64
-    /// The limit for the targets' positions that are kept for the next round. That round finds the
-    /// others again.
+    /// How many target drives' last received deliveries are remembered for the next pass over the
+    /// outbox. That pass finds the others again.
     static let placeCountMax = 1_000
 
     package private(set) var isUnderWay = false
     /// Whether a delivery or a read of the outbox has failed in this round.
     package private(set) var hasFailed = false
-    /// The rest of the page: pairs of drives in reverse order, each with its deliveries in reverse
-    /// order.
+    /// The unsent deliveries of the current outbox page, grouped by source and target drive. Both
+    /// the groups and their deliveries are in reverse order.
     private var left: [(pair: Pair, deliveries: [Delivery])] = []
     private var carried: [Pair: [Delivery]] = [:]
-    /// Pairs that wait for the next round after a failure (invariant 3).
+    /// Pairs of source and target drive whose deliveries wait for the next pass over the outbox
+    /// after a failure (invariant 3).
     private var heldUp: Set<Pair> = []
     private var cursor: [UInt8]?
-    /// The targets' last deliveries, as found in the previous round and in this one (invariant 5).
+    /// The last delivery that each target drive has received, as learned in the previous pass over
+    /// the outbox and in this one (invariant 5).
     private var places: [Pair: DeliveryPlace] = [:]
     private var placesFound: [Pair: DeliveryPlace] = [:]
 
@@ -100,7 +104,8 @@ package struct OutboxDelivery {
         }
     }
 
-    /// Postpones a pair's remaining deliveries to the next round (invariant 3).
+    /// Postpones the remaining deliveries between two drives to the next pass over the outbox
+    /// (invariant 3).
     private mutating func holdUp(_ pair: Pair, into effects: inout Effects) {
         hasFailed = true
         carried[pair] = []
@@ -118,14 +123,15 @@ package struct OutboxDelivery {
                 left.append((pair, [delivery]))
             }
         }
-        // The deliveries of a pair are adjacent, so only the last pair can continue on the next
-        // page.
+        // Deliveries between the same two drives are adjacent in the outbox, so only the last pair
+        // of drives can continue on the next page.
         let last = answer.deliveries.last.map(Pair.init)
         heldUp = heldUp.filter { $0 == last }
         carryMore(into: &effects)
     }
 
-    /// Starts the pair's next delivery (invariant 1), or moves on to other pairs.
+    /// Starts the next delivery between the same two drives (invariant 1), or moves on to other
+    /// drives.
     private mutating func proceed(_ pair: Pair, into effects: inout Effects) {
         if let next = carried[pair]?.popLast() { return effects.deliver.append(next) }
         carried[pair] = nil

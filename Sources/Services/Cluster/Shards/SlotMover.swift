@@ -56,7 +56,7 @@ package struct SlotMover {
         let item: SlotMoveInfo
         /// The move's state in the control group's table.
         var state: MoveState
-        /// The progress of the destination's copy. Nil before its first answer.
+        /// How much of the slot the destination shard has copied. Nil before its first answer.
         var position: SlotPosition?
         var asked: SlotMoveStepRequest.Question?
         var pieceCount = 0
@@ -64,8 +64,8 @@ package struct SlotMover {
         var row: SlotMoveRow { item.row }
     }
 
-    /// The number of changes that may be left to copy when the source is frozen. They fit into one
-    /// or two pieces.
+    /// The source shard stops writes to a moving slot once at most this many changes are left to
+    /// copy. They fit into one or two requests.
     static let frozenNoteCountMax: UInt64 = 100
     static let pieceCountMax = 100
     static let moveCountMax = 4
@@ -73,12 +73,13 @@ package struct SlotMover {
 
     package private(set) var isUnderWay = false
     package private(set) var hasFailed = false
-    /// Whether a long copy has to continue in the next round.
+    /// Whether a slot's copy is unfinished, and has to continue in the next pass over the moves.
     package private(set) var isUnfinished = false
     private var works: [UInt64: MoveProgress] = [:]
-    /// The first pass reads the moves that have begun, the second the planned ones.
+    /// Whether the mover is still reading the slot moves that have begun. It reads the planned ones
+    /// afterwards.
     private var isFirstPass = true
-    /// The rest of the page, in reverse order.
+    /// The slot moves of the current page that aren't handled yet, in reverse order.
     private var waiting: [SlotMoveInfo] = []
     private var lastSeen: UInt64 = 0
     private var hasMore = false
@@ -211,7 +212,8 @@ package struct SlotMover {
                 return end(move, hasFailed: true)
             }
             works[move]?.position = position
-            // The source may discard the changes that the destination has.
+            // The source shard may discard its record of the changes that the destination shard has
+            // copied.
             if position.note > piece.from.note {
                 step(move, .clear, note: position.note, into: &effects)
             } else {

@@ -86,7 +86,8 @@ extension ClusterBackgroundTasks: ReplicaHostHooks, ResponseReceiver {
         let (slots, ticket) = (slots, nextNumber())
         self.asked[ticket] = asked
         host.assumeIsolated { host in
-            // A piece of a slot has to fit into one command, with the rest of that command.
+            // Limit the size of a piece of a moving slot, so that it fits into one command along
+            // with the command's other fields.
             let request = GroupRequest(
                 asked.question, for: asked.group, slots,
                 byteCountMax: host.settings.raft.commandByteCountMax / 2)

@@ -43,7 +43,7 @@ extension ClusterBackgroundTasks {
 
     private func tell(_ step: GroupReconciler.Step) {
         var text = "\(step)"
-        // A command's fields are in the audit log, so its name is enough here.
+        // Log only the command's name, because the audit log has its fields.
         if case .command(let body) = step { text = String("\(body)".prefix { $0 != "(" }) }
         host.assumeIsolated { $0.tell(.done("cluster maintenance: \(text)")) }
     }

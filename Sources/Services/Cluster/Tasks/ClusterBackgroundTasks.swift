@@ -26,15 +26,16 @@ package actor ClusterBackgroundTasks {
         let leadership: UInt64
         var outbox = OutboxDelivery()
         var mover = SlotMover()
-        /// The group's epoch when its outbox was read.
+        /// The group's epoch (its count of recoveries from quorum loss) when its outbox was read.
         var epoch: UInt16 = 0
-        /// Whether entries were applied since the current round began.
+        /// Whether entries were applied since the current pass over the group's tasks began.
         var isStale = false
         var isSweeping = false
         var sweepCount = 0
-        /// When the next sweep is due, in the group's time. Nil if nothing is known to expire.
+        /// When the next sweep of expired rows is due, in the group's time. Nil if nothing is known
+        /// to expire.
         var sweepDue: UInt64?
-        /// No sweep begins before this tick.
+        /// No sweep of expired rows begins before this tick.
         var sweepTick = 0
     }
 
@@ -47,7 +48,8 @@ package actor ClusterBackgroundTasks {
         case due
         case sweep
         case deliveries(DeliveriesQuery)
-        /// `after` is the last delivery that the target has, if it refused one before.
+        /// Sends an outbox message to its target drive. If the target refused an earlier one,
+        /// `after` is the last delivery that it has received.
         case deliver(Delivery, series: UInt64, after: DeliveryPlace?)
         case clear(Delivery)
         case moves(MovesQuery)
@@ -83,25 +85,25 @@ package actor ClusterBackgroundTasks {
     let watch: DriveChangeNotifier?
     var news = NotificationState()
     var led: [UInt64: LeaderTasks] = [:]
-    /// Groups to check with the next tick.
+    /// Groups whose background tasks are checked with the next tick.
     var due: Set<UInt64> = []
     /// Groups to check again after a failure, and when.
     var again: [UInt64: Int] = [:]
     /// Pending requests, by request number.
     var asked: [UInt64: PendingRequest] = [:]
     var isRefreshingSlots = false
-    /// The tick at which due groups are checked next.
+    /// The tick at which the groups that may have background work are checked next.
     var checkTick = 0
     private var numberLast: UInt64 = 0
 
-    /// Ticks between two checks: 0.2 seconds.
+    /// Ticks between two checks for background work: 0.2 seconds.
     static let checkTicks = 4
     /// Ticks between a failure and the next attempt: a second.
     static let pauseTicks = 20
     /// Ticks until a sweep that met contradictory rows is repeated: several minutes, because each
     /// attempt adds a log entry.
     static let inconsistencyPauseTicks = 10_000
-    /// The limit for consecutive sweeps of one group.
+    /// The limit for consecutive sweeps of expired rows in one group.
     static let sweepCountMax = 100
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
@@ -136,13 +138,14 @@ package actor ClusterBackgroundTasks {
         return numberLast
     }
 
-    /// The series of a shard's deliveries: within it, a shard never uses a sequence number twice
-    /// (`Transaction+Outbox`). Shard numbers are below 2^48.
+    /// Combines a shard's number and epoch into the ID of a series of outbox deliveries. Within a
+    /// series, no sequence number is used twice (`Transaction+Outbox`). Shard numbers are below
+    /// 2^48.
     static func series(of group: UInt64, in epoch: UInt16) -> UInt64 {
         UInt64(epoch) << 48 | group
     }
 
-    /// The groups to check now, in order.
+    /// The groups to check for background work now, in order.
     func takeDue(tick: Int) -> [UInt64] {
         for (group, tickDue) in again where tickDue <= tick { due.insert(group) }
         for (group, led) in led where !led.isSweeping {

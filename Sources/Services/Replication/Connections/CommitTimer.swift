@@ -9,7 +9,8 @@ struct CommitTimer {
         self.timer = timer
     }
 
-    /// Does nothing if the timer is armed already, so that later messages don't postpone it.
+    /// Arms the timer for delayed commit notifications. Does nothing if it is armed already, so
+    /// that later messages don't postpone it.
     mutating func arm(after delay: Duration) {
         guard !isArmed else { return }
         isArmed = true

@@ -12,7 +12,8 @@ extension Peer {
     /// How long a peer counts as forwarding after its last forwarded command.
     private static let forwardingTicks = 20
 
-    /// Returns whether the message is held back. It replaces the group's earlier held message.
+    /// Delays a message that only advances a commit index, and returns whether it did. The message
+    /// replaces the group's earlier delayed message.
     func holdsBack(_ message: GroupMessage, at tick: Int) -> Bool {
         let held = commits.removeValue(forKey: message.group)
         guard case .append(let append) = message.body else {
@@ -41,7 +42,8 @@ extension Peer {
 extension ReplicaHost {
     func commitsAreDue() {
         commitTimer.fired()
-        // Usually no held message is left, because they went out with other messages.
+        // Usually no delayed commit notification is left, because they went out with other
+        // messages.
         guard !hasFailed, peers.values.contains(where: { !$0.commits.isEmpty }) else { return }
         for peer in peers.values { peer.enqueueCommits() }
         scheduleRound()

@@ -15,8 +15,8 @@ struct BulkConnection {
         case answer(ClientAnswer)
     }
 
-    /// The minimum size for the bulk connection. Smaller requests and answers use the normal
-    /// connection.
+    /// The minimum size of a message that uses the bulk connection. Smaller requests and answers
+    /// use the normal connection.
     static let byteCountMin = 64 << 10
     private static let waitingCountMax = 64
 

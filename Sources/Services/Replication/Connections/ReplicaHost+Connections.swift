@@ -163,7 +163,8 @@ extension ReplicaHost {
             handler: PeerConnectionHandler(host: self, dialled: node, traffic))
     }
 
-    /// Silence is the only sign of a peer that has vanished without closing the connection.
+    /// A lack of incoming messages is the only sign of a peer that has vanished without closing the
+    /// connection.
     private func keepAlive(_ node: NodeID, _ peer: Peer, _ link: any MessageConnection) {
         if tick - peer.heardTick >= settings.silenceTicksMax { return link.abort() }
         guard tick - peer.sentTick >= settings.silenceTicksMax / 4 else { return }
@@ -181,7 +182,7 @@ extension ReplicaHost {
         let wasReady = peers[node]?.isReady ?? false
         let delay =
             wasReady ? 1 : min(2 * (peers[node]?.dialDelayTicks ?? 1), settings.dialTicksMax)
-        // The delay is random, so that not all peers dial a returning node at once.
+        // The reconnect delay is random, so that not all peers dial a returning node at once.
         peers[node]?.dialTick = tick + delay + Int(world.random.next() % UInt64(delay + 1))
         peers[node]?.dialDelayTicks = delay
         peers[node]?.link = nil

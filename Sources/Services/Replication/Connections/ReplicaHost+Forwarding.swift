@@ -18,7 +18,8 @@ struct ForwardedRequests {
         let whenAnswered: (ClientAnswerBody) -> Void
         /// The number of peers that may still be tried (invariant 3).
         var peerCountLeft: Int
-        /// The refusal from a halted replica, if there was one (invariant 5).
+        /// The refusal from a replica that is halted at an entry that crashes it. The client gets
+        /// this refusal if no peer serves the group (invariant 5).
         var halt: Failure?
     }
 
@@ -65,7 +66,7 @@ extension ReplicaHost {
     private func refusalToForward(_ body: ClientRequestBody) -> RequestRefusal? {
         if isStopping { return .stopping }
         let byteCount = body.byteCount
-        // A query doesn't go into the log, so only the connection limits it.
+        // A query doesn't go into the log, so only the connection limits its size.
         var byteCountMax = settings.link.byteCountMessageMax / 2
         if case .command = body { byteCountMax = settings.raft.commandByteCountMax }
         guard byteCount <= byteCountMax else {

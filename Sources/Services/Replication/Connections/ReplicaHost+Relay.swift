@@ -74,7 +74,8 @@ extension ReplicaHost: ResponseReceiver {
         return relay.peers[group]
     }
 
-    /// Switches to the next peer, unless another request has done so already.
+    /// Sends the group's future requests to the next peer, unless another request has switched
+    /// peers already.
     func leaveRelayPeer(_ node: NodeID, of group: UInt64) {
         if relay.peers[group] == node { relay.peers[group] = nextPeer(after: node) }
     }

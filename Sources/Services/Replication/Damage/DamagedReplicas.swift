@@ -1,6 +1,7 @@
 /// The damaged replicas of a node, and how far the repair of each has come (`ReplicaHost.fence`).
 struct DamagedReplicas {
-    /// A damaged replica whose Raft state machine was stopped, and that waits for the journal.
+    /// A damaged replica whose Raft core was stopped. Its repair continues once the journal has
+    /// recorded which entries it had acknowledged.
     struct RetiringReplica {
         let isWiped: Bool
         /// The applier skips all further jobs of the replica.
@@ -11,12 +12,14 @@ struct DamagedReplicas {
     private(set) var fenced: Set<UInt64> = []
     /// The number of times that a damaged replica was taken out of service for repair.
     private(set) var repairCount = 0
-    /// Damaged replicas that are out of service and wait for the journal.
+    /// Damaged replicas whose repair waits until the journal has recorded which entries they had
+    /// acknowledged.
     var retiring: [UInt64: RetiringReplica] = [:]
     /// The damage of groups that have stopped applying entries, while it is unknown whether another
     /// copy exists.
     var givenUp: [UInt64: ReplicaDamage] = [:]
-    /// Damaged replicas without another copy that have been reported.
+    /// The groups whose replica here was already reported as damaged with no other copy to repair
+    /// it from.
     private var onlyCopies: Set<UInt64> = []
     /// The last reported reason for each group whose rows contradict each other.
     private var inconsistencies: [UInt64: String] = [:]
@@ -25,7 +28,7 @@ struct DamagedReplicas {
 
     mutating func fence(_ group: UInt64) { fenced.insert(group) }
 
-    /// Returns whether the replica was out of service for repair.
+    /// Marks a replica as back in service. Returns whether it was out of service for repair.
     mutating func unfence(_ group: UInt64) -> Bool { fenced.remove(group) != nil }
 
     mutating func countRepair() { repairCount += 1 }
@@ -38,7 +41,8 @@ struct DamagedReplicas {
 
     func isInconsistent(_ group: UInt64) -> Bool { inconsistencies[group] != nil }
 
-    /// Returns whether the reason differs from the group's last one.
+    /// Records why a group's rows contradict each other. Returns whether the reason differs from
+    /// the last one recorded.
     mutating func noteInconsistency(_ reason: String, of group: UInt64) -> Bool {
         inconsistencies.updateValue(reason, forKey: group) != reason
     }

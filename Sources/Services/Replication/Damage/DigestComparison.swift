@@ -4,7 +4,8 @@ internal import Schema
 /// Compares the state digests that a group's members report at agreed indexes. This replica is
 /// wrong if a majority of the voters agree on a different digest, whichever member leads.
 package struct DigestComparison {
-    /// Only the latest few indexes are kept. A member that lags further is compared at later ones.
+    /// Digests are kept for only the latest few log indexes. A member that lags further is compared
+    /// at later indexes.
     private static let indexCountMax = 8
 
     private var reports: [LogIndex: [NodeID: StateDigest]] = [:]

@@ -32,11 +32,13 @@ package enum DiskState: Equatable, Sendable, CustomStringConvertible {
 /// the disk is on probation, and counts as bad until that ends. A new fault during or soon after
 /// the probation doubles the next one. A restart clears the record.
 package struct DiskFaultHistory: Sendable {
-    /// The lengths of the first and of the longest probation.
+    /// The lengths of the first and of the longest period in which a disk counts as bad after a
+    /// fault.
     private let probationTicks: ClosedRange<Int>
     private var state = DiskState.well
     private var isTroubled = false
-    /// The length and the end of the last probation. The end moves while the fault lasts.
+    /// The length and the end of the last period in which the disk counted as bad after a fault.
+    /// The end is postponed while the fault lasts.
     private var lengthTicks = 0
     private var endTick = 0
 

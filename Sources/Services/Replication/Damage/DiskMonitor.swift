@@ -12,7 +12,8 @@ struct DiskMonitor {
 
     func isOnProbation(at tick: Int) -> Bool { history.state(at: tick) != .well }
 
-    /// Call this on every tick. Returns whether `reported` has changed.
+    /// Updates the disk's health; call this on every tick. Returns whether the state to report to
+    /// peers has changed.
     mutating func update(isStalled: Bool, isFull: Bool, at tick: Int) -> Bool {
         history.note(isStalled ? .slow : nil, at: tick)
         let state = isFull ? DiskState.full : history.state(at: tick)

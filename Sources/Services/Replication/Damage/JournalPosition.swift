@@ -6,12 +6,12 @@ struct JournalPosition {
     private(set) var found: JournalMark?
     /// The sequence number of the last batch that is known to be durable, or 0 if unknown.
     private(set) var sequence: UInt64 = 0
-    /// After a rollback: the last batch that the journal has lost, until the journal has recorded
-    /// the loss.
+    /// After a disk rollback: the last batch that the journal has lost, until the journal has
+    /// recorded the loss.
     private(set) var disownedThrough: UInt64?
 
-    /// The sequence number to send to peers. After a rollback there is none: peers must remember
-    /// the lost position until the journal has durably recorded the loss.
+    /// The journal's sequence number to send to peers. After a disk rollback there is none: peers
+    /// must remember the lost position until the journal has durably recorded the loss.
     var sequenceToReport: UInt64? { sequence > 0 && disownedThrough == nil ? sequence : nil }
 
     mutating func open(at mark: JournalMark) {

@@ -76,19 +76,21 @@ extension ReplicaHost {
         }
     }
 
-    /// Handles a last copy that can't be rebuilt, because its log is incomplete.
+    /// Handles a damaged replica that can't be rebuilt: no other member has a copy, and its own log
+    /// is incomplete.
     func keepDamagedCopy(_ group: UInt64, from index: LogIndex) {
         guard let retirement = damaged.retiring.removeValue(forKey: group) else { return }
         damaged.noteOnlyCopy(group)
         tell(
             .onlyCopyDamaged(
                 group: group, .logUnreadable(from: index), isGivenUp: retirement.isGivenUp))
-        // An abandoned replica stays fenced, and its data stays untouched.
+        // A damaged replica that can't apply commands any more stays out of service, and its data
+        // stays untouched.
         if !retirement.isGivenUp { enqueue(.retire(group, isWiped: false)) }
     }
 
-    /// Handles old entries that have become unreadable. If they are applied, only a member that is
-    /// far behind would need them, and it gets a snapshot instead.
+    /// Handles old log entries that have become unreadable. If they are applied, only a member that
+    /// is far behind would need them, and it gets a snapshot instead.
     func handleCorruptEntries(_ group: UInt64, from index: LogIndex) {
         guard let core = groups[group]?.core else { return }
         disk.noteDamage(at: tick)
@@ -96,7 +98,7 @@ extension ReplicaHost {
         if index > core.applied { fence(group, .logUnreadable(from: index)) }
     }
 
-    /// Drops a core, and abandons its pending requests and work.
+    /// Drops a group's Raft core, and abandons its pending requests and work.
     func dropReplica(_ group: UInt64) {
         guard let slot = groups.removeValue(forKey: group) else { return }
         groupsChanged()
@@ -127,8 +129,8 @@ extension ReplicaHost {
     func reopen(_ group: UInt64, _ restart: InitialState) {
         guard damaged.unfence(group) else { return }
         var restart = restart
-        // The peers' replicas may be quiet and their connections are open, so nothing else would
-        // wake them.
+        // Give the new Raft core the list of peers to contact. Their replicas may be quiescent and
+        // their connections are open, so nothing else would wake them.
         restart.knownPeers = peers.keys.sorted()
         do throws(InvariantViolation) { try openReplica(group, restart) } catch {
             return fail(.brokenInvariant, "group \(group): \(error)")

@@ -28,7 +28,8 @@ extension ReplicaHost {
         peers[node]?.mark?.sequence ?? 0
     }
 
-    /// Records the store and the process at the other end of a peer's new connection.
+    /// Records the identity of the store and of the process at the other end of a peer's new
+    /// connection.
     func meet(_ node: NodeID, _ found: JournalMark?) {
         peers[node]?.life = found.map { ($0.incarnation, $0.life) }
     }
@@ -50,7 +51,7 @@ extension ReplicaHost {
         scheduleRound()
     }
 
-    // MARK: Saved marks, for a restart of the whole cluster
+    // MARK: Saving the peers' journal positions
 
     /// Saves the peers' journal positions when they are due and have changed. Called on every tick.
     func saveMarks() {

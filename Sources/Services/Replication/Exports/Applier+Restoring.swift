@@ -41,7 +41,7 @@ package struct PartialRestore: Sendable {
         self.applied = applied
     }
 
-    /// Adds a block to the digest without storing it.
+    /// Adds a block of a backup to the state's digest, without storing the block.
     package mutating func count(_ body: [UInt8]) throws(RestoreError) {
         try forEachPair(of: body) { _, _ in }
     }
@@ -95,7 +95,7 @@ extension Applier {
         groups[restoring.group] = group
     }
 
-    /// Applies the entries up to `time`. Returns false if there was a later one.
+    /// Applies a backup's log entries up to `time`. Returns false if there was a later entry.
     package func replay(
         _ group: UInt64, _ entries: [LogEntry], first: UInt64, through time: UInt64
     ) throws -> Bool {

@@ -6,7 +6,8 @@ package struct BackupRowScanner {
         self.prefix = [GroupKeys.Space.machine.rawValue] + prefix
     }
 
-    /// Whether a block can contain such rows, judging by its last key and the previous block's.
+    /// Whether a block can contain rows with the wanted key prefix, judging by its last key and the
+    /// previous block's.
     package func areExpected(after keyBefore: [UInt8], through keyLast: [UInt8]) -> Bool {
         !keyLast.lexicographicallyPrecedes(prefix)
             && (keyBefore.starts(with: prefix) || keyBefore.lexicographicallyPrecedes(prefix))

@@ -15,7 +15,8 @@ struct ExportBlockSplitter {
 
     private static let blockCountMax = 256
     private static let bodyByteCountMax = 1 << 20
-    /// The limit for the bytes read per page, whether they are sent or not.
+    /// The limit for the bytes of state that are read for one page of an export, including blocks
+    /// that aren't sent.
     private static let readByteCountMax = 8 << 20
     /// On average, one in this many keys ends a block that has reached its minimum size.
     private static let keyCount: UInt32 = 64

@@ -120,7 +120,7 @@ extension ReplicaHost {
             return whenDone(.failure(.noGroup(group)))
         }
         guard !core.isWitness else { return whenDone(.failure(.witness(group))) }
-        // Applied entries are committed, and durable here.
+        // Export only applied entries, because they are committed and are durable on this node.
         let last = min(last, core.applied)
         guard first <= last, first > .zero else {
             return whenDone(.success(ExportedLog(entries: [], isReleased: false)))

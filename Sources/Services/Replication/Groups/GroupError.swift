@@ -25,9 +25,10 @@ package enum GroupError: Error, Equatable, Sendable, CustomStringConvertible {
 
     // MARK: The request was started
 
-    /// The leadership transfer failed: another member leads, or the group has no leader.
+    /// The leadership transfer failed: a member other than the target leads, or the group has no
+    /// leader.
     case transferFailed(to: NodeID)
-    /// The change may have taken effect, or still may.
+    /// The outcome of the requested change is unknown: it may have taken effect, or still may.
     case unknown
 
     package var description: String {

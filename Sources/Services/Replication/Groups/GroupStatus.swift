@@ -13,7 +13,7 @@ package struct GroupStatus: Sendable {
     package let applied: LogIndex
     package let last: LogIndex
     package let isQuiescent: Bool
-    /// The member neither grants nor refuses votes, because it can't vouch for its log.
+    /// The member neither grants nor refuses votes, because its log may have lost entries.
     package let abstains: Bool
     /// Whether this member is a voter with the incarnation that the membership names. In a joint
     /// configuration it must vote in both halves: a newcomer doesn't count until the old half is
@@ -59,7 +59,8 @@ package struct GroupStatus: Sendable {
 package struct MembershipPreview: Equatable, Sendable, CustomStringConvertible {
     package struct Step: Equatable, Sendable {
         package let configuration: Configuration
-        /// How many members may be down during this step, no matter which ones.
+        /// How many members may be down during this step of a membership change, no matter which
+        /// ones.
         package let failureCountMax: Int
     }
 

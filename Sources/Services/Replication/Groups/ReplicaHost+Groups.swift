@@ -18,7 +18,8 @@ internal import World
 ///    forget the removal itself, as long as it knows that the number was used.
 /// 3. Between the call and its answer the group is in `changing`, and other changes are refused.
 extension ReplicaHost {
-    /// Called once, on the host's lane, when the change is durable or has failed.
+    /// Called once, on the host's lane, when the creation or removal of a group is durable or has
+    /// failed.
     package typealias Completion = @Sendable (GroupError?) -> Void
 
     private func refusal(of group: UInt64) -> GroupError? {
@@ -50,7 +51,8 @@ extension ReplicaHost {
         guard let membership else { return nil }
         if removed.contains(group) { return .used(group) }
         guard let own = membership[identity.node] else { return .notAFounder(identity.node) }
-        // A member without a named incarnation could return with another store, and vote twice.
+        // Each member needs an incarnation (the ID of its store). Otherwise it could return with a
+        // wiped disk, and vote twice.
         if let nameless = membership.members.first(where: { $0.incarnation == nil }) {
             return .namelessStore(nameless.id)
         }

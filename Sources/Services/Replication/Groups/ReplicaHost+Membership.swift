@@ -63,7 +63,8 @@ extension ReplicaHost {
         transferLeadership(group, to: heir, whenDone: whenDone)
     }
 
-    /// The best successor. A member with a bad disk is chosen only if there is no other.
+    /// The best member to transfer leadership to. A member with a bad disk is chosen only if there
+    /// is no other.
     func successor(in core: Replica) -> NodeID? {
         core.bestSuccessor(avoiding: unfitPeers.union(stoppingPeers))
             ?? core.bestSuccessor(avoiding: stoppingPeers)
@@ -84,7 +85,8 @@ extension ReplicaHost {
 
     // MARK: Completing changes
 
-    /// Returns whether the answer belongs to a membership change.
+    /// Handles Raft's answer to a proposal if that proposal is a membership change. Returns whether
+    /// it is.
     func changeAnswered(_ group: UInt64, _ answer: ProposalAnswer) -> Bool {
         guard let change = groups[group]?.changes.memberships[answer.id] else { return false }
         switch answer.outcome {

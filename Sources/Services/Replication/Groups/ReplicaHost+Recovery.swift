@@ -14,8 +14,9 @@ internal import Schema
 /// reply that it receives, and falls silent. If the plan names it, its replica is rebuilt if it
 /// contradicts the new epoch. Otherwise `removeGroup` removes it.
 extension ReplicaHost {
-    /// Also wakes the group. A quiet leader hasn't noticed that its quorum is gone, and would
-    /// refuse the recovery. Once awake, it steps down within an election timeout.
+    /// Returns this replica's state for a recovery from quorum loss, and wakes the group. A
+    /// quiescent leader hasn't noticed that its quorum is gone, and would refuse the recovery. Once
+    /// awake, it steps down within an election timeout.
     package func recoveryReport(of group: UInt64) -> RecoveryReport? {
         step(group, .wake)
         return groups[group]?.core.recoveryReport
@@ -44,8 +45,8 @@ extension ReplicaHost {
 /// Combines the reports of the surviving members: which member should lead, and which entries may
 /// be lost.
 package struct RecoveryAssessment: Sendable, CustomStringConvertible {
-    /// The full member with the latest log. Members that don't abstain are preferred if one of them
-    /// has the highest commit index.
+    /// The member that should lead the recovered group: the non-witness with the latest log.
+    /// Members with an undamaged log are preferred if one of them has the highest commit index.
     package let leader: NodeID
     package let plan: RecoveryPlan
     /// Entries in the leader's log that aren't known to be committed. Recovery commits them.
@@ -57,7 +58,7 @@ package struct RecoveryAssessment: Sendable, CustomStringConvertible {
 
     private let lastIndex: LogIndex
 
-    /// The latest membership in the reports.
+    /// The latest membership in the surviving members' recovery reports.
     package static func membership(_ reports: [RecoveryReport]) -> Membership? {
         reports.max {
             ($0.membership.epoch, $0.lastTerm, $0.lastIndex)

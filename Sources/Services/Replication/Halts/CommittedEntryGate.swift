@@ -1,12 +1,13 @@
 internal import Raft
 
-/// An operator's decision to skip an entry. It is a later entry of the same log.
+/// An operator's decision to skip a log entry that crashes the state machine. The decision is
+/// itself a later entry of the same log.
 struct SkipEntryDecision: Equatable, Sendable {
     let target: LogIndex
     let index: LogIndex
     let term: Term
 
-    /// Decodes the decision. Returns nil for any other kind of entry.
+    /// Decodes an operator's decision to skip a log entry. Returns nil for any other kind of entry.
     init?(_ entry: Entry) {
         guard case .command(let bytes) = entry.payload, let target = Command.skipTarget(of: bytes)
         else { return nil }
@@ -66,8 +67,8 @@ extension LogWriter {
         return found
     }
 
-    /// The decisions in the part of a group's log that a new core has to apply. Damaged entries
-    /// come from the leader again, and the host checks them then.
+    /// Finds the decisions to skip an entry in the part of a group's log that is still to be
+    /// applied. Damaged entries are fetched from the leader again, and are checked then.
     func decisions(of group: UInt64, _ restart: InitialState) throws -> [SkipEntryDecision] {
         var decisions: [SkipEntryDecision] = []
         var next = max(restart.applied.index, restart.base.index) + 1

@@ -33,7 +33,8 @@ struct CrashLoopDetector {
     private let file: (any File)?
     private let buffer = AlignedBuffer(capacity: byteCountMax)
     private var suspects: [UInt64: SuspectEntry] = [:]
-    /// The last watched entry of each group.
+    /// For each group, the last log entry found at startup. Crashes are counted only up to that
+    /// entry.
     private var watched: [UInt64: LogIndex] = [:]
     private var isWatching = false
     private var needsSync = false
@@ -48,11 +49,13 @@ struct CrashLoopDetector {
             else { continue }
             suspects[group] = suspect
         }
-        // This also allocates the file's space, which a full disk would refuse later.
+        // Writing the crash counts now also allocates the file's space, which a full disk would
+        // refuse later.
         write(suspects)
     }
 
-    /// The entry at which each halted group has to stop (invariant 2).
+    /// For each group that has crashed the node repeatedly, the log entry at which it must stop
+    /// applying (invariant 2).
     var halts: [UInt64: LogIndex] {
         suspects.filter { $0.value.crashCount >= Self.crashCountMax }.mapValues(\.index)
     }
@@ -86,7 +89,8 @@ struct CrashLoopDetector {
         try? file?.syncData()
     }
 
-    /// Allows each halted group one more attempt. Called at a clean stop (invariant 3).
+    /// Lets each halted group try once more to apply the entry that crashed it. Called at a clean
+    /// stop (invariant 3).
     mutating func allowRetry() {
         guard !suspects.isEmpty else { return }
         suspects = suspects.mapValues {
@@ -130,7 +134,8 @@ struct CrashLoopDetector {
 }
 
 extension Applier {
-    /// Starts to watch the entries that are replayed, and returns the groups that are halted.
+    /// Starts to count crashes at the log entries that are replayed at startup. Returns the groups
+    /// that are halted after repeated crashes.
     func watchReplay(of restarts: [UInt64: InitialState]) -> [UInt64: LogIndex] {
         let record = CrashLoopDetector(in: folder.files, restarts)
         crashes = record

@@ -18,7 +18,8 @@ internal import World
 extension ReplicaHost {
     package func haltedEntry(of group: UInt64) -> LogIndex? { gates[group]?.haltedAt }
 
-    /// Creates the gates of halted groups. Called at startup, before any core is stepped.
+    /// Sets up the holding back of committed entries for groups that are halted after repeated
+    /// crashes. Called at startup, before Raft handles any input.
     func setUpGates(_ halts: [UInt64: LogIndex], _ decisions: [UInt64: [SkipEntryDecision]]) {
         for (group, decisions) in decisions { note(decisions, of: group) }
         for (group, index) in halts.sorted(by: { $0.key < $1.key }) {
@@ -31,7 +32,8 @@ extension ReplicaHost {
         if !decisions.isEmpty { gates[group, default: CommittedEntryGate()].decisions += decisions }
     }
 
-    /// Queues the committed entries of a step for the applier, as far as the group's gate allows.
+    /// Queues newly committed entries for applying, except those that are held back because the
+    /// group is halted or may skip an entry.
     func queueApplies(_ effects: Effects, of group: UInt64, _ slot: Group) {
         for write in effects.writes {
             for entry in write.entries {
@@ -45,7 +47,7 @@ extension ReplicaHost {
         gate.waiting += effects.applies
         let released = gate.release(by: slot.core)
         if !released.isEmpty { stateQueue.append(.apply(group, released)) }
-        // A snapshot contains all entries that were handed out before it.
+        // Drop the held-back entries, because the snapshot to install already covers them.
         for case .install in effects.snapshots { gate.waiting = [] }
         if let index = gate.haltedAt, index <= slot.core.applied {
             gate.haltedAt = nil
@@ -68,8 +70,9 @@ extension ReplicaHost {
         step(group, .propose(ProposalID(nextNumber()), commands))
     }
 
-    /// Replaces the skipped entries of an export by their refusals (invariant 4). Only the state
-    /// knows of decisions that were applied before this start.
+    /// In an exported log, replaces each entry that an operator has skipped by a placeholder
+    /// (invariant 4). Skips that were applied before this process started are recorded only in the
+    /// state.
     func replaceSkipped(
         in log: ExportedLog, from first: LogIndex, of group: UInt64,
         whenDone: @escaping @Sendable (Result<ExportedLog, RequestRefusal>) -> Void

@@ -6,13 +6,14 @@ package import Raft
 /// write. So every member has to be halted at the entry, unless the operator vouches for it.
 package struct SkipSafetyCheck: Sendable {
     package enum Obstacle: Equatable, Sendable {
-        /// No member is halted at the entry.
+        /// No member is halted at the entry that the operator wants to skip.
         case notHalted
-        /// These members have already applied the entry.
+        /// These members have already applied the entry that the operator wants to skip.
         case applied(NodeSet)
         /// The halted members are not a majority of the voters.
         case noMajority
-        /// These members aren't known to be halted, and the operator hasn't named them.
+        /// These members aren't known to be halted, and the operator hasn't confirmed that they
+        /// never applied the entry.
         case unconfirmed(NodeSet)
     }
 

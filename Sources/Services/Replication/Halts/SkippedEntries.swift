@@ -25,17 +25,19 @@ enum SkippedEntries {
         let index: LogIndex
     }
 
-    /// How long an identical operation is refused: one day, in nanoseconds of the group's time.
+    /// How long an operation that is identical to a skipped one is refused: one day, in nanoseconds
+    /// of the group's time.
     private static let quarantineTime: UInt64 = 86_400 * 1_000_000_000
-    /// A session stores this in place of an answer (invariant 1). No encoded message begins with a
-    /// zero.
+    /// The marker that a session stores as the answer to a skipped request (invariant 1). No
+    /// encoded message begins with a zero.
     static let answer: [UInt8] = [0] + Array("skipped".utf8)
 
     static func hash(_ operation: ArraySlice<UInt8>) -> [UInt8] {
         unsafe SHA256.digest(of: operation.span.bytes).array
     }
 
-    /// Applies the refusal that stands for a skipped entry.
+    /// Applies the placeholder for an entry that an operator has skipped, which refuses the entry's
+    /// request.
     static func apply(
         _ refusal: Command, at index: UInt64, time: UInt64, _ state: inout GroupState
     ) throws(StoreError) -> Sessions.Outcome {
@@ -78,8 +80,8 @@ enum SkippedEntries {
 }
 
 extension Command {
-    /// The refusal that is applied in place of an encoded command. Nil if the command never reaches
-    /// the state machine.
+    /// The placeholder that is applied when an operator skips this encoded command. Nil if the
+    /// command never reaches the state machine.
     static func skipping(_ bytes: [UInt8]) -> [UInt8]? {
         guard var command = Command(bytes), command.kind == .request || command.kind == .sessionless
         else { return nil }
@@ -89,7 +91,8 @@ extension Command {
         return command.bytes
     }
 
-    /// The entry that an encoded decision names. Nil for any other command, without decoding it.
+    /// The index of the entry to skip, if the encoded command is an operator's decision to skip
+    /// one. Nil for any other command, which isn't decoded.
     static func skipTarget(of bytes: [UInt8]) -> UInt64? {
         guard bytes.count >= headerByteCount, bytes[1] == Kind.skip.rawValue else { return nil }
         return Command(bytes)?.number

@@ -21,7 +21,7 @@ package struct ClusterClock: Sendable {
     package init() {}
 
     package mutating func hear(_ date: WallTime, from node: NodeID, at now: Instant) {
-        // An absurd date must not cause an overflow.
+        // Ignore an absurd date from a peer, which could cause an overflow.
         guard 0...Int64.max / 2 ~= date.nanosecondsSince1970 else { return }
         heard[node] = PeerClock(ahead: date.nanosecondsSince1970 - Int64(now.nanoseconds), at: now)
     }

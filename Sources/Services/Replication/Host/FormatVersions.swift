@@ -74,12 +74,13 @@ struct EntryTooNew: Error, CustomStringConvertible {
 }
 
 extension ReplicaHost {
-    /// The versions that are offered to peers. Versions below the cluster's are left out.
+    /// The format versions that are offered to peers. Versions below the cluster's current one are
+    /// left out.
     var versionsNow: FormatVersions {
         FormatVersions(Swift.max(versions.min, clusterVersion)...versions.max)
     }
 
-    /// The version that new log entries carry (invariant 3).
+    /// The format version that new log entries carry (invariant 3).
     var entryVersion: UInt8 { UInt8(clamping: clusterVersion) }
 
     /// Updates the cluster's format version from the control group. Calls may be late or repeated.

@@ -22,9 +22,9 @@ package struct HostSettings: Sendable {
     package var requestTicks = 200
     /// Ticks between flushes of the state.
     package var flushTicks = 100
-    /// Ticks without a write after which the disk is probed.
+    /// Ticks without a write after which the node tests that the disk still accepts writes.
     package var probeTicks = 10
-    /// Replaces `probeTicks` while the node is idle.
+    /// Ticks between tests that the disk still accepts writes, while the node is idle.
     package var idleProbeTicks = 60
     /// The memory budget for the log entries of all groups. Half of it is for durable entries. When
     /// it is used up, the node refuses requests.
@@ -49,7 +49,8 @@ package struct HostSettings: Sendable {
     /// The limit for groups on one node, because the journal lists all groups in each of its
     /// segments.
     package var groupCountMax = 16_384
-    /// How many removed groups are remembered individually.
+    /// How many removed groups the journal lists by number. For older ones it keeps only the
+    /// highest number.
     package var removedCountMax = 256
     /// Ticks for which a disk counts as bad after a fault. The period doubles with each fault
     /// (`DiskFaultHistory`), from a minute to an hour.
@@ -73,7 +74,8 @@ package struct HostSettings: Sendable {
     /// a sixteenth of that while writes are pending.
     package var scrubTicks = 20
     package var scrubByteCount = 1 << 20
-    /// Ticks between two state checks. Each check reads the whole state of the next group.
+    /// Ticks between two integrity checks of stored state. Each check reads the whole state of the
+    /// next group.
     package var checkTicks = 1200
     /// Ticks between saves of the peers' journal positions. Unchanged positions aren't saved again.
     package var markTicks = 1200

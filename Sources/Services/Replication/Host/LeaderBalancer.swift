@@ -22,8 +22,9 @@ package enum LeaderBalancer {
         }
     }
 
-    /// `counts` has the number of groups that each node leads, including this node. `unfit` has the
-    /// nodes with bad disks. `draw` is a random number.
+    /// Chooses a group whose leadership to transfer, and its new leader. `counts` has the number of
+    /// groups that each node leads, including this node. `unfit` has the nodes with bad disks.
+    /// `draw` is a random number.
     package static func handover(
         of own: NodeID, counts: [NodeID: Int], unfit: NodeSet, candidates: [Candidate],
         draw: UInt64

@@ -88,8 +88,8 @@ package enum Node {
             byteCountMaxAtOnce: setup.settings.snapshotByteCountPerTick,
             blockByteCount: setup.settings.snapshotBlockByteCount,
             pieceByteCountMax: setup.settings.raft.snapshotPieceByteCountMax, lane: snapshotLane)
-        /// Runs a step on its lane, and retries it while the disk is full. Exiting wouldn't help:
-        /// the restarted server would fail in the same way.
+        /// Runs a startup step on its lane, and retries it while the disk is full. Exiting wouldn't
+        /// help: the restarted server would fail in the same way.
         @Sendable func run(on lane: any Lane, _ step: @escaping @Sendable () throws -> Void) {
             lane.run {
                 do { try step() } catch {
@@ -113,7 +113,8 @@ package enum Node {
             let isUnnamed = try identity.isMissing(in: world.files)
             let (writer, known, notices) = try LogWriter.open(setup, world: world, lane: logLane)
             for notice in notices { whenNoticed(notice) }
-            // Written only after the journal has proved to belong to this node.
+            // The identity file is written only after the journal has proved to belong to this
+            // node.
             if isUnnamed {
                 try identity.write(to: world.files)
                 if !setup.isNew { whenNoticed(.identityRestored) }

@@ -5,7 +5,7 @@ package import World
 /// An event that a node reports for logs, metrics and operators. The caller needn't react to it. An
 /// operator should look into notices for which `isAlarming` is true.
 package enum NodeEvent: Sendable, CustomStringConvertible {
-    /// A finding from opening the journal.
+    /// A problem or other observation that the journal reported when it was opened.
     case found(RecoveryFinding)
     /// The data folder's identity file was damaged or missing, and has been rewritten.
     case identityRestored
@@ -13,12 +13,13 @@ package enum NodeEvent: Sendable, CustomStringConvertible {
     /// members that don't count until they have caught up.
     case journalLost
     /// The disk was rolled back: a peer remembers a later batch than this node's journal had at
-    /// startup. The replicas restart, as after `journalLost`.
+    /// startup. The replicas restart as members that don't count until they have caught up.
     case rolledBack(found: UInt64, remembered: UInt64, by: NodeID)
     /// The whole store was damaged, and was moved to `folder`. The node continues with an empty
     /// store, and recovers its states from its log and from other nodes.
     case storeSetAside(folder: String, byteCount: Int, reason: String)
-    /// The store was missing. The states are recovered as after `storeSetAside`.
+    /// The node's state store was missing. The groups' states are recovered from the log and from
+    /// other nodes.
     case storeMissing
     /// An event from a group's Raft core.
     case core(group: UInt64, Raft.Notice)
@@ -55,7 +56,8 @@ package enum NodeEvent: Sendable, CustomStringConvertible {
     case linkRefused(Endpoint, NetworkError)
     /// A node of the cluster runs a release with no format version in common with this one.
     case versionsDiffer(NodeID, reason: String)
-    /// Describes an action of the layer above the replicas (`ReplicaHostHooks`).
+    /// A log message about an action of the layer above the replicas, such as a background task
+    /// (`ReplicaHostHooks`).
     case done(String)
 
     package var description: String {

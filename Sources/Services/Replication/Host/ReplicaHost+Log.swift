@@ -9,7 +9,8 @@ extension ReplicaHost {
         var left = LogWriter.UnwrittenPart()
         var hasSpace = true
         var reads: [(group: UInt64, read: LogRead, found: LogWriter.ReadResult)]
-        /// The reopened groups. `restart` is nil if the journal was too full to reopen a group.
+        /// The groups whose logs were reopened to restart their replicas. `restart` is nil if the
+        /// journal was too full for that.
         var restarts: [(group: UInt64, found: GroupStartupState, restart: InitialState?)] = []
         var decisions: [UInt64: [SkipEntryDecision]] = [:]
         var tasks: [(GroupLifecycleTask, GroupLifecycleTask.Outcome)] = []
@@ -19,11 +20,12 @@ extension ReplicaHost {
         var sequence: UInt64 = 0
         var statistics: Statistics?
         var time = Duration.zero
-        /// Whether the journal has recorded a rollback. Nil if there was none to record.
+        /// Whether the journal has recorded a disk rollback. Nil if there was none to record.
         var isDisowned: Bool?
     }
 
-    /// Queues a task to run after the writes that groups have made so far.
+    /// Queues a journal task, such as creating or removing a group, to run after the writes that
+    /// groups have made so far.
     func hand(_ task: GroupLifecycleTask) {
         logQueue.append(task)
         scheduleRound()

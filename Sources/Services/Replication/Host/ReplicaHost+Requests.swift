@@ -221,7 +221,8 @@ extension ReplicaHost {
         }
     }
 
-    /// The leader decides the time: it replaces the stamp of a command that a follower forwards.
+    /// Writes the group's time into commands. The leader also replaces the timestamp of a command
+    /// that a follower forwards.
     func stamp(_ commands: inout [[UInt8]], of group: UInt64) {
         let (date, now) = (date, world.clock.now())
         guard let time = groups[group]?.clock.stamp(date: date, at: now) else { return }
@@ -268,8 +269,8 @@ extension ReplicaHost {
             let reason = notDone(refusal, of: group)
             for waiter in waiters { self.answer(group, waiter, .refused(reason)) }
         case .unknown:
-            // This may follow `appended` if the accepting leader has lost its leadership. In that
-            // case `failUncommitted` has already answered.
+            // A proposal that was already appended gets the outcome "unknown" if its leader loses
+            // leadership. In that case `failUncommitted` has already answered the callers.
             groups[group]?.stopwatch.forget(answer.id)
             let waiters = groups[group]?.requests.proposed.removeValue(forKey: answer.id) ?? []
             for waiter in waiters { self.answer(group, waiter, .unknown) }
@@ -289,8 +290,9 @@ extension ReplicaHost {
         }
     }
 
-    /// A leaving member without a leader has most likely been removed, and would wait in vain: the
-    /// last entry that it gets is the one before its removal.
+    /// The refusal for a request to a group without a leader. A leaving member without a leader has
+    /// most likely been removed, and would wait in vain: the last entry that it gets is the one
+    /// before its removal.
     private func noLeader(of group: UInt64) -> RequestRefusal {
         if let core = groups[group]?.core, core.leader == nil {
             let (configuration, own) = (core.membership.configuration, identity.node)

@@ -46,7 +46,8 @@ extension ReplicaHost {
 
     private func flush(_ places: [(group: UInt64, through: LogIndex)]) {
         guard let state else { return }
-        // A core may be dropped and replaced before the flush ends.
+        // Track which groups the flush covers, because a group's Raft core may be replaced before
+        // the flush ends.
         let covered = Set(places.map(\.group).filter { groups[$0] != nil })
         stateFlush.cover(covered)
         let (lane, flushLane, host, stateFolder) = (lane, flushLane, self, stateFolder)
@@ -77,7 +78,8 @@ extension ReplicaHost {
         if !isFull { fail(.device, "\(error)") }
     }
 
-    /// Whether an unfinished job may be retried. Its replica may have been fenced in the meantime.
+    /// Whether an unfinished job may be retried. Its replica may have been taken out of service for
+    /// repair in the meantime.
     private func mayWrite(_ group: UInt64) -> Bool {
         groups[group] != nil || damaged.isFenced(group) || changing[group] != nil
     }

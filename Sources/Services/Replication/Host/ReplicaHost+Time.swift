@@ -5,7 +5,8 @@ package import World
 extension ReplicaHost {
     func timePassed() {
         guard !hasFailed else { return }
-        // Count the timer's ticks first, because the work below may call `endIdlePause`.
+        // Count the elapsed ticks first, because the work below may end the timer's idle pause,
+        // which also counts ticks.
         ticker.fired()
         let diskStateBefore = disk.reported
         let health = checkDisk()
@@ -91,12 +92,12 @@ extension ReplicaHost {
             && peers.values.allSatisfy(\.isReady)
     }
 
-    /// The current tick. Unlike `tick`, it also advances during an idle pause.
+    /// The current tick. Unlike `tick`, it also advances while the timer is paused on an idle node.
     var tickNow: Int {
         ticker.isPaused ? ticker.tickInPause(of: settings.tick, at: world.clock.now()) : tick
     }
 
-    /// Ends an idle pause because input has arrived.
+    /// Resumes regular ticks on an idle node, because input has arrived.
     func endIdlePause() {
         guard ticker.isPaused else { return }
         ticker.interruptPause(of: settings.tick, at: world.clock.now())

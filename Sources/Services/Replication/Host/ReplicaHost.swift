@@ -39,7 +39,7 @@ package actor ReplicaHost {
     var isForgettingRemoved = false
     /// The size of all groups' entries in memory.
     private(set) var entryByteCount = 0
-    /// The limits that each group was last given.
+    /// The memory and disk limits that each group was last given.
     var share: Raft.GroupResourceBudget
     /// Replicas that start from scratch once their old data is deleted.
     var rebuilding: Set<UInt64> = []
@@ -84,7 +84,8 @@ package actor ReplicaHost {
     let flushLane: any Lane
     var stateQueue = StateQueue()
     var stateFlush = StateFlush()
-    /// The gates of groups that are halted or about to skip an entry. Usually there are none.
+    /// Holds back the committed entries of groups that are halted after repeated crashes, or are
+    /// about to skip an entry. Usually empty.
     var gates: [UInt64: CommittedEntryGate] = [:]
 
     // MARK: Snapshots
@@ -147,7 +148,7 @@ package actor ReplicaHost {
         var digests = DigestComparison()
         var clock = GroupClock()
         var stopwatch = StageTimer()
-        /// The entries that the journal has lost. Cleared once they are recovered.
+        /// The group's log entries that the journal has lost. Cleared once they are recovered.
         var loss: LostLogEntries
         /// The time through which the core has been given ticks. Leases depend on it.
         var tickedThrough: Instant
@@ -244,7 +245,7 @@ package actor ReplicaHost {
         whenFailed(NodeFailure(kind, "node \(identity.node): \(reason)"))
     }
 
-    /// Stops the host: no new work starts, and no core is stepped.
+    /// Stops the host: no new work starts, and no Raft core gets any more input.
     func endAll() {
         hasFailed = true
         endExports()

@@ -62,7 +62,8 @@ package struct CommandStageTimes: Sendable {
 }
 
 extension CommandStageTimes {
-    /// Records only the first time that a stage is reached.
+    /// Records when the commands reached a stage, such as being committed. Only the first time
+    /// counts.
     fileprivate mutating func note(_ stage: StageTimer.Stage, at now: Instant) {
         switch stage {
         case .durable: durable = durable ?? now
@@ -77,7 +78,7 @@ struct StageTimer {
     /// The arrival time of the first command that isn't proposed yet.
     var received: Instant?
     private var proposed: [ProposalID: CommandStageTimes] = [:]
-    /// Batches that are in the log, in index order.
+    /// The timings of command batches that are in the log, in index order.
     private var appended: [CommandStageTimes] = []
 
     /// The limit for tracked batches, above the number that is ever in flight. It bounds the memory

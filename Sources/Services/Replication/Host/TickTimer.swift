@@ -28,13 +28,14 @@ struct TickTimer {
         armedTicks = 1
     }
 
-    /// The tick that a pause has reached at `now`.
+    /// The current tick at `now`, while the timer is paused on an idle node.
     func tickInPause(of length: Duration, at now: Instant) -> Int {
         let rested = (now - armedAt).nanoseconds / length.nanoseconds
         return tick + Int(max(0, min(rested, Int64(armedTicks))))
     }
 
-    /// Counts the ticks of a pause that ends early. The caller then arms the timer again.
+    /// Counts the ticks that have elapsed when an idle node's timer pause ends early. The caller
+    /// then arms the timer again.
     mutating func interruptPause(of length: Duration, at now: Instant) {
         tick = tickInPause(of: length, at: now)
     }

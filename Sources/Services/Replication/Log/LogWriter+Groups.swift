@@ -8,11 +8,12 @@ internal import World
 enum GroupLifecycleTask: Sendable {
     case create(UInt64, LogBase, Incarnation)
     case remove(UInt64, GroupAbsence)
-    /// Records that a dropped core had acknowledged its log through this entry. If the journal
-    /// lacks the entry, only the state covers it, and the state may be about to be wiped. With
-    /// `isNeeded`, only the log will be left of the group, so the log must be complete.
+    /// Records that a replica that is being repaired had acknowledged its log through this entry.
+    /// If the journal lacks the entry, only the state covers it, and the state may be about to be
+    /// wiped. With `isNeeded`, only the log will be left of the group, so the log must be complete.
     case note(UInt64, LogIndex, Term, isNeeded: Bool)
-    /// Stops remembering these removed groups individually.
+    /// Drops the journal's records of these removed groups. Every group number up to `through` then
+    /// counts as removed.
     case forget([UInt64], through: UInt64)
 
     enum Outcome: Sendable {
@@ -29,7 +30,8 @@ enum GroupLifecycleTask: Sendable {
 /// remembered individually. For older groups only the highest number is kept, which bounds the
 /// record. Numbers are assigned in order, so every number up to that one counts as removed.
 struct RemovedGroups: Sendable {
-    /// A group number that is never used. The journal stores `through` as the term of this group.
+    /// A group number that no real group has. The journal stores the highest forgotten number of a
+    /// removed group as the term of this pseudo-group.
     static let recordNumber = UInt64.max
 
     private(set) var through: UInt64?
@@ -64,7 +66,8 @@ struct RemovedGroups: Sendable {
 /// The journal's record of a group at startup.
 struct RecoveredGroupRecord: Sendable {
     var absence: GroupAbsence?
-    /// The group's initial base, if its whole log is here. Otherwise the state has a later one.
+    /// The position and membership at which the group's log began, if the whole log is here.
+    /// Otherwise the stored state has a later starting point.
     var founding: LogBase = .founding(.empty)
 
     init(_ log: RecoveredGroup) throws(OpenError) {

@@ -4,7 +4,7 @@ internal import Schema
 internal import World
 
 extension LogWriter {
-    /// The values that all cores of this node share.
+    /// The values that all Raft cores of this node share.
     struct CoreParameters: Sendable {
         let identity: NodeIdentity
         let settings: Raft.Settings
@@ -236,7 +236,8 @@ extension LogWriter {
         return lost
     }
 
-    /// Makes the journal match `restart`, before anything is appended.
+    /// Makes the journal match the state from which the group's Raft core restarts, before anything
+    /// is appended.
     private static func settle(
         _ restart: InitialState, of group: UInt64, _ log: RecoveredGroup?, in batch: Batch
     ) throws(JournalError) {

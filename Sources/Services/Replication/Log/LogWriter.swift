@@ -63,7 +63,8 @@ package actor LogWriter {
     struct UnwrittenPart: Sendable {
         /// The positions of the writes that have to be repeated.
         var places: [Int] = []
-        /// For each group, the write whose term and vote are durable.
+        /// For each group, the number of the write whose term and vote are durable, although its
+        /// entries didn't fit.
         var promised: [(group: UInt64, number: WriteSequenceNumber)] = []
     }
 
@@ -150,14 +151,16 @@ package actor LogWriter {
     private func release(_ writes: [GroupWrite]) throws(JournalError) {
         var truncated: Set<UInt64> = []
         for write in writes {
-            // Writes after a truncation don't refer to the log that is on disk.
+            // A group's writes after a pending truncation describe the truncated log, not the log
+            // that is still on disk.
             if write.write.truncateFrom != nil { truncated.insert(write.group) }
             guard !truncated.contains(write.group), let base = write.write.base,
                 let tail = groups[write.group], base.index > tail.base.index,
                 base.index <= tail.last
             else { continue }
             try batch.release(group: write.group, below: base.index.rawValue + 1)
-            // Stores the base with its membership, which tells a witness its role after a crash.
+            // Stores the log's starting position with its membership, which tells a witness its
+            // role after a crash.
             try amend(write.group) { $0.start = LogStart(base) }
         }
         if !batch.isEmpty { _ = try commit() }
@@ -217,8 +220,8 @@ package actor LogWriter {
     /// The result of reading log entries from disk.
     struct ReadResult: Sendable {
         var entries: Entries = []
-        /// True if the following entries are unreadable. If false, an empty result means that the
-        /// entries were released.
+        /// True if the log entries after the returned ones are unreadable. If false, an empty
+        /// result means that the entries were compacted away.
         var isLost = false
     }
 

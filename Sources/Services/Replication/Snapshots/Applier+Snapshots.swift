@@ -30,8 +30,9 @@ extension Applier {
         groups[number] = group
     }
 
-    /// Begins to replace the state with a verified snapshot. The replacement row is durable before
-    /// anything is removed, and is deleted last. So `open` detects a crash in between.
+    /// Begins to replace the state with a verified snapshot. A row that marks the replacement as in
+    /// progress is durable before anything is removed, and is deleted last. So `open` detects a
+    /// crash in between.
     func beginInstalling(_ number: UInt64, _ description: SnapshotDescription) throws(StoreError) {
         let keys = GroupKeys(group: number)
         var batch = WriteBatch()

@@ -14,14 +14,16 @@ internal import World
 struct LocalSnapshotBlocks: Sendable {
     let id: SnapshotID
     private let source: GroupStateSnapshot
-    /// The number of bytes stored so far. Nil once a piece has ended within a block.
+    /// The number of snapshot bytes stored so far. Nil once a received piece has ended in the
+    /// middle of a block.
     private var offset: Int? = 0
     /// The last stored key, without the group. Empty before the first pair. Nil before the first
     /// block, which has no pairs.
     private var keyLast: [UInt8]?
     /// The next blocks, built from the local state for the latest pull.
     private var blocks: [[UInt8]] = []
-    /// Pulls since a block last matched. Each miss doubles the number of requested blocks.
+    /// The number of requests since a locally built block last matched the sender's. Each miss
+    /// doubles the number of requested blocks.
     private var missCount = 0
 
     private static let blockCountMax = 64
@@ -37,7 +39,8 @@ struct LocalSnapshotBlocks: Sendable {
         }
     }
 
-    /// The options for a pull that begins at offset `start`.
+    /// The options for requesting the snapshot from offset `start`: which blocks the sender can
+    /// leave out.
     mutating func pull(from start: Int, byteCountMax: Int, blockByteCount: Int)
         -> SnapshotPullOptions
     {
@@ -68,7 +71,8 @@ struct LocalSnapshotBlocks: Sendable {
             }
             if isAtEnd, !pairs.isEmpty { blocks.append(SnapshotFile.block(pairs)) }
         } catch {
-            // Unreadable pairs count as not held. The state check reports the damage.
+            // Pairs that can't be read locally are fetched from the sender. The periodic state
+            // check reports the damage.
         }
         var byteCount = 0
         blocks = Array(
@@ -78,7 +82,8 @@ struct LocalSnapshotBlocks: Sendable {
             })
     }
 
-    /// The locally built bytes from `start` on. Nil if they weren't built for the latest pull.
+    /// The snapshot's bytes from `start` on, as built from the local state. Nil if they weren't
+    /// built for the latest request.
     func bytes(at start: Int, byteCount: Int) -> [UInt8]? {
         guard start == offset else { return nil }
         var bytes: [UInt8] = []

@@ -74,7 +74,7 @@ extension ReplicaHost {
         }
     }
 
-    /// Stores a received piece, but only if the core is waiting for it.
+    /// Stores a received piece of a snapshot, but only if the Raft core is waiting for it.
     func store(
         _ group: UInt64, _ id: SnapshotID, offset: UInt64, _ piece: PulledSnapshotPart
     ) {
@@ -86,8 +86,8 @@ extension ReplicaHost {
             .store(group, id, offset: offset, piece, byteCountLeft: core.awaitedByteCount))
     }
 
-    /// Whether the core waits for this piece. The check avoids holding a captured state for an
-    /// abandoned snapshot.
+    /// Whether the Raft core waits for this piece of a snapshot. The check avoids holding a
+    /// captured state for an abandoned snapshot.
     func isAwaited(_ place: SnapshotPullPosition, _ group: UInt64) -> Bool {
         guard let awaited = groups[group]?.core.awaitedPiece else { return false }
         return awaited == (place.id, place.offset)

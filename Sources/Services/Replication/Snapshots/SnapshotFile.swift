@@ -13,7 +13,7 @@ internal import World
 /// Numbers are little-endian. Pairs are in ascending key order. Keys are `GroupKeys` keys without
 /// the group prefix.
 enum SnapshotFile {
-    /// A built file has one checksum for each page of this size.
+    /// A snapshot file that was built on this node has one checksum for each page of this size.
     private static let pageByteCount = AlignedBuffer.alignment
     static let blockHeaderByteCount = 8
 

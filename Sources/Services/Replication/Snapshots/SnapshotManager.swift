@@ -22,8 +22,9 @@ package enum SnapshotJob: Sendable {
     case check(GroupStateSnapshot)
     case send(
         UInt64, SnapshotID, to: NodeID, offset: UInt64, byteCountMax: Int, SnapshotPullOptions)
-    /// Finds the blocks that this node already has, before a pull is sent. Includes the state after
-    /// a `wantsState` report.
+    /// Finds the blocks of an incoming snapshot that this node already has, before more are
+    /// requested. The job includes the local state once the manager has asked for it
+    /// (`wantsState`).
     case compare(UInt64, SnapshotPullPosition, GroupStateSnapshot?)
     /// `byteCountLeft` is the number of bytes still to come, including this piece.
     case store(UInt64, SnapshotID, offset: UInt64, PulledSnapshotPart, byteCountLeft: UInt64 = 0)
@@ -54,7 +55,8 @@ package enum SnapshotReport: Sendable {
     case verified(UInt64, SnapshotDescription)
     case checked(UInt64)
     case compared(UInt64, SnapshotPullPosition, SnapshotPullOptions)
-    /// Asks the host to repeat the `compare` job with the captured state.
+    /// Asks the host to capture the group's state, and to repeat the job that compares it with the
+    /// incoming snapshot.
     case wantsState(UInt64, SnapshotPullPosition)
     case piece(UInt64, SnapshotID, to: NodeID, offset: UInt64, PulledSnapshotPart)
     case pieceMissing(UInt64, SnapshotID, to: NodeID)
@@ -90,7 +92,7 @@ package struct PulledSnapshotPart: Sendable {
 package actor SnapshotManager {
     private let lane: any Lane
     private let folder: SnapshotFolder
-    /// The bytes that one `goOn` may read or write for the long jobs.
+    /// The bytes that one step of building, verifying or checking may read or write.
     private let byteCountMaxAtOnce: Int
     /// The size of a block of pairs. It must be equal on all nodes, or no blocks ever match.
     private let blockByteCount: Int
@@ -117,7 +119,7 @@ package actor SnapshotManager {
         self.pieceByteCountMax = pieceByteCountMax
     }
 
-    /// Whether `goOn` has anything to do.
+    /// Whether a long job (building, verifying or checking) is unfinished.
     package var isBusy: Bool { !tasks.isEmpty }
 
     /// Executes the jobs. A thrown error terminates the process.
@@ -147,8 +149,8 @@ package actor SnapshotManager {
         case .compare(let group, let place, let source):
             reports.append(try compare(group, place, source))
         case .store(let group, let id, let offset, let piece, let byteCountLeft):
-            // Requires space for the whole rest, so that at least one of several incoming snapshots
-            // can finish.
+            // Requires space for all remaining bytes of the snapshot, so that at least one of
+            // several incoming snapshots can finish.
             guard try SnapshotFolder.hasSpace(for: byteCountLeft, in: folder.files),
                 let byteCount = try store(group, id, offset: Int(offset), piece)
             else { break }
@@ -191,7 +193,8 @@ package actor SnapshotManager {
             reports.append(.built(task.group, build.source.id.index, byteCount: byteCount))
         case .notBuilt:
             guard let build = task as? SnapshotBuild else { break }
-            // The build is requested again later, when a full disk may have space.
+            // Delete the partial snapshot file. The build is requested again later, when a full
+            // disk may have space.
             removeBuilt(build.path)
             reports.append(.built(task.group, build.source.id.index, byteCount: nil))
         case .verified(let description): reports.append(.verified(task.group, description))
@@ -247,8 +250,8 @@ package actor SnapshotManager {
         }
         let (heldByteCount, isAll) = terms.held(of: bytes)
         if heldByteCount > 0 {
-            // A receiver that had all named blocks may have the next ones, too, so nothing more is
-            // sent yet.
+            // If the receiver already has all blocks whose checksums it sent, it may have the next
+            // ones too, so send no data yet.
             bytes = isAll ? [] : read(at: offset + heldByteCount) ?? []
         }
         return PulledSnapshotPart(heldByteCount: heldByteCount, bytes: terms.wanted(of: bytes))

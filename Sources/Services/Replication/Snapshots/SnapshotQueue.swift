@@ -10,7 +10,8 @@ struct SnapshotQueue {
 
     var hasJobs: Bool { !jobs.isEmpty }
 
-    /// A piece may take longer than a tick, so the next one waits until the lane is free.
+    /// Whether a long snapshot job may take its next step. A step may take longer than a tick, so
+    /// the next one waits until the lane is free.
     var isReadyForNextPiece: Bool { hasTasks && !isBusy }
 
     var isIdle: Bool { jobs.isEmpty && !isBusy && !hasTasks && installing.isEmpty }

@@ -30,7 +30,8 @@ extension Applier {
         for group in (known.keys + (try storedGroups(besides: Array(known.keys)))).sorted() {
             let known = known[group]
             if known?.absence != nil {
-                // Checks first, because usually no rows are left, and a full disk refuses writes.
+                // Check for rows before deleting them, because usually none are left, and a full
+                // disk refuses writes.
                 if try hasRows(group) { try remove(group) }
                 try folder.removeAll(of: group)
             }
@@ -160,7 +161,8 @@ extension Applier {
         return group.base
     }
 
-    /// Called after the group's core was dropped. Reports the base from which the next core starts.
+    /// Called after the group's Raft core was dropped for a repair. Reports the log position from
+    /// which the next core starts.
     func retire(_ number: UInt64, isWiped: Bool) throws(StoreError) {
         if isWiped || groups[number] == nil || installing[number] != nil {
             try wipe(number)

@@ -11,7 +11,8 @@ package enum ApplierJob: Sendable {
     /// Answers a waiting query with its current result.
     case endWaiting(UInt64, ReadTicket)
     case writeOut
-    /// Sets the applied changes aside, so that `flush` can write them in the background.
+    /// Freezes the applied changes that are in memory, so that `flush` can write them in the
+    /// background.
     case setAside
     /// Captures the group's state as it is now, for the given purpose.
     case capture(UInt64, StateCapturePurpose)
@@ -36,7 +37,8 @@ package enum ApplierJob: Sendable {
         }
     }
 
-    /// Whether the job ends the use of the group's previous state.
+    /// Whether the job stops using the group's current state, for example because the replica is
+    /// damaged.
     var isRetiring: Bool {
         switch self {
         case .retire, .create, .remove: true
@@ -85,15 +87,16 @@ package enum ApplierJobResult: Sendable {
     case notAnswered(ReadTicket)
     /// The changes are in the store, and are durable after `flush`.
     case writtenOut([(group: UInt64, through: LogIndex)])
-    /// The changes are durable after `flush`. `isAll` is false if an earlier part is still set
-    /// aside, so that later changes aren't included.
+    /// The applied changes are frozen for writing, and are durable after `flush`. `isAll` is false
+    /// if an earlier batch is still being written, so that later changes aren't included.
     case setAside([(group: UInt64, through: LogIndex)], isAll: Bool)
     case captured(GroupStateSnapshot, StateCapturePurpose)
     case notCaptured(UInt64, StateCapturePurpose)
     case installing(UInt64)
     case installed(UInt64, SnapshotID)
     case digest(UInt64, index: LogIndex, StateDigest)
-    /// The state is damaged. If it is abandoned, the group's jobs are skipped until it is retired.
+    /// The group's state is damaged. With `isGivenUp`, the group's jobs are skipped until the host
+    /// has taken the replica out of service.
     case damaged(UInt64, ReplicaDamage, isGivenUp: Bool)
     /// A command or query had no effect, because rows of the state contradict each other. The cause
     /// is either a bug, which affects all replicas alike, or silent damage, which the digests
@@ -125,7 +128,7 @@ package actor Applier {
     var groups: [UInt64: Group] = [:]
     /// The latest time of any group that was ever here.
     var timeLatest: UInt64 = 0
-    /// The groups' initial bases, if known.
+    /// The position and membership at which each group's log began, if known.
     var foundings: [UInt64: LogBase] = [:]
     private var batch = WriteBatch()
     var installing: [UInt64: SnapshotInstallation] = [:]
@@ -134,7 +137,8 @@ package actor Applier {
     var outcome = Outcome()
     /// Whether the store ran out of space in its last write.
     private var isFull = false
-    /// Groups whose damage is reported, and that aren't retired yet.
+    /// Groups whose damage was reported, and whose replicas the host hasn't taken out of service
+    /// yet.
     var damaged: Set<UInt64> = []
     /// The crash counts for replayed entries. Nil while a backup is restored.
     var crashes: CrashLoopDetector?
@@ -149,7 +153,7 @@ package actor Applier {
     /// group at that time.
     private var asideGroups: [UInt64] = []
     private var asidePlaces: [(group: UInt64, through: LogIndex)] = []
-    /// The size of the changes that are neither written nor set aside.
+    /// The size of the applied changes that are neither written nor frozen for a background write.
     private var byteCountPending = 0
     /// The highest format version that this release supports.
     private let versionMax: UInt32
@@ -161,8 +165,8 @@ package actor Applier {
     /// A flush is due when the pending changes of all groups reach this size. It is large because
     /// one big write costs much less than many small ones.
     private static let byteCountPendingGoal = 16 << 20
-    /// The limit for pending changes while a part is set aside. At the limit, applying waits for
-    /// the write.
+    /// The limit for new changes in memory while a background write is pending. At the limit,
+    /// applying waits for that write.
     private static let byteCountPendingMax = 32 << 20
 
     private struct FlushBuffer: Sendable {
@@ -216,7 +220,8 @@ package actor Applier {
         package var reports: [ApplierJobResult] = []
         package var left: [ApplierJob] = []
         package var isFull = false
-        /// The latest time of all groups. No report has a later time.
+        /// The latest clock value of any group on this node. No result in this batch has a later
+        /// time.
         package var timeLatest: UInt64 = 0
         /// Whether enough changes are pending to start a flush.
         package var isFlushDue = false
@@ -243,8 +248,8 @@ package actor Applier {
                 isFull = true
                 leave(job)
             } catch let error as StoreError where error.kind == .corrupt {
-                // Damage in the store affects only the group that hits it, unless even retiring the
-                // group fails.
+                // Damage in the store affects only the group that hits it, unless even taking the
+                // group out of service fails.
                 guard let group = job.group, !job.isRetiring else { throw error }
                 let damage = ReplicaDamage.stateUnreadable(reason: error.reason)
                 guard case .query(_, let ticket, _, _) = job else {
@@ -288,15 +293,15 @@ package actor Applier {
         outcome.reports.append(.notCaptured(group, purpose))
     }
 
-    /// Writes the changes that are set aside, and makes the store durable. Runs on its own lane,
-    /// because the disk may be slow.
+    /// Writes the changes that were frozen for a background write, and makes the store durable.
+    /// Runs on its own lane, because the disk may be slow.
     package nonisolated func flush() throws(StoreError) {
         try writeAside()
         try store.flush()
     }
 
-    /// Writes the changes that are set aside. If two lanes call this at once, the second waits for
-    /// the first.
+    /// Writes the changes that were frozen for a background write. If two lanes call this at once,
+    /// the second waits for the first.
     private nonisolated func writeAside() throws(StoreError) {
         try aside.withLock { aside throws(StoreError) in
             guard !aside.groups.isEmpty else { return }
@@ -479,7 +484,8 @@ package actor Applier {
     }
 
     /// Applies an operation to the state machine. Returns nil if the machine's rows contradict each
-    /// other. All replicas continue then, because fencing them would lose all copies at once.
+    /// other. All replicas continue then, because taking them out of service would lose all copies
+    /// at once.
     private func operate(
         _ command: Command, _ index: UInt64, _ group: inout Group
     ) throws(StoreError) -> [UInt8]? {
@@ -550,7 +556,7 @@ package actor Applier {
         forgetAside()
     }
 
-    /// Drops the changes that were set aside, after they are written.
+    /// Drops the in-memory changes that a background write has stored.
     private func forgetAside() {
         for number in asideGroups { groups[number]?.machine.state.forgetAside() }
         asideGroups = []

@@ -111,7 +111,7 @@ package struct GroupState {
         return touched
     }
 
-    /// The pair's current contribution to the digest.
+    /// The key-value pair's current hash, which is part of the state's digest.
     private func known(_ full: [UInt8]) throws(StoreError) -> CachedKeyValueHash {
         let key = unsafe full.span.bytes
         if let known = pending.known(key) ?? hashes[key] { return known }
@@ -139,12 +139,12 @@ package struct GroupState {
         pending.forgetChanges(keeping: &hashes)
     }
 
-    /// Drops the writes that were set aside, once they are in the store.
+    /// Drops the in-memory writes that a background flush has stored.
     mutating func forgetAside() {
         pending.forgetAside(keeping: &hashes)
     }
 
-    /// The memory of the newer half of the hash cache.
+    /// The memory used by the newer of the hash cache's two generations.
     var byteCountKnown: Int { hashes.byteCountNewer }
 
     mutating func forgetOldHashes() {

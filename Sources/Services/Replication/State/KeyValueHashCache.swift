@@ -21,12 +21,13 @@ struct KeyValueHashCache {
     private var newer = Generation()
     private var older = Generation()
 
-    /// The memory of the newer half. The older half was about as large when it was the newer one.
+    /// The memory used by the cache's newer generation. The older generation is about as large.
     var byteCountNewer: Int { newer.byteCount }
 
     subscript(key: RawSpan) -> CachedKeyValueHash? { newer[key] ?? older[key] }
 
-    /// Remembers a written pair. With `isKnownElsewhere`, it only updates an existing item.
+    /// Caches the hash of a written pair. If the writer keeps the hash itself (`isKnownElsewhere`),
+    /// only an existing cache item is updated.
     mutating func keep(_ known: CachedKeyValueHash, of key: RawSpan, isKnownElsewhere: Bool) {
         if isKnownElsewhere, self[key] == nil { return }
         let number = newer.keys.add(key)
@@ -37,7 +38,7 @@ struct KeyValueHashCache {
         }
     }
 
-    /// Drops the older half. Only hashes that were added since the last call remain.
+    /// Drops the cache's older generation. Only hashes that were added since the last call remain.
     mutating func age() {
         older = newer
         newer = Generation()

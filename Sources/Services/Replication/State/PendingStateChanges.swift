@@ -24,7 +24,7 @@ struct PendingStateChanges: ChangedValues, Sendable {
 
     private var keys = SortedKeys()
     private var values: [UInt8] = []
-    /// The changes, indexed by the keys' numbers.
+    /// The changes, indexed by the number that each key was given when it was added.
     private var changes: [Change] = []
 
     var isEmpty: Bool { changes.isEmpty }
@@ -97,7 +97,7 @@ struct PendingStateChanges: ChangedValues, Sendable {
 
     // MARK: Writing out
 
-    /// Adds the changes in key order. They must be sorted.
+    /// Adds the changes to a write batch in key order. They must have been sorted first.
     func add(to batch: inout WriteBatch) {
         for number in keys.order {
             keys.withKey(number) { key in

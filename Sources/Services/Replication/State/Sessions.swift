@@ -32,8 +32,8 @@ package enum Sessions {
     package static let timeout: UInt64 = 3_600 * 1_000_000_000
     package static let countMax: UInt64 = 16_384
     package static let evictionAge = timeout / 12
-    /// The precision of `last seen`, in nanoseconds. It is coarse, so that few requests have to
-    /// update the session's rows.
+    /// The precision of a session's last-activity time, in nanoseconds. It is coarse, so that few
+    /// requests have to update the session's rows.
     private static let refreshInterval = timeout / 16
     /// The maximum number of sessions that one command expires, so that no command takes long.
     private static let expiredCountMax = 8
@@ -248,15 +248,16 @@ package enum Sessions {
     }
 }
 
-/// Recently used sessions, so that a request reads no row and writes one. This is a cache, not part
-/// of the state: a missing session is read from the store.
+/// An in-memory cache of recently used client sessions, which saves reading their rows for each
+/// request. It isn't part of the replicated state: a session that isn't cached is read from the
+/// store.
 package struct SessionTable: Sendable {
     /// The approximate memory of a session with all its answers.
     package static let sessionByteCount = 3 << 10
 
     struct Session: Sendable {
         var lastSeen: UInt64
-        /// Answers through this number have been evicted, if there were any.
+        /// The answers to requests up to this request number have been evicted.
         private(set) var forgottenThrough: UInt64
         private(set) var highest: UInt64 = 0
         /// The total size of the answers.
@@ -270,7 +271,7 @@ package struct SessionTable: Sendable {
             highest = forgottenThrough
         }
 
-        /// The lowest number that has a stored answer.
+        /// The lowest request number that has a stored answer.
         var lowest: UInt64? { answers.lazy.map(\.number).filter { $0 > 0 }.min() }
 
         func number(at place: Int) -> UInt64 {
@@ -299,7 +300,7 @@ package struct SessionTable: Sendable {
 
     private var sessions: [UInt64: Session] = [:]
     var count: Int { sessions.count }
-    /// No session was last seen before this time.
+    /// A lower bound for the last-activity times of all sessions.
     var oldestSeen: UInt64 = 0
 
     subscript(session: UInt64) -> Session? {

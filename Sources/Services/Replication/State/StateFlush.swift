@@ -4,7 +4,7 @@ struct StateFlush {
     private(set) var isDirty = false
     /// Whether the store ran out of space in its last flush.
     private(set) var isFull = false
-    /// True from setting the state aside until its flush ends.
+    /// True from when the applied changes are frozen for a flush until that flush ends.
     private var isRunning = false
     /// The groups in the running flush, except those whose cores were dropped since.
     private var groups: Set<UInt64> = []
@@ -13,7 +13,7 @@ struct StateFlush {
 
     mutating func markDirty() { isDirty = true }
 
-    /// Returns false if a flush is running already.
+    /// Starts a flush. Returns false if one is running already.
     mutating func begin() -> Bool {
         guard !isRunning else { return false }
         isRunning = true

@@ -12,7 +12,8 @@ final class WriteBuffer: StoreReader {
     private let base: any StoreReader
     private var changes = PendingStateChanges()
     private var aside: PendingStateChanges?
-    /// An empty buffer that reuses the memory of the changes that were last set aside.
+    /// An empty buffer that reuses the memory of the changes that were last written in the
+    /// background.
     private var spare = PendingStateChanges()
 
     init(on base: any StoreReader) {
@@ -66,7 +67,8 @@ final class WriteBuffer: StoreReader {
         changes.removeAll(keeping: &hashes)
     }
 
-    /// Freezes the current changes until `forgetAside`. No other changes may be set aside.
+    /// Freezes the current changes for a background write, until `forgetAside`. Only one set of
+    /// changes may be frozen at a time.
     func setAside() -> PendingStateChanges {
         precondition(aside == nil, "one part is set aside at a time")
         let aside = changes
@@ -76,7 +78,7 @@ final class WriteBuffer: StoreReader {
         return aside
     }
 
-    /// Drops the changes that were set aside once they are written, and reuses their memory.
+    /// Drops the frozen changes once the background write has stored them, and reuses their memory.
     func forgetAside(keeping hashes: inout KeyValueHashCache) {
         guard var written = aside.take() else { return }
         written.removeAll(keeping: &hashes)
