@@ -5,8 +5,8 @@ internal import Scripts
 /// empty.
 struct ConfigurationCases {
     private var configuration = Configuration.empty
-    /// For each member, the first entry it would be sent. Shows when its progress was created, and
-    /// that promotion and demotion keep it.
+    /// For each member, Raft's `nextIndex`. It shows when the member's replication state was
+    /// created, and that promotion and demotion keep that state.
     private var nextIndexes: [NodeID: Int] = [:]
     /// The number of commands so far, which stands in for the leader's last log index.
     private var commandCount = 0
@@ -52,8 +52,8 @@ struct ConfigurationCases {
         }
     }
 
-    /// Parses the changes; nil if there is no input. Updates change nothing here, and etcd marks a
-    /// cancelled change with the ID 0.
+    /// Parses a script's membership changes; nil if there is no input. Updates are no-ops here, and
+    /// etcd marks a cancelled change with the node ID 0.
     private static func changes(_ input: String) throws(CaseError) -> [MemberChange]? {
         guard !input.isEmpty else { return nil }
         var changes: [MemberChange] = []

@@ -23,7 +23,8 @@ package enum HistoriesCommand {
         return summary
     }
 
-    /// Describes how the verdict differs from the one in the file's name; nil if they agree.
+    /// Describes how the linearizability verdict differs from the expected one in the file's name;
+    /// nil if they agree.
     private static func difference(of text: String, named name: String) -> String? {
         let words = name.split(separator: ".")
         let isExpected: Bool

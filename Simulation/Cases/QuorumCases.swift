@@ -66,10 +66,10 @@ enum QuorumCases {
 /// The voters that a command names in `cfg` and `cfgj`, and the command's input for each voter.
 private struct QuorumTestVoters {
     let quorum: JointMajority
-    /// Whether `cfgj` is given, even as `zero`.
+    /// Whether the configuration is joint: the script gives the argument `cfgj`, even as `zero`.
     let isJoint: Bool
     /// The voters in the order of the command, which is also the order of the inputs. A voter in
-    /// both halves appears once.
+    /// both halves of a joint configuration appears once.
     private var order: [NodeID] = []
     private let texts: [String]
 

@@ -15,7 +15,7 @@ package enum InitialClusterState {
 
     package static let all = NodeRoles(metadata: true, storage: true, gateway: true)
 
-    /// A placement in which adjacent nodes hold adjacent partitions.
+    /// A chunk placement table in which adjacent nodes hold adjacent partitions.
     package static func table(of members: [PlacementMember], turnedBy turn: Int = 0) -> [UInt8] {
         (0..<4_096 * 3).flatMap { place -> [UInt8] in
             guard place % 3 < members.count else { return [255, 255] }

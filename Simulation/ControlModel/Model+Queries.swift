@@ -28,7 +28,7 @@ extension Model {
             + groupExchanges(countMax) + trailExchanges(countMax)
     }
 
-    /// Each query names the last item of the previous page.
+    /// Builds the queries for a paged list. Each names the last item of the previous page.
     private func pages<Item>(
         _ items: [Item], _ countMax: UInt32, _ question: (_ last: Item?) -> ControlQueryQuestion,
         _ answer: (_ page: [Item], _ hasMore: Bool) -> ControlQueryAnswerAnswer

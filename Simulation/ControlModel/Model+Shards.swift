@@ -131,7 +131,7 @@ extension Model {
         }
         let way: [MoveState] = [.planned, .begun, .frozen, .copied, .switched, .done]
         guard let place = way.firstIndex(of: move.state) else {
-            // The move is being aborted.
+            // The slot move is being aborted.
             if advance.state == .aborted { return over(number, .aborted) }
             if advance.state == .aborting { throw Refusal(.moveStep) }
             return ControlAnswer(number: number, moveState: .aborting)
@@ -250,7 +250,8 @@ extension Model {
 }
 
 extension PlacementRow {
-    /// Nil if there are fewer than three nodes.
+    /// The node at this position of the placement table. Nil if the position is empty, as with
+    /// fewer than three nodes.
     fileprivate func owner(_ place: Int) -> UInt64? {
         let member = Int(table[2 * place]) | Int(table[2 * place + 1]) << 8
         return member < members.count ? members[member].node : nil

@@ -34,7 +34,7 @@ package struct Model {
     package var request: ControlRequest?
     package var isSelfService = false
     var key: FixedBytes<32>?
-    /// The stored answers, oldest first.
+    /// The answers stored to deduplicate retried requests, oldest first.
     var requests: [(actor: UInt64, request: ControlRequest, time: UInt64, answer: ControlAnswer)] =
         []
     package var version: UInt32 = 1
@@ -48,7 +48,7 @@ package struct Model {
     /// The placements by epoch, starting at 1. While `isChanging`, the last placement is pending.
     package var placements: [PlacementRow] = []
     package var isChanging = false
-    /// The current epoch; 0 if there is none.
+    /// The epoch of the current chunk placement; 0 if there is none.
     package var placementEpoch: UInt64 = 0
     package var confirmed: Set<Int> = []
     package var accounts: [UInt64: Account] = [:]
@@ -59,9 +59,9 @@ package struct Model {
     package var audit: [AuditRow] = []
     /// The rows of `audit` that the group hasn't trimmed.
     var trail: [(index: Int, isSelfService: Bool)] = []
-    /// The highest allocated number of each kind.
+    /// The highest ID allocated so far for nodes, tokens, shards and slot moves.
     package var last: (node: UInt64, token: UInt64, shard: UInt64, move: UInt64) = (0, 0, 1, 0)
-    /// All numbers that were ever allocated, in order.
+    /// All account, group and token IDs that were ever allocated, in order.
     package var given: (accounts: [UInt64], groups: [UInt64], tokens: [UInt64]) = ([], [], [])
 
     var revision: UInt64 { UInt64(audit.count) + 1 }

@@ -236,7 +236,7 @@ package struct Workload {
         return lastMove
     }
 
-    /// Picks a move state, usually the next one.
+    /// Picks a state to advance a slot move to, usually the next one in order.
     private mutating func step(_ model: Model) -> MoveState {
         guard draws.chance(80), let state = model.moves[lastMove]?.state else {
             return draws.pick(MoveState.allCases)

@@ -52,8 +52,9 @@ extension Model {
                 : one.role.rawValue < other.role.rawValue ? one.expires : other.expires)
     }
 
-    /// The highest right from the nearest owner grant to each of the actor's principals, up to the
-    /// end of the search, and from editor grants.
+    /// The actor's highest access right from the grants on these items. Of the grants made by
+    /// owners, only the nearest to each of the actor's principals counts. Grants made by editors
+    /// count too.
     private func right(by numbers: [UInt64], exceptOwnOn except: UInt64?) -> AccessRight? {
         var counting: [GrantRow] = []
         var countingBelowFirm: [GrantRow] = []
@@ -108,8 +109,8 @@ extension Model {
     private func role(of link: LinkRow, along way: [UInt64]) -> AccessRole? {
         guard let place = way.firstIndex(of: link.item) else { return nil }
         let isFirm = link.isFirm == true
-        // If the original of a conflicted copy denies links, that also blocks links to the copy's
-        // ancestors.
+        // If the original of a conflicted copy denies access through public links, that also blocks
+        // links to the copy's ancestors.
         let originals = (isFirm ? way[..<place] : way[...]).compactMap { items[$0]?.accessOf }
         let isClosed = ((isFirm ? way[...place] : way[...]) + originals)
             .contains { live($0).contains { $0.principal.kind == .link } }
@@ -217,7 +218,7 @@ extension Model {
         return own
     }
 
-    /// Returns whether the grant is made by an owner.
+    /// Throws unless the actor may grant this role. Returns whether the grant is made by an owner.
     private func requireMayAdmit(
         _ principal: Principal, _ role: AccessRole, until expires: UInt64?, at number: UInt64
     ) throws(Refusal) -> Bool {
@@ -438,8 +439,8 @@ extension Model.UncreatedDrive {
 }
 
 extension [UInt64: DeliveryPlace] {
-    /// Accepts each delivery once and in order, or any delivery that names the last accepted one as
-    /// its predecessor.
+    /// Receives a message from another drive. Accepts each message once and in order, or any
+    /// message that names the last accepted one as its predecessor.
     fileprivate mutating func hear(
         _ delivery: DeliverToDrive
     ) -> (isNew: Bool, refused: DriveErrorCode?) {

@@ -216,7 +216,8 @@ extension Model {
         guard var item = items[number], let mark = item.trashed else {
             throw Refusal(code: .notInTrash)
         }
-        // An actor who sees the item in the trash may edit it.
+        // Restoring needs no check of the item's role: an actor who sees it in the trash may edit
+        // it.
         if let parent = restore.parent {
             item.parent = try folder(parent)
         } else {
@@ -266,7 +267,7 @@ extension Model {
         return result
     }
 
-    /// Applies the combined effect of all due sweeps.
+    /// Applies the combined effect of all sweeps (cleanups of expired data) that are due.
     package mutating func sweep(time: UInt64) {
         self.time = time
         actor = Actor(user: 0)

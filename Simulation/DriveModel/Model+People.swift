@@ -98,7 +98,8 @@ extension Model {
         return Set(found.keys)
     }
 
-    /// Only the owner sees earlier names and other users' access.
+    /// Returns a change as the actor sees it. Only the drive's owner sees earlier names and other
+    /// users' access.
     func shown(_ change: ChangeRow) -> ChangeRow {
         guard actor.user != owner, let item = items[change.item] else { return change }
         var change = change

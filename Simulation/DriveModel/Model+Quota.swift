@@ -21,7 +21,7 @@ extension Model {
     }
 
     package var byteCountOfMetadata: UInt64 {
-        // The root and the trash are free.
+        // The root folder and the trash folder don't count against the quota.
         var sum = 512 * (storedItems.count - 2) + 1_024 * uploads.count + 128 * links.count
         sum += 128 * leftGrants.values.joined().count
         for upload in uploads.values { sum += Int(fee(of: upload)) }
@@ -70,15 +70,15 @@ extension Model {
         return 36 * (max(count, limits.freeChunkCount) - limits.freeChunkCount)
     }
 
-    /// Counts the chunks of just-removed versions as abandoned bytes. Versions with a manifest are
-    /// counted by the next sweep instead.
+    /// Counts the chunks of just-removed versions as abandoned bytes, which await garbage
+    /// collection. Versions with a manifest are counted by the next sweep instead.
     mutating func abandon(_ removed: [ModelVersion]) {
         unswept += removed.filter(\.hasManifest)
         abandonChunks(of: removed.filter { !$0.hasManifest })
     }
 
-    /// A chunk counts as abandoned once, for the last removed version that has it, and only if no
-    /// remaining version has it.
+    /// Counts removed versions' chunks as awaiting garbage collection. A chunk counts once, for the
+    /// last removed version that has it, and only if no remaining version has it.
     mutating func abandonChunks(of removed: [ModelVersion]) {
         guard !removed.isEmpty else { return }
         var held = Set((storedItems.flatMap(\.versions) + unswept).flatMap(\.chunks))

@@ -87,8 +87,8 @@ extension Model {
             .suffix(Int(limits.auditCountMax)).reversed()
     }
 
-    /// Compares the drive's notifications. Those about the quota and requests for access aren't
-    /// modelled.
+    /// Whether the drive's notifications match the model's. Quota notifications and access requests
+    /// aren't modelled.
     package func agrees(with told: [NoticeRow]) -> Bool {
         let others = told.filter { $0.kind != .quota && $0.kind != .accessRequested }
         let isWhole = told.count < Int(limits.noticeCountMax)

@@ -207,6 +207,6 @@ extension Model {
 extension Model.Upload {
     var due: UInt64 { min(expires, lapses ?? .max) }
 
-    /// The total size of the chunks that the upload has named.
+    /// The total size of the chunks that the upload has declared.
     var byteCount: UInt64 { pages.reduce(0) { $0 + Model.byteCount(of: $1) } }
 }

@@ -37,7 +37,8 @@ extension Model {
         return result
     }
 
-    /// The file or folder at a write's destination. An upload-only link finds none.
+    /// The file or folder that already exists at a write's destination. Always nil for a guest of
+    /// an upload-only link.
     func occupant(of reference: ItemReference, _ name: String?) throws(Refusal) -> UInt64? {
         guard let name else { return try file(reference).0 }
         if hasUploadLink(to: reference) {

@@ -52,7 +52,7 @@ package struct Model {
         var hasManifest = false
     }
 
-    /// The deliveries that a drive received before it was created.
+    /// The messages that a drive received from other drives before it was created.
     package struct UncreatedDrive {
         package var heard: [UInt64: DeliveryPlace] = [:]
         package var told: [ForeignItemID: DeliveryRow] = [:]
@@ -76,7 +76,7 @@ package struct Model {
         package var actor: Actor
         package var pages: [[UInt8]] = []
         var isIncremental = false
-        /// For each page, which chunks are still to come.
+        /// For each page of the upload's chunk list, the chunks that haven't arrived yet.
         package var missing: [Set<Int>] = []
     }
 
@@ -113,23 +113,24 @@ package struct Model {
     var abandoned: [Bool: AbandonedBytes] = [:]
     /// Removed versions with a manifest, whose chunks the next sweep counts as abandoned.
     var unswept: [ModelVersion] = []
-    /// Whether the next sweep checks the uploaders' rights.
+    /// Whether the next cleanup checks that the users with unfinished uploads still have access.
     var isUploadCheckDue = false
-    /// The stored answers, oldest first.
+    /// The answers stored to deduplicate retried requests, oldest first.
     package var requests:
         [(request: Request, digest: FixedBytes<32>?, time: UInt64, answer: DriveAnswer)] = []
     package var links: [FixedBytes<32>: LinkRow] = [:]
     package var devices: [UInt64: DeviceRow] = [:]
-    /// The number of deliveries sent to each other drive, and the number that were cleared.
+    /// The number of messages sent to each other drive, and the number cleared from the outbox.
     package var sentCounts: [UInt64: UInt64] = [:]
     package var clearedCounts: [UInt64: UInt64] = [:]
-    /// The last delivery from each other drive, and the shared items that are in force.
+    /// The last message received from each other drive, and the items that those drives currently
+    /// share with this one.
     package var heard: [UInt64: DeliveryPlace] = [:]
     package var shared: [ForeignItemID: SharedRow] = [:]
     package var byteCountMax: UInt64
     /// Deleted items that aren't swept yet. They still count towards the item limit and the quota.
     package var deleted: [UInt64: Item] = [:]
-    /// The grants of deleted originals that still have conflicted copies.
+    /// The grants of deleted files whose conflicted copies still exist.
     var leftGrants: [UInt64: [GrantRow]] = [:]
     var numberNext: UInt64 = 16
     package var actor = Actor(user: 0)
@@ -138,7 +139,8 @@ package struct Model {
     var made: [UInt64?] = []
     /// Normalises names to form C with an independent implementation.
     let normalised: @Sendable (String) -> String
-    /// The drive's results, which supply the names that the drive is free to choose.
+    /// The real drive's results. The model takes from them the item names that the drive is free to
+    /// choose.
     var answered: [DriveResult] = []
 
     package init(
@@ -182,7 +184,8 @@ package struct Model {
             do throws(Refusal) {
                 var result = try carryOut(operation)
                 try checkMetadata(after: operation.action, since: previous)
-                // An outcome is the answer to a query, and queries are checked separately.
+                // Copy `outcome` from the real drive's result: it is the answer to a query, and
+                // queries are checked separately.
                 if operation.wantsOutcome == true, place < answered.results.count {
                     result.outcome = answered.results[place].outcome
                 }
@@ -367,8 +370,9 @@ package struct Model {
         if onClash == .refuse { throw Refusal(code: .nameTaken) }
         // Accept any free name that is derived from the original name.
         guard made.count < answered.count, let chosen = answered[made.count].name else {
-            // A refused transaction answers with no names. The drive doubles the number until it is
-            // free and then bisects, and so may arrive at the name that the item has already.
+            // A refused transaction doesn't report the name that the drive chose, so repeat the
+            // drive's search: double the name's numeric suffix until it is free, then bisect. This
+            // may arrive at the item's current name.
             func isTaken(_ count: Int) -> Bool {
                 !isFree(Self.marked(name, "\(count)"), in: folder, for: number)
             }
@@ -506,8 +510,8 @@ package struct Model {
         return try copyTree(original, number, to: parent, name, isShallow: copy.isShallow == true)
     }
 
-    /// Numbers are allocated folder by folder, starting with the last folder seen. Children are
-    /// numbered in name order.
+    /// Copies a folder tree. Item numbers are allocated folder by folder, starting with the last
+    /// folder seen. Children are numbered in name order.
     private mutating func copyTree(
         _ original: Item, _ number: UInt64, to parent: UInt64, _ name: String, isShallow: Bool
     ) throws(Refusal) -> DriveResult {

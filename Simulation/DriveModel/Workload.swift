@@ -34,7 +34,8 @@ package struct Workload {
         "", ".", "..", "a/b", String(repeating: "x", count: 256), "\u{378}",
     ]
 
-    /// Some requests are repeated, and some come long after their chunks were checked.
+    /// Generates a random transaction. Some repeat a request ID, and some come long after their
+    /// chunks were checked.
     package mutating func transaction(_ model: Model, on drive: UInt64) -> DriveTransaction {
         var transaction = operations(model, on: drive)
         let age = draws.chance(95) ? draws.below(60) : 2_000
@@ -88,7 +89,7 @@ package struct Workload {
         return DriveTransaction(drive: drive, actor: actor, operations: operations)
     }
 
-    /// Actors other than the owner. The last few have a link, with or without an account.
+    /// Actors other than the owner. The last few use a public link, with or without an account.
     package static let others: [Actor] = {
         let linked = ActorLink(token: tokens[0])
         return [
@@ -139,13 +140,14 @@ package struct Workload {
         }
     }
 
-    /// Clients that state a time usually state permissions too. Some of these have the setuid bit.
+    /// Picks POSIX permissions, some with the setuid bit, to go with a modification time. Clients
+    /// that send a time usually send permissions too.
     private static func mode(for modified: UInt64?) -> UInt32? {
         let modes: [UInt32?] = [0o600, 0o4755, nil, 0]
         return modified.flatMap { modes[Int($0 % 4)] }
     }
 
-    /// A write by name or by number, often to an existing file.
+    /// Generates a write that addresses a file by name or by item number, often an existing file.
     private mutating func write(_ model: Model) -> WriteFile {
         let number = item(model)
         var write = WriteFile(

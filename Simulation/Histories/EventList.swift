@@ -11,7 +11,7 @@ struct EventList {
     private let sorted: [Event]
     /// For each call, the position of its answer, if it has one.
     private var answers: [Int?]
-    /// The links, indexed by position + 1. Index 0 is before the first event, and
+    /// The list's pointers, indexed by position + 1. Index 0 is before the first event, and
     /// `sorted.count + 1` is after the last.
     private var after: [Int]
     private var before: [Int]

@@ -1,9 +1,9 @@
 extension History {
-    /// Builds a history of text operations. The values are the texts that gets have seen, their
-    /// prefixes, and one value for all other texts.
+    /// Builds a history from get, put and append operations on a string. The distinct values are
+    /// the strings that gets returned, their prefixes, and one value for all other strings.
     ///
-    /// A text that was seen shows the order of its appends. If an appended piece was written once,
-    /// its append requires the prefix before that piece.
+    /// A returned string shows the order of its appends. If a piece was appended only once, that
+    /// append requires the prefix before the piece.
     init(_ observations: [ObservedOperation<TextOperation>]) {
         let texts = ObservedReadValues(observations)
         let operations = observations.enumerated().map { index, observation in
@@ -31,9 +31,9 @@ private typealias Bytes = ArraySlice<UInt8>
 
 private func bytes(_ text: String) -> Bytes { Array(text.utf8)[...] }
 
-/// The texts that gets have seen, split into the pieces that were put and appended.
+/// The strings that get operations returned, split into the pieces that were put and appended.
 private struct ObservedReadValues {
-    /// The value number of each text that was seen, and of each of its prefixes.
+    /// Numbers each string that a get returned, and each of its prefixes.
     private(set) var numbers: [Bytes: Int] = [[]: 0]
     /// For each piece, maps the text before the piece was appended to the text afterwards.
     private(set) var successors: [Bytes: [Int: Int]] = [:]
@@ -41,7 +41,7 @@ private struct ObservedReadValues {
     /// True if a text can be split into pieces in more than one way.
     private var isAmbiguous = false
 
-    /// The value number that stands for all other texts.
+    /// The value number that stands for all strings that no get returned.
     var unseen: Int { numbers.count }
 
     init(_ observations: [ObservedOperation<TextOperation>]) {

@@ -8,7 +8,7 @@ struct History {
         let index: Int
         let calledAt: UInt64
         let answeredAt: UInt64?
-        /// The value before the operation; nil if any will do.
+        /// The value that the register must hold before the operation; nil if any will do.
         var required: Int?
         /// A value that the register did not hold before the operation. Set for a failed
         /// compare-and-set.
@@ -65,7 +65,7 @@ struct History {
         }
     }
 
-    /// Whether `relaxed` has the same constraints as this history.
+    /// Whether this history is already relaxed: `relaxed` would drop none of its constraints.
     var isRelaxed: Bool {
         operations.allSatisfy {
             !$0.hasHappened

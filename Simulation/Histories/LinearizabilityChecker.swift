@@ -7,11 +7,11 @@ package enum LinearizabilityResult: Equatable, Sendable {
     case undecided(stepCount: Int)
 }
 
-/// Decides whether some order of the operations explains all answers. An operation comes before every
-/// other that was called after its answer.
+/// Decides whether some order of the operations explains all answers. An operation comes before
+/// every other that was called after its answer.
 ///
-/// The relaxed history is checked first. It takes few steps, however many callers there were, and
-/// finds most violations.
+/// A relaxed copy of the history, with fewer constraints, is checked first. It takes few steps,
+/// however many callers there were, and finds most violations.
 package struct LinearizabilityChecker {
     private let stepCountMax: Int
 

@@ -33,7 +33,8 @@ struct LinearizationSearch {
     private var orderedCount = 0
     private var tried: Set<Attempt> = []
     private var pendingAnswerCount = 0
-    /// For each value, the number of pending operations that have happened and require it.
+    /// For each register value, the number of operations that require it, certainly took effect,
+    /// and aren't ordered yet.
     private var pendingReaderCounts: [Int]
     /// For each value, the number of pending operations that may write it.
     private var pendingWriterCounts: [Int]
@@ -166,7 +167,8 @@ struct LinearizationSearch {
         return nil
     }
 
-    /// Counts the operation as pending (1), or no longer (-1).
+    /// Updates the counts of pending readers and writers when an operation becomes pending (1) or
+    /// is ordered (-1).
     private mutating func count(_ operation: History.Operation, _ change: Int) {
         if operation.answeredAt != nil { pendingAnswerCount += change }
         if let value = operation.required, operation.hasHappened {

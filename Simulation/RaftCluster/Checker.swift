@@ -236,7 +236,8 @@ package struct Checker: Sendable {
             return vote(member, message.term, for: message.to)
         case .acknowledge(let answer):
             let durable = max(store.lastIndex, store.state.index)
-            // An answer that only tells an old leader about the new term promises nothing.
+            // An acknowledgement that only tells a deposed leader about the new term needn't have
+            // that term on disk.
             let isPromise = member.replica?.leader == message.to
             guard answer.match <= durable, store.hardState.term >= message.term || !isPromise else {
                 return "(7) member \(member.id) has \(durable) on disk and sends \(message)"
@@ -259,7 +260,8 @@ package struct Checker: Sendable {
             guard latest[replica.id]?.role == .preCandidate else {
                 return "(12) member \(replica.id) campaigns without a pre-vote: \(message)"
             }
-        // A removed leader is exempt: it hands over at once, to the member with the longest log.
+        // A leader that was removed from the group needn't wait for its successor to catch up: it
+        // hands over at once, to the member with the longest log.
         case .campaignNow where replica.role == .leader:
             let place = EntryID(index: replica.lastIndex, term: replica.lastTerm)
             let isHeld = holders[place]?.contains { $0.id == message.to } ?? false
@@ -463,7 +465,8 @@ package struct Checker: Sendable {
         guard let entry = entries[place] else { return "\(index)/\(term) was never written" }
         let holders = holders[place] ?? []
         let membership = replica.membership
-        // A leader may commit by one configuration and append the next in the same step.
+        // A leader may commit under one membership configuration and append the next in the same
+        // step, so accept a quorum of either.
         let isHeld = [membership, latest[replica.id]?.membership ?? membership].contains {
             membership in
             membership.configuration.outcome { voter in
@@ -501,7 +504,7 @@ package struct Checker: Sendable {
         return isStep ? nil : "(10) \(before) becomes \(after) at \(index) in one step"
     }
 
-    /// Hashes the state that a search has to distinguish, besides the members themselves.
+    /// Hashes the checker's state, as far as the state-space search has to distinguish it.
     func hash(into hasher: inout Hasher) {
         hasher.combine(committed)
         hasher.combine(leaders)

@@ -39,7 +39,7 @@ package struct Cluster: Sendable {
 
     // MARK: Members
 
-    /// Adds a member that is down. A founder is given the group's first membership.
+    /// Adds a member that is down. A founding member is given the group's first membership.
     package mutating func add(
         _ id: NodeID, incarnation: Incarnation, membership: Membership = .empty
     ) {
@@ -205,7 +205,7 @@ package struct Cluster: Sendable {
         checker.durable(write, members[place])
     }
 
-    /// Applies the first `count` batches.
+    /// Applies the member's first `count` pending batches of committed entries.
     package mutating func apply(_ id: NodeID, count: Int = .max) {
         guard let place = place(of: id), members[place].replica != nil else { return }
         var remaining = count

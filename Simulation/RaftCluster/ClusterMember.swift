@@ -12,7 +12,7 @@ package struct ClusterMember: Sendable {
     package internal(set) var applies: [Apply] = []
     package internal(set) var state: AppliedState
     package internal(set) var logReads: [LogRead] = []
-    /// Snapshots to build, each of at least this index.
+    /// The snapshots to build, each given by the lowest log index that it must cover.
     package internal(set) var builds: [LogIndex] = []
     package internal(set) var snapshots: [Snapshot] = []
     /// The snapshot that the member is fetching.

@@ -271,7 +271,8 @@ package struct RandomRun: Sendable {
         let voters = leader.membership.configuration.voters
         let lostCount = voters.count { impaired.contains($0) }
         guard !voters.contains(id) || lostCount < (voters.count - 1) / 2 else { return }
-        // An entry that a witness has acknowledged may exist on only one other disk.
+        // Don't damage disks in a group with a witness (a voter without data): an entry that it has
+        // acknowledged may exist on only one other disk.
         guard voters.allSatisfy({ leader.membership[$0]?.isWitness == false }) else { return }
         cluster.crash(id)
         impaired.insert(id)
@@ -288,7 +289,8 @@ package struct RandomRun: Sendable {
         noteRepairs()
         guard let leader = settledLeader, impaired.isEmpty else { return }
         let known = leader.membership
-        // A witness can be left as the only voter with an entry, and then no member can lead.
+        // Skip groups with a witness (a voter without data): it could be left as the only voter
+        // with an entry, and then no member could lead.
         guard known.members.allSatisfy({ !$0.isWitness }) else { return }
         var voters: [Member] = []
         var learners: [Member] = []
@@ -301,7 +303,7 @@ package struct RandomRun: Sendable {
             default: break
             }
         }
-        // Sometimes base the plan on an old configuration, which must be refused.
+        // Sometimes base the membership change on an old configuration, which must be refused.
         let plannedOn = draws.chance(0.1) ? .zero : leader.membershipIndex
         let plan = MembershipPlan(plannedOn: plannedOn, voters: voters, learners: learners)
         cluster.step(leader.id, .changeMembership(ProposalID(fresh()), plan))

@@ -68,7 +68,7 @@ struct RandomRunProfile: Sendable {
         settings.uncommittedByteCountMax = Int.random(in: 2_000...12_000, using: &draws)
         settings.applyingByteCountMax = Int.random(in: 2_000...4_000, using: &draws)
         settings.cachedByteCountMax = Int.random(in: 0...3_000, using: &draws)
-        // With little log kept, a member with conflicting entries gets snapshots instead of
+        // If logs are compacted early, a member with conflicting entries gets snapshots instead of
         // appends.
         settings.keptByteCount =
             draws.chance(0.3) ? 1 : Int.random(in: 200...3_000, using: &draws)

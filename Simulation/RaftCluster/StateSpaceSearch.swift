@@ -231,7 +231,8 @@ package struct StateSpaceSearch {
         cluster.dropAll { _ in true }
         cluster.step(last, .campaign)
         settle(&cluster) { cluster, id in
-            // Deliver only until the member leads, so that its own entry isn't replicated.
+            // Deliver packets only until the candidate becomes leader, so that its own entry isn't
+            // replicated.
             id != 1 && cluster[last]?.replica?.role != .leader
         }
         cluster.persist(last)

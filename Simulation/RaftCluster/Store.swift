@@ -107,7 +107,7 @@ package struct Store: Hashable, Sendable {
             restart.logByteCount += entry.byteCount
         }
         let membership = restart.memberships.last?.membership ?? base.membership
-        // A witness has no state beside its log.
+        // A witness (a voter without data) has a log but no state machine.
         let isWitness = membership[id]?.isWitness ?? false
         restart.applied = isWitness && base.index > state.index ? base : state.base
         restart.stored = incoming.map { ($0.id, $0.byteCount) }

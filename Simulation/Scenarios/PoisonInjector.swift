@@ -19,17 +19,19 @@ final class PoisonInjector: @unchecked Sendable {
 
     private unowned let cluster: SimulatedCluster
     private var poisons: [Poison] = []
-    /// How many of the next operations are poisoned.
+    /// How many of the next operations are poisoned, so that they crash the state machine.
     private var armedCount = 0
     /// The highest index that reached any state machine, by group. Only later entries are poisoned.
     private var reached: [UInt64: UInt64] = [:]
-    /// The longest downtime of the next node that traps. If it misses more than one message of
-    /// entries, it reaches the poisoned entry before it has the decision.
+    /// The longest downtime of the next node that crashes on a poisoned log entry. If the node
+    /// misses more than one message of entries, it reaches that entry before it learns of the
+    /// decision to skip it.
     private var absence: Duration?
-    /// The node that stayed down. It gets a release without the bug if the entry is skipped by then.
+    /// The node that stayed down after crashing on a poisoned entry. It restarts without the bug if
+    /// the entry was skipped by then.
     private var absentee: (node: NodeID, poison: Poison)?
     private(set) var immune: NodeID?
-    /// The entries that some replica has resumed after, by group.
+    /// The poisoned log entries that some replica has got past, by group.
     private var resumed: [UInt64: Set<UInt64>] = [:]
     /// The members' answers to the operator's last round of questions.
     private var reports: [(node: NodeID, status: GroupStatus)] = []
@@ -50,7 +52,8 @@ final class PoisonInjector: @unchecked Sendable {
 
     /// The state machine for one process of a node.
     func machine(of node: SimulatedCluster.Node) -> any StateMachine {
-        // A backup of a replica that is about to be rebuilt could not be restored.
+        // Fix the bug on the returning node only in runs without backups. Its replica is about to
+        // be rebuilt, and a backup of it could not be restored.
         if let (id, poison) = absentee, id == node.id, !cluster.hasBackups,
             resumed[poison.group]?.contains(poison.index) == true
         {

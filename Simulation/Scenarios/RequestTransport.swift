@@ -43,7 +43,8 @@ final class RequestTransport: ResponseReceiver, @unchecked Sendable {
     /// The group that the client would ask about this drive.
     func shard(of drive: UInt64) -> UInt64 { requests.slots.shard(of: drive) }
 
-    /// Only one request may be pending. Without a `patience`, the caller waits indefinitely.
+    /// Sends a request. Only one may be pending. Without the timeout `patience`, the caller waits
+    /// indefinitely.
     func ask(
         _ question: GroupClient.Question, to target: GroupClient.Target,
         patience: Duration = .seconds(86_400), whenAnswered: @escaping (ClientAnswerBody) -> Void
@@ -98,7 +99,7 @@ final class RequestTransport: ResponseReceiver, @unchecked Sendable {
         return .notDone(.refused, "the group was removed")
     }
 
-    /// Called on the host's lane. Sends the answer back to the caller.
+    /// Called on the executor of the `ReplicaHost`. Sends the answer back to the caller.
     func answered(_ ticket: UInt64, _ answer: Answer) {
         guard !random.chance(lossProbability) else { return }
         let answer = cluster.distort(answer)

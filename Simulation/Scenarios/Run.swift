@@ -47,7 +47,8 @@ package struct Run {
     /// How soon a caller has to be answered after healing. Nodes come back within 3 seconds, and
     /// dead connections are noticed within that time.
     private static let patience: Duration = .seconds(10)
-    /// The audit starts this long before the end, so that it finishes in time.
+    /// The final read of all keys starts this long before the end of the run, so that it finishes
+    /// in time.
     private static let auditDuration: Duration = .seconds(4)
 
     package static func report(of plan: Plan, keepsTimeline: Bool = false) -> Report {
@@ -105,8 +106,8 @@ package struct Run {
         simulator.run(for: restDuration)
         let storageFlaw = storageFlaw
         cluster.files?.machines.stopMaintenance()
-        // Damage has to be repaired even though no requests came for a while. Skip this if members
-        // come and go, since that still causes requests.
+        // Compare the replicas while the cluster is idle: damage has to be repaired even without
+        // requests. Skip this if members come and go, since that still causes requests.
         let restFlaw = plan.spareCount == 0 ? digestFlaw : nil
         if !plan.hasDrives { auditor.audit() }
         people.first?.readAll()
@@ -318,7 +319,7 @@ package struct Run {
         return nil
     }
 
-    /// Checks, after enough healthy time, that everything due was swept.
+    /// Checks, after enough healthy time, that all expired data was cleaned up.
     private var sweepsFlaw: CheckFailure? {
         guard plan.hasDrives else { return nil }
         let record = cluster.record
@@ -346,7 +347,7 @@ protocol SimulatedCaller: AnyObject {
     var name: String { get }
     var isStopping: Bool { get set }
     var isIdle: Bool { get }
-    /// Whether the caller has had a minimum of answers.
+    /// Whether the caller has received enough answers to count as having made progress.
     var hasBegun: Bool { get }
     var answeredCount: Int { get }
     /// The caller's longest wait while the cluster was healthy.

@@ -116,8 +116,8 @@ final class SimulatedClient: @unchecked Sendable {
         valueByteCount = 0
         mayExpire = true
         random = cluster.simulator.draws(for: name)
-        // The auditor's network loses no requests, because retries would take too long with many
-        // groups.
+        // The caller that reads all keys at the end loses no requests, because retries would take
+        // too long with many groups.
         requests = RequestTransport(for: name, in: cluster, lossProbability: 0)
     }
 
@@ -137,7 +137,8 @@ final class SimulatedClient: @unchecked Sendable {
     var pendingText: String { "\(name) waits for \(action.map { "\($0)" } ?? "nothing")" }
 
     func begin() {
-        // An auditor has many keys to read, and needn't pause for other callers.
+        // The caller that reads all keys at the end has many to read, and needn't pause for other
+        // callers.
         let delay =
             unaudited.isEmpty ? random.duration(in: .zero...(.milliseconds(40))) : .zero
         simulator.schedule(after: delay) { [self] in next() }
@@ -244,8 +245,8 @@ final class SimulatedClient: @unchecked Sendable {
             if let flaw = flaw(of: failure, to: action) {
                 self.flaw = "\(name): \(action): \(flaw)"
             }
-            // A command that was not done is left out of the history. If it was done after all, a
-            // read finds a value that was never written.
+            // A command that the cluster reports as not executed is left out of the history. If it
+            // was executed after all, a read finds a value that the history never wrote.
             if failure.outcome == .unknown { close() }
         default: flaw = "\(name): \(answer) in answer to \(action)"
         }

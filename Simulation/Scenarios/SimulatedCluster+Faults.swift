@@ -6,7 +6,7 @@ internal import World
 
 // The faults that a plan injects into nodes and their disks.
 extension SimulatedCluster {
-    /// A process that is already down keeps its planned restart time.
+    /// Cuts the node's power. A process that is already down keeps its planned restart time.
     func crash(_ node: Node, for downtime: Duration) {
         if node.machine.isUp { node.downtime = downtime }
         node.machine.crash()
@@ -38,8 +38,8 @@ extension SimulatedCluster {
         }
     }
 
-    /// Removes a middle segment. A missing first or last segment could be obsolete or never
-    /// created, and so can't be detected.
+    /// Deletes a segment file from the middle of the node's journal. A missing first or last
+    /// segment could be obsolete or never created, and so can't be detected.
     func loseSegment(_ node: Node, for downtime: Duration) {
         kill(node, for: downtime)
         let disk = node.machine.disk
@@ -68,9 +68,9 @@ extension SimulatedCluster {
         if let key { simulator.note("store of \(node.machine.name): \(key) goes bad, \(rot)") }
     }
 
-    /// The machine later returns with its disks as they are now. Before that, its peers have to
-    /// learn of later writes, and in a blackout have to store that. Otherwise no node could detect
-    /// the rollback.
+    /// Copies the machine's disks now, and later restarts it from that copy. Before the restart,
+    /// its peers have to learn of newer writes, and in a blackout have to persist that. Otherwise
+    /// no node could detect the rollback.
     func rollBack(_ node: Node, for downtime: Duration, isBlackout: Bool = false) {
         guard let host = node.host, !node.isNew else { return }
         let copy = DiskSnapshot(node, isBlackout: isBlackout)
@@ -183,7 +183,7 @@ extension SimulatedCluster {
         }
     }
 
-    /// The upgrade takes effect at the node's next start, at the latest.
+    /// Upgrades the node's release. This takes effect at its next start, at the latest.
     func upgrade(_ node: Node, for downtime: Duration) {
         node.versions = Self.releases.new
         stop(node, for: downtime)

@@ -69,7 +69,7 @@ final class SimulatedCluster: @unchecked Sendable {
         let isWitness: Bool
         var host: ReplicaHost?
         var tasks: ClusterBackgroundTasks?
-        /// The node hasn't run yet. At its first start it founds the groups in `founds`.
+        /// The node hasn't run yet. At its first start it creates the groups in `founds`.
         var isNew = true
         var founds: [UInt64: Membership] = [:]
         /// Damage to the whole store. It lasts until the store is set aside.
@@ -84,9 +84,9 @@ final class SimulatedCluster: @unchecked Sendable {
         /// disks. Nil means all nodes.
         var peersKnown: Set<NodeID>?
         var nodeLast = NodeID(0)
-        /// Draws the node's external events that aren't in the plan.
+        /// The random generator for events on this node that the plan doesn't schedule.
         var random: SeededGenerator
-        /// Set by a fault just before it takes the node down.
+        /// How long the node will stay down. A fault sets this just before it takes the node down.
         var downtime: Duration?
         /// Counts the node's starts, from 1.
         fileprivate(set) var life = 0
@@ -135,7 +135,8 @@ final class SimulatedCluster: @unchecked Sendable {
                     throw StoreError(.full, "simulated: the store's disk is full")
                 }
             }
-            // Set after the node is created, because the node holds its store's damage.
+            // The closure that reports the store's damage. It is set after the node is created,
+            // because the node holds that state.
             let damage = MutableBox<() -> StoreDamage?>({ nil })
             let write: @Sendable () throws(StoreError) -> Void = {
                 () throws(StoreError) in
@@ -145,7 +146,8 @@ final class SimulatedCluster: @unchecked Sendable {
                 }
             }
             conditions.write = write
-            // A short flush may begin after a long one, and end before it.
+            // Store flushes take a random time, so a short one may begin after a long one and end
+            // before it.
             let flushes = MutableBox(simulator.draws(for: "flushes of \(machine.name)"))
             conditions.flush = { () throws(StoreError) in
                 try write()
@@ -243,8 +245,8 @@ final class SimulatedCluster: @unchecked Sendable {
     /// This release, and a next one with another format version.
     static let releases = (old: FormatVersions(1...1), new: FormatVersions(1...2))
 
-    /// Raises the version as the control group does, once every node has reported a later one. The
-    /// nodes learn of it one by one.
+    /// Raises the cluster's format version as the control group does, once every node has reported
+    /// a later one. The nodes learn of it one by one.
     private func reportVersions(of node: Node, _ versions: FormatVersions) {
         guard !versionsTold.isEmpty else { return }
         versionsTold[node.id] = versions
@@ -301,7 +303,8 @@ final class SimulatedCluster: @unchecked Sendable {
             // A restored state may be compared at any index, so every index needs a digest.
             if hasBackups { setup.settings.digestInterval = 1 }
             setup.journal = Self.journalSettings
-            // Each segment lists all groups.
+            // Journal segments must grow with the number of groups, because each segment lists all
+            // groups.
             setup.journal.segmentByteCount = max(
                 setup.journal.segmentByteCount, (groups.count << 13) & ~4095)
             do throws(NetworkError) {

@@ -3,10 +3,10 @@ internal import Replication
 internal import VirtualWorld
 internal import World
 
-/// Groups that continue from an earlier state.
+/// Rolls Raft groups back to an earlier state.
 ///
-/// Checkers must not count the lost entries. So callers pause at that moment, and the records of
-/// the group are set back with it.
+/// The checkers must not count the lost entries. So callers pause at that moment, and the checkers'
+/// records of the group are rolled back too.
 extension SimulatedOperator {
     func setBack(_ choice: Int, after duration: Duration) {
         let group = cluster.groupNumbers[choice / 2 % cluster.groups.count]
@@ -38,7 +38,7 @@ extension SimulatedOperator {
         }
     }
 
-    /// Loses the nodes as soon as no caller waits for an answer.
+    /// Takes the nodes down permanently, as soon as no caller waits for an answer.
     private func lose(
         _ loss: QuorumLoss, of group: UInt64, until deadline: Instant,
         then next: @escaping @Sendable () -> Void

@@ -28,8 +28,8 @@ final class SimulatedOperator: @unchecked Sendable {
 
     // MARK: Groups
 
-    /// Founds a group, unless there are many already. Each group needs traffic, and a check at the
-    /// end.
+    /// Creates a Raft group, unless there are many already: each group needs traffic, and a check
+    /// at the end.
     func found(on members: [SimulatedCluster.Node]) {
         guard cluster.groups.count < 6 else { return }
         let group = groupNext
@@ -38,8 +38,8 @@ final class SimulatedOperator: @unchecked Sendable {
         insistOfAll("found group \(group)", at: members) { host, whenDone in
             host.createGroup(group, founding: membership) { error in
                 guard error == .used(group) else { return whenDone(error) }
-                // The node already had groups with higher numbers, so it joins the group that the
-                // others founded.
+                // The node refuses to create the group because it has had higher group numbers, so
+                // it joins the group that the other nodes created.
                 host.assumeIsolated { $0.createGroup(group, founding: nil, whenDone: whenDone) }
             }
         } isDone: {
@@ -146,7 +146,8 @@ final class SimulatedOperator: @unchecked Sendable {
         else { return }
         let voters = NodeSet(goal.wanted.map(\.id))
         guard status.membership.configuration.incoming.voters != voters else {
-            // An observation counts only if the process was still alive at that time.
+            // The observed membership counts only if the node's process was still alive at that
+            // time.
             let time = simulator.time
             return simulator.schedule(at: time) {
                 if process.didDo(at: time) { goal.isReached = true }
@@ -181,7 +182,8 @@ final class SimulatedOperator: @unchecked Sendable {
         var name: String { "reshape group \(group)" }
     }
 
-    /// Asks every member, because one of them leads. Later steps look at the result.
+    /// Asks every member to transfer leadership to `target`, because one of them leads. Later steps
+    /// check the result.
     func transfer(_ choice: Int, to target: SimulatedCluster.Node) {
         guard let group = pick(choice) else { return }
         for node in cluster.groups[group] ?? [] {

@@ -41,7 +41,7 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
     private let faults: StorageFaults
     private let isCalm: Bool
     private let hasDamage: Bool
-    /// Whether maintenance yields to foreground load, and so reads and writes in slices.
+    /// Whether chunk maintenance yields to foreground load, and so reads and writes in slices.
     private let isBusy: Bool
     private var random: SeededGenerator
     private let contents: [Digest: [UInt8]]
@@ -50,7 +50,7 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
     /// Uploads whose chunks are declared and may still be in flight.
     private var uploads: [Int: File] = [:]
     private var deleted: [(file: File, time: Instant)] = []
-    /// The probability that a user saves chunks again that have become garbage.
+    /// The probability that a user saves a file with chunks that have become garbage.
     private let returnProbability: Double
     /// The number of times that the garbage collector has found each chunk unreferenced.
     private var searchCounts: [Digest: Int] = [:]
@@ -64,10 +64,12 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
     private let pauseMax: Duration
     private var isOver = false
 
-    /// The limit from `Drive.Limits`, scaled to the time for which chunks stay condemned.
+    /// The maximum age of an upload's chunk check (see `Drive.Limits`), scaled to the time for
+    /// which chunks stay marked for deletion.
     private static let checkTimeMax = StorageMachines.maintenance.condemnedTime / 2
     private static let skewMax = StorageMachines.maintenance.condemnedTime / 8
-    /// The retention of deleted chunks. A restore to an earlier time finds no bytes.
+    /// How long the bytes of a deleted chunk are kept. A restore to an earlier time can't recover
+    /// them.
     private static let keptTime =
         StorageMachines.maintenance.condemnedTime + StorageMachines.maintenance.deletedTime
         - .seconds(2)
@@ -87,7 +89,7 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
         machines = StorageMachines(
             nodes: 1...3, in: simulator, VirtualNetwork(simulator: simulator, settings: network))
         var contents: [Digest: [UInt8]] = [:]
-        // With few chunks, each is saved again before it is deleted.
+        // With few distinct chunks, each is saved again before garbage collection deletes it.
         let counts = random.chance(0.4) ? 10...60 : 200...500
         for _ in 0..<Int.random(in: counts, using: &random) {
             let byteCount = Int.random(in: 1...6_000, using: &random)
@@ -243,8 +245,9 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
         }
     }
 
-    /// Saves a short file. No upload protects its chunks until the command is applied. Chunks that the drive has
-    /// already are sent only if they aren't stored. `whenChecked` is called once that is known.
+    /// Saves a short file in one command, so no upload protects its chunks from garbage collection
+    /// until the command is applied. Chunks that the drive already refers to are sent only if they
+    /// aren't stored. `whenChecked` is called after that check.
     private func saveShort(_ file: File, whenChecked: @escaping @Sendable () -> Void = {}) {
         let checked =
             time(of: Int.random(in: 0...1, using: &random))
@@ -270,7 +273,8 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
         }
     }
 
-    /// Declares the chunks to the shard first, which answers which of them need not be sent.
+    /// Saves a file through an upload: declares its chunks to the shard, which answers which of
+    /// them need not be sent.
     private func saveNamed(_ file: File) {
         numberLast += 1
         let number = numberLast
@@ -316,7 +320,8 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
         }
     }
 
-    /// Checks invariant 5: a new owner that confirms a partition has its chunks of all older files.
+    /// Checks that a node that confirms taking over a partition has that partition's chunks of all
+    /// files saved before the placement change began (invariant 5).
     private func checkConfirmation(by node: UInt64, of partitions: [UInt8]) {
         guard !hasDamage else { return }
         let older = files.values.filter { $0.saved.map { $0 < machines.changeBegan } == true }
@@ -370,8 +375,9 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
         }
     }
 
-    /// Deletes the file of a chunk that was condemned while the file was saved, and saves another one with the same
-    /// chunk before the collector asks again.
+    /// Sometimes replaces a file that uses this chunk, which was marked for deletion while the file
+    /// was saved, by a new file with the same chunk, before the garbage collector checks references
+    /// again.
     private func replaceFile(with id: Digest) {
         guard !isOver, random.chance(0.3),
             let (number, file) = files.sorted(by: { $0.key < $1.key })
@@ -390,7 +396,8 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
 extension ChunkStorageSimulation: ChunkReferences {
     private func time(of shard: Int) -> Instant { simulator.now + skews[shard] }
 
-    /// The shards answer one after the other, and sometimes late or not at all.
+    /// Simulates the shards' answers about which chunks are referenced. They answer one after the
+    /// other, and sometimes late or not at all.
     package func areReferenced(
         _ chunks: [Digest], isOfFiles: Bool, _ answer: @escaping @Sendable ([Bool]?) -> Void
     ) {
@@ -412,7 +419,8 @@ extension ChunkStorageSimulation: ChunkReferences {
         }
     }
 
-    /// Saves a file with a chunk just before the collector condemns or deletes that chunk.
+    /// Saves a file with a chunk just before the garbage collector marks that chunk for deletion or
+    /// deletes it.
     private func saveGarbage(_ chunks: [Digest], _ areReferenced: [Bool]) {
         for (id, isReferenced) in zip(chunks, areReferenced) {
             searchCounts[id] = isReferenced ? nil : searchCounts[id, default: 0] + 1

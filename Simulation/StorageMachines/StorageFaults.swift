@@ -111,7 +111,8 @@ package final class StorageFaults: @unchecked Sendable {
             machines.network.cut(from: name, to: other)
             if random.chance(0.5) { machines.network.cut(from: other, to: name) }
         case 8:
-            // All state that is only in memory is lost.
+            // A blackout cuts the power of all storage nodes, so all state that is only in memory
+            // is lost.
             note("blackout") { [machines] in machines.numbers.forEach { machines.start($0) } }
             for node in machines.numbers { machines.stop(node) }
         case 9:

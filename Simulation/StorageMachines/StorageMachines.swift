@@ -24,8 +24,8 @@ package final class StorageMachines: @unchecked Sendable {
     private var hosts: [UInt64: StorageHost] = [:]
     /// The chunks that each node has, or had when it went down.
     fileprivate var inventories: [UInt64: ChunkInventory] = [:]
-    /// Called when a new owner confirms partitions of the next placement, with one bit per
-    /// partition.
+    /// Called when a node confirms that it has the chunks of partitions that it owns in the next
+    /// placement. The bitmap has one bit per partition.
     var whenConfirmed: (_ node: UInt64, _ partitions: [UInt8]) -> Void = { _, _ in }
     /// Clients on other machines, which also receive placement changes.
     private var followers: [any PlacementSubscriber] = []
@@ -34,9 +34,11 @@ package final class StorageMachines: @unchecked Sendable {
     /// The reason why a node could not start.
     package private(set) var flaw: String?
     private let disk: DiskSettings
-    /// The slice size for nodes that start from now on.
+    /// The size of the slices in which chunks are read and written, for nodes that start from now
+    /// on.
     var sliceByteCount = ChunkStore.Settings().sliceByteCount
-    /// Nil in runs without files, in which no chunk is ever deleted.
+    /// Reports which chunks files refer to. Nil in runs without files, in which no chunk is ever
+    /// deleted.
     package weak var references: (any ChunkReferences)?
 
     package init(
@@ -206,7 +208,7 @@ package final class StorageMachines: @unchecked Sendable {
         }
     }
 
-    /// Answers nil in runs without files.
+    /// Queries which chunks files refer to. Returns nil in runs without files.
     fileprivate func ask<Answer: Sendable>(
         _ ask: (any ChunkReferences, @escaping @Sendable (Answer?) -> Void) -> Void
     ) async -> Answer? {
@@ -310,7 +312,8 @@ package protocol PlacementSubscriber: AnyObject {
 /// Reports which chunks files refer to. Each query is answered exactly once, with nil if the result
 /// isn't known now.
 package protocol ChunkReferences: AnyObject {
-    /// With `isOfFiles`, uploads in progress don't count.
+    /// Reports whether each chunk is referenced. With `isOfFiles`, references from uploads in
+    /// progress don't count.
     func areReferenced(
         _ chunks: [Digest], isOfFiles: Bool, _ answer: @escaping @Sendable ([Bool]?) -> Void)
     /// Lists some referenced chunks after `last`, sorted by hash.

@@ -1,5 +1,5 @@
-/// How often runs reached the states that matter. A search that never reaches them proves little.
-/// Each landmark is named after its case.
+/// How often runs reached each state of interest. A search that never reaches them proves little.
+/// Each state is reported under the name of its enum case.
 package struct Coverage<Landmark: CaseIterable & RawRepresentable<Int> & Sendable>: Sendable,
     CustomStringConvertible
 {

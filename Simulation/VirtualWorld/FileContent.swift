@@ -83,7 +83,7 @@ final class FileContent {
     /// A sync that reports an error. The kernel marks the pages clean anyway, and the disk keeps
     /// the version of each that `choose` picks. So the page cache can't be trusted any more.
     func failSync(at time: Instant, keeps choose: (_ count: Int) -> Int) {
-        // Data that an earlier sync of the same job covered stays durable.
+        // Data that an earlier, successful sync covered stays durable.
         let synced = syncs.last { $0.endedAt <= time }?.beganAt
         for sector in dirty.keys.sorted() {
             guard var versions = dirty[sector] else { continue }
@@ -181,14 +181,15 @@ final class FileContent {
         }
     }
 
-    /// Call this before a sector is changed.
+    /// Saves a sector's durable content. Call this before the sector is changed.
     private func keepDurableVersion(ofSector sector: Int) {
         guard dirty[sector] == nil else { return }
         let bytes = unwritten.removeValue(forKey: sector) ?? content(ofSector: sector)
         dirty[sector] = [Version(writtenAt: Instant(nanoseconds: 0), bytes: bytes)]
     }
 
-    /// Call this after a sector was changed.
+    /// Records a sector's new content as a version that a power cut may leave. Call this after the
+    /// sector was changed.
     private func addVersion(ofSector sector: Int, time: Instant) {
         dirty[sector, default: []].append(
             Version(writtenAt: time, bytes: content(ofSector: sector)))

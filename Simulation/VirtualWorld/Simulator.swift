@@ -23,7 +23,7 @@ package final class Simulator: @unchecked Sendable {
     /// any escape can't be trusted.
     package private(set) var escapeCount = 0
 
-    /// The lane whose job runs now.
+    /// The simulated thread whose job is running.
     var runningLane: VirtualLane?
 
     private var events = EventQueue()

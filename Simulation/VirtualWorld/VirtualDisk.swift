@@ -30,8 +30,8 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
 
     func losePower() {
         let time = simulator.now
-        // Sometimes lose everything, or nothing. Both extremes are more common in practice, and
-        // expose more bugs, than an even mix would suggest.
+        // Sometimes a power cut loses all unsynced writes, or none. Both extremes are more common
+        // in practice, and expose more bugs, than an even mix would suggest.
         let mood = random.next() % 4
         let choose = { [self] (count: Int) -> Int in
             switch mood {

@@ -120,7 +120,7 @@ package final class VirtualLane: Lane, @unchecked Sendable {
 private final class VirtualTimer: LaneTimer, @unchecked Sendable {
     private let lane: VirtualLane
     private let fire: @Sendable () -> Void
-    /// The number of the latest arming. Events of earlier ones are ignored.
+    /// Counts how often the timer was armed. Events scheduled by an earlier arming are ignored.
     private var arming = 0
 
     init(lane: VirtualLane, fire: @escaping @Sendable () -> Void) {
@@ -136,7 +136,8 @@ private final class VirtualTimer: LaneTimer, @unchecked Sendable {
         machine.simulator.schedule(after: delay) { [weak self, arming] in
             guard let self, self.arming == arming else { return }
             self.lane.run { [weak self] in
-                // The timer may have been disarmed or rearmed while this job waited for its lane.
+                // The timer may have been disarmed or rearmed while this job waited for its
+                // simulated thread.
                 guard let self, self.arming == arming else { return }
                 self.fire()
             }

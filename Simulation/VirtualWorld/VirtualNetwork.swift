@@ -86,7 +86,8 @@ package final class VirtualNetwork: @unchecked Sendable {
                 !isCut(from: near.process.machine, to: listener.process.machine)
                 && !isCut(from: listener.process.machine, to: near.process.machine)
             if isReachable { listener.accept(from: near) }
-            // The listener's process may also die before it accepts.
+            // Schedule a connect timeout in any case, because the listener's process may die before
+            // it accepts.
             let rest = settings.stream.connectTimeout
             simulator.schedule(after: rest) {
                 near.lane.run { if near.isConnecting { near.finish(.timedOut(after: rest)) } }
@@ -352,7 +353,7 @@ private final class VirtualLink: MessageConnection, @unchecked Sendable {
         guard state != .ended else { return }
         state = .ended
         other = nil
-        // The handler may hold the connection, and the connection the handler.
+        // Release the handler, because it and the connection may form a reference cycle.
         let handler = handler
         self.handler = nil
         handler?.connectionClosed(self, reason: reason)

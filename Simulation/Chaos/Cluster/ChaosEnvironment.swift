@@ -3,7 +3,8 @@ internal import Glibc
 /// The environment of a run: this machine's own network and disks, or namespaces that vanish
 /// however the run ends.
 package enum ChaosEnvironment {
-    /// The run uses loopback, where nodes can't be partitioned. `reason` says why no lab is used.
+    /// The run uses loopback, where nodes can't be partitioned. `reason` says why network
+    /// namespaces aren't used.
     case plain(reason: String)
     /// The run uses the network that `cluster/lab within` has created. `network` is the prefix of
     /// its addresses.
@@ -14,9 +15,9 @@ package enum ChaosEnvironment {
 
     private static let variable = "CAIRN_CHAOS_STAGE"
 
-    /// Restarts the program in the required namespaces, unless it is there already. `lab` is the
-    /// number of nodes that get their own network. If this machine can't create a lab, the run uses
-    /// loopback, or is skipped if it `requiresLab`.
+    /// Restarts the program in the required Linux namespaces, unless it is there already. `lab` is
+    /// the number of nodes that get their own network namespace. If this machine can't create
+    /// these, the run uses loopback, or is skipped if it `requiresLab`.
     @MainActor package static func enter(
         lab nodeCount: Int?, requiresLab: Bool, mounts: Bool, words: [String]
     ) async throws -> ChaosEnvironment {

@@ -67,7 +67,7 @@ internal import World
         say("seed \(order.seed), in \(order.folder)\n")
     }
 
-    /// The offset of the last number in the nodes' addresses.
+    /// The offset added to the last octet of the nodes' IP addresses.
     private let base: Int
 
     // MARK: Creating the cluster
@@ -173,10 +173,10 @@ internal import World
         _ = try await ExternalCommand.run(words, outputFile: "\(order.folder)/tool-\(toolCount)")
     }
 
-    /// Runs a `cluster/lab` command on the lab's network.
+    /// Runs the script `cluster/lab`, which manages the nodes' network namespaces.
     func lab(_ words: String...) async throws { try await command(["cluster/lab"] + words) }
 
-    /// The node that leads the map group, if it is known.
+    /// The node that leads the Raft group of the key-value store, if it is known.
     func leader() async -> ServerNode? {
         guard let groups = try? await tool(["admin", "group", "list", "--json"]),
             let map = groups.firstRange(of: #""group":4294967296,"leader":"#),
@@ -210,8 +210,8 @@ internal import World
 
     func count(_ kind: String) { counts[kind, default: 0] += 1 }
 
-    /// Throws as soon as rule 2 (writes make progress) or rule 4 (no process exits by itself) is
-    /// violated. Returns when it is cancelled.
+    /// Throws as soon as writes stall for too long, or a node's process exits by itself. Returns
+    /// when it is cancelled.
     private func watch() async throws {
         while !Task.isCancelled {
             for node in nodes where node.hasFailed { throw await failed(node) }

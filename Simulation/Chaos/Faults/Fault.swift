@@ -10,13 +10,13 @@ enum Fault: String, CaseIterable, Sendable {
     case wipe
     /// Kills all nodes at once, as a power failure does.
     case killAll = "kill-all"
-    /// Partitions the node from the others in both directions. Needs the lab.
+    /// Partitions the node from the others in both directions. Needs network namespaces.
     case part
-    /// Drops all packets to the node. Needs the lab.
+    /// Drops all packets to the node. Needs network namespaces.
     case deafen
-    /// Drops all packets from the node. Needs the lab.
+    /// Drops all packets from the node. Needs network namespaces.
     case mute
-    /// Partitions two nodes from each other, but not from the rest. Needs the lab.
+    /// Partitions two nodes from each other, but not from the rest. Needs network namespaces.
     case split
 
     var needsLab: Bool {
@@ -26,7 +26,8 @@ enum Fault: String, CaseIterable, Sendable {
         }
     }
 
-    /// The relative frequency. The weights add up to a little over a hundred.
+    /// How often this fault is chosen, relative to the others. The weights add up to a little over
+    /// a hundred.
     var weight: Int {
         switch self {
         case .kill: 30

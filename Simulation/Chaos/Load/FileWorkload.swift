@@ -100,7 +100,8 @@ final class FileWorkload: Sendable {
             let name =
                 known.count < Self.fileCount || draws.chance(20)
                 ? "file-\(nameLast)" : draws.pick(known)
-            // Some files are small enough for the log, and some need several chunks.
+            // Some files are small enough to be stored in the Raft log, and some need several
+            // chunks.
             let byteCount = draws.below(
                 draws.chance(50) ? 20_000 : draws.chance(20) ? 9_000_000 : 900_000)
             let content = content(byteCount, &draws)
@@ -110,7 +111,8 @@ final class FileWorkload: Sendable {
                 files[name] = unsafe SHA256.digest(of: content.span.bytes)
                 state.withLock { $0.saveCount += 1 }
             } catch {
-                // The file may still be saved, now or later.
+                // Stop checking this file: a save without an answer may still take effect, now or
+                // later.
                 files[name] = nil
             }
         }

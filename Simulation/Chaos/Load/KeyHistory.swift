@@ -33,7 +33,7 @@ struct KeyHistory {
     private(set) var valueSeen = 0
     private(set) var text = ""
 
-    /// Whether the key was initialized. False if even its first removal was refused.
+    /// Whether the key was initialized. False if the removal that starts its history was refused.
     var isMade: Bool { !text.isEmpty }
 
     init(_ name: String) {

@@ -117,8 +117,8 @@ actor RegisterWorkload {
                 keys.append(KeyHistory("register_\(keys.count + 1000)"))
                 let key = keys.count - 1
                 await perform(.write(0), on: key, client, &process)
-                // Callers use a key only after its first removal. Histories assume that a key
-                // starts out missing.
+                // Callers use a new key only after it was removed once, because histories assume
+                // that a key starts out missing.
                 makingCount -= 1
                 if keys[key].isMade { inUse.append(key) } else { await pause() }
                 continue
@@ -192,7 +192,7 @@ actor RegisterWorkload {
         let answer = try await client.read(StateMachineFactory.map, query)
         let pairs = try unsafe coder.decode(MapPairs.self, from: answer.span.bytes).pairs
         guard let pair = pairs.first else { return 0 }
-        // No caller writes -1, so this value makes any history fail.
+        // Record an unparsable value as -1. No caller writes that, so the history fails its check.
         return Int(String(decoding: pair.value, as: UTF8.self)) ?? -1
     }
 

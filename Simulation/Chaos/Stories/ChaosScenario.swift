@@ -38,7 +38,7 @@
 }
 
 extension ChaosScenario {
-    /// Replaces each of three nodes in turn, until no original is left.
+    /// Replaces each of three nodes in turn, until none of the original nodes is left.
     private func replace() async throws -> Bool {
         trial.requiresAnswers = true
         return try await trial.run(startingWith: 3, of: 6, patient) {

@@ -9,8 +9,8 @@ final class CredentialLedger: @unchecked Sendable {
         let name: String
         var passwords: [Credential] = []
         var tokens: [Credential] = []
-        /// The requests that may revoke many credentials: all that have begun, and those whose
-        /// outcome isn't known.
+        /// The number of requests begun that may revoke many of the account's credentials, and the
+        /// number of those whose outcome is unknown.
         var revocationCount = 0
         var pendingRevocationCount = 0
 

@@ -22,7 +22,7 @@ final class SimulatedAccountUser: SimulatedCaller, @unchecked Sendable {
     var isStopping = false
     private(set) var answeredCount = 0
     private(set) var flaw: String?
-    /// Always zero: this user abandons slow requests, so its waits aren't checked.
+    /// The longest wait for an answer. Always zero, because this user abandons slow requests.
     let longestWait = Duration.zero
     private let cluster: SimulatedCluster
     private let ledger: CredentialLedger
@@ -197,7 +197,8 @@ final class SimulatedAccountUser: SimulatedCaller, @unchecked Sendable {
         account.pendingRevocationCount == 0 ? account.revocationCount : nil
     }
 
-    /// Runs a request that may revoke any token of the account. One without an answer stays pending.
+    /// Runs a request that may revoke any token of the account. If it gets no answer, it counts as
+    /// pending for ever.
     private func revoking<Value>(_ account: Account, _ request: () async throws -> Value)
         async throws -> Value
     {

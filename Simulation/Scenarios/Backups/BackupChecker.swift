@@ -52,9 +52,9 @@ final class BackupChecker: @unchecked Sendable {
     private final class Attempt: @unchecked Sendable {
         var run: BackupRun
         var indexes: [UInt64: UInt64] = [:]
-        /// The groups that existed when the cut was chosen.
+        /// The Raft groups that existed when the backup's point in time was chosen.
         var groups: [UInt64] = []
-        /// For each group, the node that holds its state open.
+        /// For each group, the node that keeps a snapshot open for this backup.
         var homes: [UInt64: SimulatedCluster.Node] = [:]
         let archive: BackupArchive
         let isLogOnly: Bool
@@ -193,8 +193,8 @@ final class BackupChecker: @unchecked Sendable {
 
     // MARK: Asking
 
-    /// Retries at random members until one answers. A page is requested only from the node that
-    /// holds the state.
+    /// Sends a backup request to random members until one answers. A page of a snapshot is
+    /// requested only from the node that has that snapshot open.
     private func ask(_ ask: BackupRun.BackupRequest, _ attempt: Attempt) {
         guard let group = ask.group else {
             // Take the current groups from the simulation, which has no control group to ask.
@@ -437,7 +437,8 @@ final class BackupChecker: @unchecked Sendable {
         }
     }
 
-    /// Checks invariant 5: no drive has received a delivery that its source has not sent.
+    /// Checks invariant 5: no restored drive has received a message that the sending drive has not
+    /// sent.
     private func compareDrives(_ store: MemoryStore, at time: UInt64) throws {
         var counts: [UInt64: OutboxDeliveryCounts] = [:]
         for drive in cluster.record.shards.drives {

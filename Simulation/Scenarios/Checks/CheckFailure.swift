@@ -28,7 +28,7 @@ package struct CheckFailure: Equatable, Sendable, CustomStringConvertible {
         /// The control group's behaviour differs from its simple model, or its rows are
         /// inconsistent.
         case control
-        /// Data that was due to be swept is still there.
+        /// Expired data that should have been cleaned up is still there.
         case sweeps
         /// A completed backup is damaged, or restores to a state that the groups never had.
         case backup

@@ -35,8 +35,9 @@ package struct ConsensusChecker {
     private var executedIndexes: Set<UInt64> = []
     /// Nodes with silently corrupted data. Their states may differ until they notice.
     private var excused: Set<NodeID> = []
-    /// Nodes that were declared permanently lost. If they return, they may continue the old epoch
-    /// among themselves until they learn of the new one. That progress isn't binding.
+    /// Nodes that were declared permanently lost. If they return, they may commit entries among
+    /// themselves until they learn that their groups were recovered without them. Those entries
+    /// don't count.
     private var outcast: Set<NodeID> = []
     private var digests: [LogPosition: (digest: StateDigest, by: NodeID)] = [:]
 
@@ -63,7 +64,8 @@ package struct ConsensusChecker {
         else {
             return nil
         }
-        // Without a term the entry was compacted, so the leader has applied it.
+        // If the leader's log has no term for the entry, the entry was compacted, so the leader has
+        // applied it.
         guard top <= lastIndex, termAt(top) ?? known.term == known.term else {
             return CheckFailure(
                 .leaders,
@@ -105,8 +107,8 @@ package struct ConsensusChecker {
         outcast.insert(node)
     }
 
-    /// The group continues from its state at that index, and later entries are void. No request is
-    /// pending at that moment, so none is repeated.
+    /// Rolls the group's records back to `index`, and discards later entries. No request is pending
+    /// at that moment, so none is repeated.
     package mutating func setBack(_ group: UInt64, to index: LogIndex) {
         tops[group] = tops[group].map { min($0, index) }
         applied = applied.filter { $0.key.group != group || $0.key.index <= index }
@@ -126,7 +128,8 @@ package struct ConsensusChecker {
         return CheckFailure(.onceOnly, "one request was executed at \(other) and at \(index)")
     }
 
-    /// False if the entry was a duplicate, which was answered from the session.
+    /// Whether the entry's request was executed. False for a duplicate, which was answered from the
+    /// client's session.
     func wasExecuted(at index: LogIndex) -> Bool { executedIndexes.contains(index.rawValue) }
 
     package mutating func has(

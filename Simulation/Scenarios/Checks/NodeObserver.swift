@@ -4,7 +4,7 @@ internal import Replication
 internal import VirtualWorld
 
 /// Observes a node from one start until it goes down. Reports the events that the checkers need to
-/// the record, and counts the landmarks that the node reaches.
+/// `SharedCheckerState`, and counts the coverage points that the node reaches.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class NodeObserver: ReplicaObserver, @unchecked Sendable {

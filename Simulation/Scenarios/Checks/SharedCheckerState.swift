@@ -13,7 +13,7 @@ final class SharedCheckerState: @unchecked Sendable {
     var coverage = Coverage()
     let shards: ShardChecker
     let control = ControlChecker()
-    /// The first flaw of the run.
+    /// The first failed check of the run.
     private(set) var flaw: CheckFailure?
     /// The nodes that currently believe they lead each group.
     private var leading: [UInt64: Set<NodeID>] = [:]
@@ -49,10 +49,10 @@ final class SharedCheckerState: @unchecked Sendable {
 
     // MARK: Time
 
-    /// How soon a healthy group has to sweep data that is due, in nanoseconds of the group's time.
+    /// How soon a healthy group has to clean up expired data, in nanoseconds on the group's clock.
     static let sweepPatience: UInt64 = 5_000_000_000
 
-    /// A replica has applied an entry with this time.
+    /// Records that a replica of the group has applied an entry with this timestamp.
     func passed(_ time: UInt64, in group: UInt64) {
         clocks[group, default: GroupClock()].note(time, at: simulator.time)
     }
@@ -111,7 +111,7 @@ final class SharedCheckerState: @unchecked Sendable {
     }
 }
 
-/// An ordered map that reports each executed command to the record.
+/// A key-value state machine that reports each executed command to the checkers.
 struct RecordingKeyValueMachine: StateMachine {
     private let map = OrderedMap()
     private let record: SharedCheckerState

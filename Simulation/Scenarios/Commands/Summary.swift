@@ -7,7 +7,7 @@ package struct Summary: Sendable {
         package let run: NamedPlan
         package let flaw: CheckFailure
 
-        /// The flaw, and the command to run next.
+        /// The failed check, and the `cairn-sim` command to run next.
         package var text: String {
             """
             seed \(run.plan.seed) of \(run.scenario): \(flaw)

@@ -45,8 +45,8 @@ final class ControlChecker: @unchecked Sendable {
 
     func isOver(move: UInt64) -> Bool { model?.moves[move] == nil }
 
-    /// Checks a replica's rows at rest. All replicas are equal, so only the first is compared with
-    /// the model.
+    /// Checks the rows of a control group replica once it is idle. All replicas are equal, so only
+    /// the first is compared with the model.
     func flaw(of rows: some StoreReader, isFirst: Bool) throws(StoreError) -> String? {
         guard let model else { return nil }
         if let problem = try ControlConsistencyChecker.problems(in: rows, limits: limits).first {

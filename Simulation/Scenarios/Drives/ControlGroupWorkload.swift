@@ -9,7 +9,7 @@ internal import VirtualWorld
 internal import World
 
 /// An operator who creates a cluster in the control group, moves slots, cancels moves, and runs all
-/// other administrative commands. The record of the control group checks the answers.
+/// other administrative commands. `ControlChecker` checks the answers.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
@@ -32,9 +32,9 @@ final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
         didSet { cluster.callersWaiting += (command == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
     }
 
-    /// The size limit of an operation. Nodes accept slightly more.
+    /// The size limit of a generated operation, in bytes. Nodes accept slightly more.
     private static let byteCountMax = 900
-    /// The limit on moves that are planned or in progress.
+    /// The limit on slot moves that are planned or in progress.
     private static let moveCountMax = 3
 
     private var simulator: Simulator { cluster.simulator }
@@ -124,7 +124,7 @@ final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
             case .initCluster, .addShard, .setShardState, .setShardMembers, .removeShard,
                 .planMoves, .splitShard, .advanceMove, .abortMove:
                 continue
-            // The ledger of credentials has to know of every change to an account.
+            // Skip account changes here, because `CredentialLedger` has to know of each one.
             case .createAccount, .updateAccount, .setAccountStatus, .changeAccount, .setPassword,
                 .setSecondFactor, .revokeSessions, .createAccountToken, .revokeAccountToken,
                 .recordLogin:

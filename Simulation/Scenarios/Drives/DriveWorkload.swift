@@ -7,8 +7,9 @@ internal import Schema
 internal import VirtualWorld
 internal import World
 
-/// A gateway with many users, allowed or not, on all drives of a run. It creates, changes and reads
-/// drives, and proposes sweeps as a leader does. The record of the shards checks the answers.
+/// A simulated gateway whose many users, authorized or not, work on all drives of a run. It
+/// creates, changes and reads drives, and proposes cleanups of expired data as a leader does.
+/// `ShardChecker` checks the answers.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
@@ -65,12 +66,12 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
         didSet { cluster.callersWaiting += (action == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
     }
 
-    /// The probability that a missing drive stays missing for now.
+    /// The probability of postponing the creation of a drive that doesn't exist yet.
     private static let waitProbability = 0.95
     private static let pathCountMax = 5
     /// The probability that a query waits for a changed answer.
     private static let patienceProbability = 0.2
-    /// The size limit of an operation. Nodes accept slightly more.
+    /// The size limit of a generated operation, in bytes. Nodes accept slightly more.
     private static let byteCountMax = 900
 
     private var simulator: Simulator { cluster.simulator }
@@ -121,8 +122,8 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
     /// Some drives are created late, after others have shared items with their owners.
     private func drawDrive() -> UInt64? {
         let drive = shards.drives.randomElement(using: &random)
-        // Wait until the drive's group has slots. Otherwise deliveries to the drive would wait for
-        // ever.
+        // Wait until the drive's shard has been assigned its slots. Otherwise messages from other
+        // drives to this one would wait for ever.
         guard let drive, shards.model(of: drive) == nil,
             shards.isOpen(requests.shard(of: drive)), random.chance(Self.waitProbability)
         else { return drive }
@@ -147,7 +148,7 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
                         drive: drive, owner: shards.owner(of: drive), byteCountMax: 24_000)), drive)
         }
         switch Int.random(in: 0..<100, using: &random) {
-        // Leaders propose sweeps, and so may a deposed leader.
+        // Propose a cleanup of expired data, as a leader does. A deposed leader may do so too.
         case 0..<2: return command(.sweep(SweepDrives()), nil)
         case 2..<6 where hasMoves:
             let late = shards.lateStep(
@@ -202,7 +203,8 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
 
     // MARK: What nobody refers to
 
-    /// Surveys references one query at a time, as the chunk collector does.
+    /// Starts checking which chunks the drives refer to, one query at a time, as the garbage
+    /// collector does.
     private func beginSurvey() -> Action {
         survey = ReferenceCheckRun(
             core: ChunkReferenceCheck(chunks: shards.chunks), step: shards.step)

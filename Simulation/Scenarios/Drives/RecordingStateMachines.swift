@@ -5,7 +5,7 @@ internal import KeyValue
 internal import Replication
 internal import Schema
 
-/// The state machines of a cluster. Reports each executed command to the record.
+/// The state machines of a cluster. Reports each executed command to the checkers.
 struct RecordingStateMachines: StateMachine {
     private let record: SharedCheckerState
     private let drive: Drive
@@ -84,8 +84,8 @@ extension DriveError {
 }
 
 extension DriveTransaction {
-    /// An upload reserves space for each of its chunks. Those requests are distinct, but their bytes
-    /// can be equal.
+    /// Whether the command only reserves space for an upload's chunk. Such requests are distinct,
+    /// but their bytes can be equal.
     fileprivate var onlyReservesSpace: Bool {
         operations.allSatisfy { if case .reserveSpace = $0.action { true } else { false } }
     }

@@ -34,8 +34,8 @@ final class ShardChecker: @unchecked Sendable {
         let answer: [UInt8]
     }
 
-    /// The number of past states that are kept. It exceeds the number of entries applied while a
-    /// query waits.
+    /// The number of past drive states that are kept. It exceeds the number of log entries applied
+    /// while a query waits.
     private static let pastCountMax = 400
     private static let stepCountMax = 40
     let limits: Limits
@@ -46,13 +46,13 @@ final class ShardChecker: @unchecked Sendable {
     private(set) var indexes: [UInt64: UInt64] = [:]
     private var executed: [UInt64: [[UInt8]: ExecutedCommand]] = [:]
     private var models: [UInt64: Model] = [:]
-    /// Deliveries to drives that don't exist yet.
+    /// Messages from other drives to drives that don't exist yet.
     private var unmade: [UInt64: Model.UncreatedDrive] = [:]
-    /// The time at which a drive queued each delivery, on its group's clock. Indexed by source,
-    /// target and sequence.
+    /// The time at which a drive queued each message for another drive, on its group's clock.
+    /// Indexed by source, target and sequence.
     private var saidAt: [UInt64: [UInt64: [UInt64]]] = [:]
     private var past: [UInt64: [DriveSnapshot]] = [:]
-    /// For each drive, the last step that was acknowledged to a caller.
+    /// For each drive, the sequence number of the last command that was acknowledged to a caller.
     private var acknowledged: [UInt64: UInt64] = [:]
     /// The state of each slot in each group.
     private var slots: [UInt64: [UInt32: SlotRow]] = [:]
@@ -61,7 +61,7 @@ final class ShardChecker: @unchecked Sendable {
     /// The logs of groups that the scenario may roll back to an earlier state.
     private var history: [UInt64: [Entry]] = [:]
     private let maySetBack: Bool
-    /// The latest time of any group, and that time when a group was last rolled back.
+    /// The latest timestamp applied by any group, and its value at the last rollback of a group.
     private var timeLatest: UInt64 = 0
     private var timeSetBack: UInt64 = 0
     private(set) var flaw: String?
@@ -69,7 +69,7 @@ final class ShardChecker: @unchecked Sendable {
     private(set) var movedCount = 0
     private(set) var givenUpCount = 0
     private(set) var deliveredCount = 0
-    /// The number of deliveries that resume after a gap in the sequence.
+    /// The number of messages between drives that resumed after a gap in their sequence numbers.
     private(set) var resumedCount = 0
     /// The number of drives that were created after something was shared with them.
     private(set) var earlyCount = 0
@@ -77,7 +77,8 @@ final class ShardChecker: @unchecked Sendable {
 
     init(_ plan: Plan) {
         var limits = Self.lowLimits
-        // Long slot copies overlap with more changes, and short copies leave time for more moves.
+        // Vary the batch size for copying a slot to another shard. Slow copies overlap with more
+        // changes, and fast ones leave time for more moves.
         limits.exportedRowCount = plan.seed % 2 == 0 ? 3 : 12
         // For a third of the seeds, expiry takes longer than the run, so a deletion has to trigger
         // its own cleanup. With other seeds, frequent expiries trigger cleanups anyway.
@@ -138,7 +139,8 @@ final class ShardChecker: @unchecked Sendable {
         limits.deliveryCountMax = 8
         limits.commentCountMax = 3
         limits.auditCountMax = 30
-        // Records from before the date was known would look a year old as soon as it is known.
+        // Never expire audit records: those written before the cluster agreed on the date would
+        // look a year old afterwards.
         limits.auditTime = .max
         limits.noticeCountMax = 8
         limits.clearedRowCount = 20
@@ -260,8 +262,8 @@ final class ShardChecker: @unchecked Sendable {
         if steps[group]?.count ?? 0 > Self.stepCountMax { steps[group]?.removeFirst() }
     }
 
-    /// A late proposal of a former leader for a slot move that involved this group: a piece of an
-    /// unfinished move, or any step of a finished one (`isOver`).
+    /// Returns a step of a slot move for a former leader to propose late to this group: a copied
+    /// piece of an unfinished move, or any step of a finished one (`isOver`).
     func lateStep(
         of group: UInt64, isOver: (UInt64) -> Bool, _ random: inout SeededGenerator
     ) -> DriveCommandBody? {
@@ -346,11 +348,12 @@ final class ShardChecker: @unchecked Sendable {
 
     // MARK: Queries
 
-    /// The drive's last step that was acknowledged to a caller.
+    /// The sequence number of the drive's last command that was acknowledged to a caller.
     func acknowledgedStep(of drive: UInt64) -> UInt64 { acknowledged[drive] ?? 0 }
 
-    /// Checks that the answer matches a state at or after `step`, the latest that callers knew of
-    /// when they asked. So access that was revoked by then is gone in every shard.
+    /// Checks that a query's answer matches the drive's state at or after command number `step`,
+    /// the latest that was acknowledged when the query began. So access that was revoked by then is
+    /// gone in every shard.
     func answered(_ query: DriveQuery, _ answer: DriveQueryAnswerAnswer, since step: UInt64) {
         guard flaw == nil else { return }
         if case .refused(let error) = answer,
@@ -392,8 +395,9 @@ final class ShardChecker: @unchecked Sendable {
 
     var chunks: [[UInt8]] { drives.map { Self.chunk(of: $0) } + Workload.chunkIDs }
 
-    /// Checks a survey, whose unreferenced chunks a collector would delete. No drive may have
-    /// referred to such a chunk for the whole time since `step`.
+    /// Checks the garbage collector's view of which chunks are referenced. A chunk may be reported
+    /// as unreferenced only if no drive has referred to it continuously since command number
+    /// `step`.
     func surveyed(_ areReferenced: [Bool], since step: UInt64) {
         surveyCount += 1
         for (chunk, isReferenced) in zip(chunks, areReferenced) where !isReferenced {
@@ -452,7 +456,7 @@ final class ShardChecker: @unchecked Sendable {
         let machine = Drive(limits: limits)
         let next = try machine.answer(ShardQuery(question: .due(DueQuery())), from: rows)
         if case .due(let next) = next, let due = next.due, due <= time {
-            // A pending sweep may be the reason why a reference remains.
+            // A chunk reference may remain while its cleanup isn't overdue yet.
             guard due + SharedCheckerState.sweepPatience < time else { return nil }
             return "at \(time), a sweep of drive \(next.drive ?? 0) is due since \(due)"
         }
@@ -467,11 +471,11 @@ final class ShardChecker: @unchecked Sendable {
         return nil
     }
 
-    /// Whether any drive has a pending delivery for another.
+    /// Whether any drive has an undelivered message for another drive.
     var isTelling: Bool { models.values.contains { $0.waitingCount > 0 } }
 
     /// Checks that all shares were delivered, and that every slot is complete in some shard. After
-    /// a setback, only later shares are checked.
+    /// a group's rollback, only later shares are checked.
     var endFlaw: String? {
         for drive in drives {
             guard let model = models[drive] else { continue }

@@ -22,8 +22,8 @@ final class AccessHistory {
         /// The recipient's account, or nil if the share is a public link.
         let account: UInt64?
         let role: Role
-        /// These values are known once the share's creation is acknowledged. Only a link has a
-        /// code.
+        /// These values are known once the share's creation is acknowledged. Only a public link has
+        /// a code.
         var id: ShareID?
         var code: String?
         /// A removed link can't be enabled again.
@@ -58,7 +58,8 @@ final class AccessHistory {
             changeCount = entry.changeCount
         }
 
-        /// Whether the share has allowed `role` all the time. Nil if that is unknown (invariant 3).
+        /// Whether the share allowed `role` throughout the request. Nil if that is unknown, because
+        /// the share changed meanwhile.
         func allows(_ role: Role) -> Bool? {
             guard entry.changeCount == changeCount, entry.state != .unknown else { return nil }
             return entry.state == .open && entry.role >= role
@@ -66,11 +67,12 @@ final class AccessHistory {
     }
 
     private(set) var entries: [Entry] = []
-    /// The number of answers that invariants 1 and 2 have confirmed.
+    /// The numbers of requests that were verified as correctly refused or allowed.
     var refusedCount = 0
     var allowedCount = 0
 
-    /// Returns nil if the account has or had a share of the file (invariant 4).
+    /// Adds a share. Returns nil if the account has or had a share of the file, since each account
+    /// gets at most one.
     func add(_ file: ItemID, for account: UInt64?, as role: Role) -> Entry? {
         guard
             account == nil || !entries.contains(where: { $0.file == file && $0.account == account })

@@ -7,7 +7,8 @@ internal import Replication
 internal import Schema
 internal import World
 
-/// One thing that a simulated user does. It calls only the use cases that protocols call.
+/// One thing that a simulated user does. It calls only the file service methods that the real API
+/// handlers call.
 enum FileAction: Sendable {
     typealias Content = UploadHistory.Content
     typealias Version = UploadHistory.Version
@@ -24,7 +25,7 @@ enum FileAction: Sendable {
     case move(ItemID)
     case restore(Version)
     case deleteVersion(Version)
-    /// Creates the share, or opens it again.
+    /// Creates the share, or re-enables it.
     case open(AccessHistory.Entry)
     /// Revokes the share, or only disables its link.
     case close(AccessHistory.Entry, isFinal: Bool)
@@ -119,7 +120,7 @@ enum FileAction: Sendable {
         _ content: Content, to target: UploadRequest.Target, _ files: Files, _ caller: Caller
     ) async throws -> SavedFile {
         var request = UploadRequest(target)
-        // Some clients don't know the size.
+        // Sometimes omit the file's size, as some real clients do.
         request.byteCount = content.seed % 3 == 0 ? nil : content.byteCount
         return try await files.upload(request, from: InMemoryByteSource(content.bytes), for: caller)
     }

@@ -24,7 +24,8 @@ internal import World
 final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
     private struct Request {
         let action: FileAction
-        /// Nil for a guest, who presents the link of `use`.
+        /// The account that sends the request. Nil for a guest, who presents the public link in
+        /// `use`.
         let account: UInt64?
         var use: AccessHistory.AccessAttempt?
     }
@@ -73,7 +74,8 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
         }
     }
 
-    /// Reads all versions (invariant 3). Only one user does this.
+    /// Reads every file version that should still exist, at the end of the run. Only one user does
+    /// this.
     func readAll() {
         unread = storage.record.versions.filter(shards.has)
         next()
@@ -150,7 +152,8 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
         guard let version = storage.record.versions.suffix(8).randomElement(using: &random) else {
             return nil
         }
-        // A share with a drive whose shard has no slots would wait for its delivery for ever.
+        // Share only with drives whose shard has been assigned slots. Otherwise the share would
+        // never be delivered.
         let others = shards.drives.filter { $0 != version.drive && shards.isOpen(home(of: $0)) }
         let other = random.chance(0.6) ? others.randomElement(using: &random) : nil
         // Only an owner may move a shared file to another drive.
@@ -173,7 +176,8 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
             action: action, account: entry.account, use: AccessHistory.AccessAttempt(entry))
     }
 
-    /// Often returns the same content as an earlier upload, whose chunks may be condemned.
+    /// Often returns the same content as an earlier upload, whose chunks may be marked for
+    /// deletion.
     private func drawContent() -> UploadHistory.Content {
         if random.chance(0.4),
             let sent = storage.record.sent.suffix(12).randomElement(using: &random)
@@ -214,7 +218,7 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
         watch(number)
     }
 
-    /// A gateway that has died gives no answer.
+    /// Retries the request if its gateway dies, since no answer would come.
     private func watch(_ number: Int) {
         simulator.schedule(after: .milliseconds(300)) { [self] in
             guard attempt == number, request != nil else { return }
@@ -248,7 +252,7 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
         if unread == nil { begin() } else { next() }
     }
 
-    /// Returns nil if a retry may succeed.
+    /// Returns the error as a final refusal, or nil if a retry may succeed.
     private static func refusal(in error: any Error) -> ServiceError? {
         if let refused = error as? DriveError { return refused.serviceError }
         guard let refused = error as? ServiceError else { return nil }
@@ -262,7 +266,7 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
         return refusal.kind == .failed ? "\(name): \(action): \(refusal)" : nil
     }
 
-    /// Checks invariant 5.
+    /// Checks that the request was allowed or refused as the shares in `AccessHistory` require.
     private func accessFlaw(of request: Request, refusal: ServiceError?) -> String? {
         let needed: Role =
             switch request.action {
@@ -277,7 +281,8 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
             return isAllowed
                 ? nil : "\(name) could \(request.action) despite the end of \(use.entry)"
         }
-        // A file never comes back from the trash, so it has existed for the whole request.
+        // Judge a refusal only if the file still exists. No file is restored from the trash here,
+        // so it existed for the whole request.
         guard ["no_item", "no_link", "forbidden"].contains(refusal.code),
             shards.model(of: file.drive.rawValue)?.path(of: file.number) != nil
         else { return nil }

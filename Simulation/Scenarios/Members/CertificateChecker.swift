@@ -22,12 +22,13 @@ final class CertificateChecker {
 
     private static let life = Duration.seconds(9)
     private static let leeway = Duration.seconds(1)
-    /// Allows for one second between attempts, and a tenth of a second between checks.
+    /// How long a certificate renewal may take: one second between attempts, and a tenth of a
+    /// second between checks.
     private static let patience = Duration.milliseconds(1_500)
 
     init(_ cluster: SimulatedCluster) { self.cluster = cluster }
 
-    /// Call this for each running node, ten times a second.
+    /// Renews and checks a node's certificate. Call this for each running node, ten times a second.
     func look(at node: SimulatedCluster.Node) {
         let clock = node.machine.clock
         var holder =

@@ -339,8 +339,8 @@ final class MembershipChecker: @unchecked Sendable {
     func finalFlaw() -> String? {
         if let flaw = flaw ?? certificates.flaw ?? newcomer.flaw ?? member.flaw { return flaw }
         if let request = newcomer.request ?? member.request { return "\(request) got no answer" }
-        // Without a model, the run ended before the cluster was founded. `Run` decides if that is a
-        // flaw.
+        // Without a model of the control group, the run ended before the cluster was created. `Run`
+        // decides if that is a failure.
         guard let model else { return nil }
         let active = model.nodes.filter { $0.value.state == .active }.keys
         let alive = NodeSet(
@@ -406,8 +406,8 @@ final class MembershipChecker: @unchecked Sendable {
         return nil
     }
 
-    /// Whether the shard's founder lost its disk before starting it. An operator has to remove such
-    /// a shard.
+    /// Whether the node that should found the shard lost its disk before starting it. An operator
+    /// has to remove such a shard.
     private func isOrphan(_ shard: UInt64, _ model: Model) -> Bool {
         guard let row = model.shards[shard], row.state == .starting else { return false }
         return !cluster.nodes.contains { $0.incarnation.rawValue == row.founder && !$0.isLost }

@@ -8,7 +8,8 @@ struct NodeDowntimeTracker {
     /// The limit for a short absence. Within it, the node doesn't count as lost and its connections
     /// don't time out.
     private static let shortDuration: Duration = .seconds(2)
-    /// An absence is remembered for longer than any change takes that it may have started.
+    /// How long a node's absence is remembered: longer than any membership change that it may have
+    /// triggered.
     private static let memory: Duration = .seconds(10)
 
     mutating func note(_ node: UInt64, isHere: Bool, isFit: Bool, at now: Instant) {

@@ -12,7 +12,7 @@ package struct Fault: Equatable, Sendable {
         /// The power fails, and fails again `amount` microseconds after it is back, while the node
         /// starts.
         case relapse
-        /// The process is killed, and started again after a while.
+        /// The node's process is killed, and started again after a while.
         case kill
         /// The process is killed during its next sync, and restarted after a while. After `amount`
         /// syncs of the new process, the power fails during the next one.
@@ -35,7 +35,7 @@ package struct Fault: Equatable, Sendable {
         case jump
         /// The wall clock jumps ahead by `amount` minutes, and every session expires.
         case leap
-        /// Everything takes `amount` times as long for a while.
+        /// Everything on the node takes `amount` times as long for a while.
         case slow
         /// The process is paused for a while, without noticing it.
         case freeze
@@ -63,29 +63,32 @@ package struct Fault: Equatable, Sendable {
         case lie
         /// The disks for files and for the store are full for a while.
         case fill
-        /// As `fill`, but after `amount` milliseconds the power fails for the same duration.
+        /// The disks fill up as in `fill`, and `amount` milliseconds later the power fails for the
+        /// same duration.
         case fillThenCrash = "fill-then-crash"
         /// The machine's disks are replaced by empty ones.
         case wipe
         /// The machine's disks are replaced by older copies.
         case rollback
-        /// As `rollback`, while all other machines are down too.
+        /// The machine's disks are replaced by older copies, while all other machines are down too.
         case rollbackInBlackout = "rollback-in-blackout"
         /// Callers send no new requests for a while, so groups go quiet.
         case pause
-        /// Three nodes found a group together.
+        /// Three nodes create a new Raft group together.
         case found
-        /// A group is removed. The amount chooses it.
+        /// A Raft group is removed. The fault's `amount` selects the group.
         case remove
-        /// These nodes replace the current voters of a group.
+        /// The fault's nodes replace the current voters of a Raft group.
         case reshape
         /// The leadership of a group is transferred to the node.
         case transfer
-        /// A majority of the founders is lost, once the survivors have all acknowledged entries.
-        /// The groups are recovered without them. If `amount` is odd, the lost nodes come back.
+        /// A majority of the initial nodes is lost, once the survivors have every acknowledged
+        /// entry. The Raft groups are recovered without the lost nodes. If `amount` is odd, these
+        /// nodes come back.
         case lose
-        /// A member of a group is isolated for a while. This member is then the only one left, and
-        /// the group continues from its data. If `amount` is odd, another group follows.
+        /// A member of a Raft group is isolated for a while. Then the other members are lost, and
+        /// the group rolls back to this member's data. If `amount` is odd, the same happens to
+        /// another group.
         case setBack = "set-back"
         /// A full backup is taken or, if `amount` is odd, a backup of the log only.
         case backup
@@ -200,7 +203,8 @@ package struct Fault: Equatable, Sendable {
     func carryOut(on cluster: SimulatedCluster) {
         let network = cluster.network
         let named = nodes.filter { $0 <= cluster.nodes.count }.map { cluster.nodes[$0 - 1] }
-        // Skip the fault if the plan was shrunk and no longer has its nodes.
+        // Skip the fault if it targets nodes that the cluster no longer has, because the test plan
+        // was shrunk.
         guard named.count == nodes.count else { return }
         switch kind {
         case .crash: cluster.crash(named[0], for: duration)

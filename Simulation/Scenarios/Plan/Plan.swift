@@ -7,7 +7,8 @@ package struct Plan: Equatable, Sendable {
     /// Seeds all random choices during the run: delays, faults, and callers' requests.
     package var seed: UInt64
     package var nodeCount = 3
-    /// How many of these nodes, from the last one, are witnesses of all groups.
+    /// How many of the cluster's nodes, counted from the last, are witnesses (voters without data)
+    /// in all groups.
     package var witnessCount = 0
     /// Additional nodes that belong to no group at first.
     package var spareCount = 0
@@ -15,16 +16,17 @@ package struct Plan: Equatable, Sendable {
     /// version.
     package var oldCount = 0
     package var groupCount = 1
-    /// The groups are shards with drives, in place of ordered maps, and callers work on these.
+    /// Whether the Raft groups are shards with drives instead of key-value maps.
     package var hasDrives = false
-    /// Adds a control group beside the shards. The last caller works on it, and slots move.
+    /// Whether a control group runs beside the shards and moves slots between them. The last caller
+    /// sends it commands.
     package var hasMoves = false
-    /// In addition to `hasMoves`: the first node founds the cluster alone, and the nodes manage
-    /// their groups themselves.
+    /// Whether the first node creates the cluster alone, and the nodes manage group memberships
+    /// themselves. Requires `hasMoves`.
     package var isSelfManaged = false
     /// Callers upload and read files, and there are storage nodes with their own faults.
     package var hasFiles = false
-    /// In addition to `hasMoves`: users log in and manage credentials through each node.
+    /// Whether users log in and manage credentials through each node. Requires `hasMoves`.
     package var hasAccounts = false
     /// The number of keys in each group.
     package var keyCount = 3
@@ -55,7 +57,8 @@ package struct Plan: Equatable, Sendable {
         (0..<groupCount).map { UInt64($0) + (hasMoves ? 1 : 7) }
     }
 
-    /// With setbacks, each group has three nodes of its own.
+    /// Whether the plan rolls a group back to an earlier state. If so, each group has three nodes
+    /// of its own.
     package var hasSetbacks: Bool { faults.contains { $0.kind == .setBack } }
 
     /// How long callers send requests while the cluster is healthy.
@@ -65,7 +68,7 @@ package struct Plan: Equatable, Sendable {
     }
 
     /// A shorter version of the plan, for trying many seeds. Faults come four times as fast. Plans
-    /// with setbacks or self-managed memberships keep more time.
+    /// with group rollbacks or self-managed memberships keep more time.
     package var brief: Plan {
         var plan = self
         for place in faults.indices {
@@ -122,14 +125,14 @@ package struct Plan: Equatable, Sendable {
         sortFaults()
     }
 
-    /// Keeps the clock leaps of only one node.
+    /// Removes the faults that make a wall clock leap ahead, except those of one node.
     mutating func keepFirstLeaper() {
         let leaper = faults.first { $0.kind == .leap }?.nodes
         faults.removeAll { $0.kind == .leap && $0.nodes != leaper }
     }
 
     /// Whether sessions may expire. If several nodes' clocks leap ahead by hours, the agreed date
-    /// may leap too. A group that is set back also forgets its recent sessions.
+    /// may leap too. A group that is rolled back also forgets its recent sessions.
     var mayExpireSessions: Bool {
         hasSetbacks
             || Set(faults.filter { $0.kind == .leap }.flatMap(\.nodes)).count > 1

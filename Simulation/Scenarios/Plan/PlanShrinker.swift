@@ -14,10 +14,11 @@ package struct PlanShrinker {
     /// The report of the current plan's run.
     private var report: Run.Report
 
-    /// Each shrunk plan keeps this much time without faults. A shorter one would fail just because
+    /// Each shrunk plan keeps this much time without faults. With less, it would fail just because
     /// the cluster had no time to recover.
     private static let rest: Duration = .seconds(12)
-    /// A shorter plan shifts all later draws, so the failure may need another seed.
+    /// How many seeds to try for each smaller plan. Shrinking shifts all later random draws, so the
+    /// failure may need another seed.
     private static let seedCount: UInt64 = 3
 
     /// Nil if the plan doesn't fail.

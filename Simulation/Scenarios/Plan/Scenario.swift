@@ -161,7 +161,8 @@ package enum Scenario: String, CaseIterable, Sendable {
             plan.stopAt = .seconds(34)
             plan.endAt = .seconds(60)
         }
-        // Runs with drives found no new groups, because a new group would hold a key-value map.
+        // Don't create groups in runs with drives, because a new group would hold a key-value map
+        // instead of a shard.
         if self != .quorum, !plan.hasDrives, draws(.groups) {
             plan.spareCount = 2
             let interval = random.duration(in: .milliseconds(300)...(.seconds(3)))
@@ -282,7 +283,8 @@ extension Plan {
         sortFaults()
     }
 
-    /// Poisons operations once, while machines crash. Backups are taken or members change meanwhile.
+    /// Adds one fault that makes operations crash the state machine, while machines also crash.
+    /// Backups are taken or members change meanwhile.
     fileprivate mutating func addTraps(_ random: inout SeededGenerator) {
         groupCount = Int.random(in: 1...2, using: &random)
         let at = random.duration(in: .seconds(2)...(.seconds(5))).roundedToMicroseconds
@@ -324,8 +326,8 @@ extension Plan {
                 freeze.nodes = cut.nodes
                 freeze.duration = cut.duration
                 faults.append(freeze)
-                // The node may still get late answers, and may answer requests before it hears from
-                // other members.
+                // Start the network cut later than the pause, and make it longer. The node may then
+                // get late answers, and may answer requests before it hears from other members.
                 cut.at += .milliseconds(Int.random(in: 0...300, using: &random))
                 cut.duration += .milliseconds(Int.random(in: 0...400, using: &random))
             } else {

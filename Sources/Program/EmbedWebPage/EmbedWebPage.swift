@@ -4,14 +4,15 @@ import PackagePlugin
 /// A build plugin that turns the files in the target's `Page` folder into Swift string literals.
 /// It adds the JavaScript libraries from Debian's packages, which the page imports from `vendor/`.
 @main struct EmbedWebPage: BuildToolPlugin {
-    /// Each language follows the languages that it extends.
+    /// The components of the Prism syntax highlighter. Each language comes after those that it
+    /// extends.
     private static let prismComponents = """
         core markup css clike javascript typescript jsx tsx c cpp csharp go java kotlin swift rust \
         python ruby perl markup-templating php lua haskell sql bash json yaml toml ini makefile \
         protobuf diff docker
         """.split(separator: " ")
 
-    /// Files with the same name are concatenated.
+    /// The JavaScript libraries to embed. Entries with the same file name are concatenated.
     private static let libraries =
         [
             ("marked.js", "libjs-marked", "javascript/marked/marked.umd.min.js"),
@@ -25,7 +26,7 @@ import PackagePlugin
         let description: String
     }
 
-    /// The arguments are the output file, then a name and a path for each embedded file.
+    /// The script's arguments are the output file, then a name and a path for each embedded file.
     private static let script = #"""
         set -eu
         exec > "$1"

@@ -24,7 +24,7 @@ struct Field {
     var type: UInt64 = 0
     /// The name of the field's message or enum type, without the package.
     var typeName = ""
-    /// Index into the message's oneofs.
+    /// The index of the field's oneof among the oneofs of its message.
     var oneof: Int?
     var hasDefault = false
 }

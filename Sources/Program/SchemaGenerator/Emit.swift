@@ -169,7 +169,8 @@ extension Property {
         return isOptional ? "nil" : nil
     }
 
-    /// Whether the field has a `has_` flag. Absent strings and messages are null pointers instead.
+    /// Whether protoc-c generates a `has_` flag for the field. Absent strings and messages are null
+    /// pointers instead.
     fileprivate var hasFlag: Bool {
         switch kind {
         case .text, .message: false

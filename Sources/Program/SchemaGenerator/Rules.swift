@@ -4,7 +4,7 @@ struct RuleViolation: Error, CustomStringConvertible {
     let description: String
 }
 
-/// A field as the Swift layer sees it.
+/// A protobuf field, as a property of the generated Swift type.
 struct Property {
     enum Kind: Equatable {
         case number(swift: String)

@@ -7,7 +7,8 @@ package import World
 package struct GatewaySettings: Sendable {
     /// The addresses of the web page and the API.
     package var listen: [Endpoint]
-    /// The operators' address. Nil means `defaultMetricsListen`, if that is free.
+    /// The address for metrics and health checks. Nil means `defaultMetricsListen`, if that is
+    /// free.
     package var metricsListen: Endpoint?
     package var admission = Admission.Settings()
     package var logsAccess = false
@@ -39,8 +40,8 @@ package struct GatewaySettings: Sendable {
         // One client address gets at most a quarter of the connections. The minimum is needed
         // because the kernel spreads a small number of connections unevenly over the servers.
         server.connectionCountPerAddressMax = max(32, countMax / 4 / serverCount)
-        // `Admission` limits the requests of each client. A common limit would be reached by
-        // requests that only wait.
+        // Set no overall limit on requests, because requests that only wait would use it up.
+        // `Admission` limits each client's requests instead.
         server.requestCountMax = .max
         server.byteCountConnection = max(server.byteCountConnection, 2 * server.byteCountHeaderMax)
         server.sharesPort = true

@@ -71,7 +71,7 @@ actor HTTPRouter: RequestHandler {
 
 /// Provides the web page: the embedded one, or one from a developer's source folder.
 actor WebPageSource {
-    /// The page, or nil if it is reloaded for each request.
+    /// The web page, or nil if it is reloaded from its source folder for each request.
     nonisolated let known: WebPage?
     private let folder: String
     private let lane: EventLoop
@@ -80,7 +80,7 @@ actor WebPageSource {
         unsafe lane.asUnownedSerialExecutor()
     }
 
-    /// `lane` must allow blocking.
+    /// `lane` is the executor that reads the page's files, so it must allow blocking.
     init(folder: String?, on lane: EventLoop) {
         self.folder = folder ?? ""
         self.lane = lane

@@ -66,7 +66,8 @@ package final class HTTPService: Sendable {
         }
     }
 
-    /// Several nodes may share a machine, and only one of them can have the default address.
+    /// Starts the metrics server. If several nodes share a machine, only one of them can have the
+    /// default address.
     private static func startMetricsServer(
         at endpoint: Endpoint?, _ router: MetricsRouter, on loop: EventLoop, logger: Logger
     ) async throws -> Server? {

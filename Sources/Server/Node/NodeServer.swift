@@ -244,7 +244,7 @@ package final class NodeServer: Sendable {
         await maintenance.end()
         await storage.stop()
         native.stop()
-        // Ignore an error here, because `whenFailed` has already reported it.
+        // Ignore an error from stopping the replicas, because `whenFailed` has already reported it.
         try? await replicas.stop()
         spans?.end()
     }

@@ -66,9 +66,9 @@ package final class Readiness: Sendable {
         return nil
     }
 
-    /// A group is ready here if its leader is known, the replica votes if it should, and it has
-    /// applied what was committed a moment ago. Under load the latest entries are always still
-    /// being applied.
+    /// Returns why a group isn't ready on this node, or nil if it is. It is ready if its leader is
+    /// known, and the local replica votes if it should and has applied what was committed a moment
+    /// ago. Under load the very latest entries are never applied yet.
     private static func obstacle(
         _ group: UInt64, _ status: GroupStatus?, votes: Bool, through committed: LogIndex
     ) -> String? {
@@ -81,7 +81,8 @@ package final class Readiness: Sendable {
             return "group \(group) is being copied to this node, or has been removed from it; "
                 + "`cairn admin group describe \(group)` shows which"
         }
-        // A halted group must not take the node's other groups out of service.
+        // A group that has halted at a crashing log entry must not take the node's other groups out
+        // of service.
         guard status.haltedAt == nil else { return nil }
         guard status.applied > .zero, status.applied >= committed, !status.abstains else {
             return "group \(group) is catching up; wait a moment"

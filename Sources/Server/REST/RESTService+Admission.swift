@@ -4,9 +4,10 @@ package import HTTP
 internal import Identity
 internal import Synchronization
 
-// Takes each request through the gate, to its handler and back.
+// Passes each request through admission control and to its handler.
 extension RESTService {
-    /// Smaller responses aren't charged. The limit on open requests bounds their sum.
+    /// Responses below this size don't count against the client's memory budget. The limit on open
+    /// requests bounds their sum.
     private static let freeResponseByteCount = 16 << 10
 
     final class UploadCounter: Sendable { let count = Atomic(0) }
@@ -28,7 +29,8 @@ extension RESTService {
         }
     }
 
-    /// Clients find out what exists and what has changed by asking, so some errors are routine.
+    /// Whether an error counts as a refused request. Some 4xx errors don't, because clients
+    /// routinely provoke them to learn what exists or has changed.
     private static func isRefusal(_ error: HTTPError, of request: Request, _ record: RequestRecord)
         -> Bool
     {
@@ -103,8 +105,9 @@ extension RESTService {
         }
     }
 
-    /// Charges a response until the client has read it. The request keeps its slot while it waits,
-    /// which stops the client from piling up more. The result of a change is always sent.
+    /// Counts a response against the client's memory budget until the client has read it. The
+    /// request keeps its concurrency slot while it waits for memory, so the client can't pile up
+    /// more. The response to a write is always sent.
     private func charge(_ response: Response, to call: APICall, mayRefuse: Bool) async throws {
         guard case .bytes(let bytes) = response.body, bytes.count > Self.freeResponseByteCount
         else { return }

@@ -51,7 +51,8 @@ package struct RESTService: Sendable {
         gate = RequestGate(authenticator.admission)
     }
 
-    /// A drained node is in no group, so every request would wait until its deadline.
+    /// Rejects requests on a drained node. It is in no Raft group, so they would wait until their
+    /// deadline.
     func requireService() throws {
         guard node.isDrained() else { return }
         throw HTTPError(

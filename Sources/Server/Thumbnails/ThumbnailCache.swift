@@ -15,7 +15,7 @@ actor ThumbnailCache {
         unsafe lane.asUnownedSerialExecutor()
     }
 
-    /// A full disk disables thumbnails, but nothing else. `lane` must allow blocking.
+    /// A full disk disables thumbnails, but nothing else. The executor `lane` must allow blocking.
     init(in folder: String, on lane: any Lane) {
         let folders = ["\(folder)/new", "\(folder)/old"]
         self.folders = folders

@@ -1,7 +1,7 @@
 internal import Platform
 internal import World
 
-/// Renders one thumbnail at a time, on a blocking lane and in a folder of its own.
+/// Renders one thumbnail at a time, on an executor that may block and in a folder of its own.
 actor ThumbnailRenderer {
     struct Output {
         let bytes: [UInt8]
@@ -36,7 +36,8 @@ actor ThumbnailRenderer {
         source = try files.open("source", OpenMode(.mustBeNew))
         for name in ["thumbnail", "pixels"] { _ = try files.open(name, OpenMode(.mustBeNew)) }
         try await fetch()
-        // The content chooses the loader, so a media type alone must not enable all of them.
+        // Tell PDFs from images by content, as the image loader does. Otherwise a false media type
+        // could enable all loaders.
         let kind = kind == .video ? kind : startsAsPDF ? .pdf : .image
         let (thumbnail, pixels) = ("\(folder)/thumbnail", "\(folder)/pixels")
         let command = Sandbox.thumbnailCommand(kind, size, from: "\(folder)/source", to: thumbnail)

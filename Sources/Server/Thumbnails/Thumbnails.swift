@@ -28,11 +28,13 @@ package actor Thumbnails {
     package struct Thumbnail: Sendable {
         /// The image in the WebP format.
         package let bytes: [UInt8]
-        /// The bytes are charged to the caller until they are sent.
+        /// The memory reserved for the thumbnail, which counts against the caller's budget until it
+        /// is sent.
         package let memory: FairShare.Lease
     }
 
-    /// A version of a file. Its kind changes with the file's media type.
+    /// The file version that a thumbnail is rendered from. Its kind changes with the file's media
+    /// type.
     private struct Source: Hashable {
         let version: String
         let kind: SourceKind
@@ -61,7 +63,7 @@ package actor Thumbnails {
         unsafe lane.asUnownedSerialExecutor()
     }
 
-    /// `makeLane` returns a new lane with that name, which allows blocking.
+    /// `makeLane` returns a new serial executor with the given name, which must allow blocking.
     package init(
         in folder: String, _ files: Files, _ admission: Admission,
         makeLane: (String) throws -> any Lane
@@ -105,7 +107,7 @@ package actor Thumbnails {
             try Task.checkCancellation()
             waiting[source] = []
             defer { for request in waiting.removeValue(forKey: source) ?? [] { request.resume() } }
-            // Another request may have finished this work meanwhile.
+            // Another request may have rendered this thumbnail, or failed to, in the meantime.
             try checkFailure(of: source)
             guard await cache.thumbnail(name) == nil else { continue }
             let bytes = try await render(content, source, size, reserve, for: caller)
@@ -122,8 +124,9 @@ package actor Thumbnails {
         return cached
     }
 
-    /// Returns a share of the renderers, and the memory to fetch a source with. Requests usually
-    /// queue for a renderer without memory, so that a gallery doesn't block its user's transfers.
+    /// Acquires a slot among the thumbnail renderers, and the memory to fetch the source file with.
+    /// Requests usually queue for a renderer without holding memory, so that a gallery doesn't
+    /// block its user's transfers.
     private func acquireRenderer(and byteCount: Int, for caller: Caller) async throws
         -> (share: FairShare.Lease, reserve: FairShare.Lease)
     {
@@ -136,7 +139,8 @@ package actor Thumbnails {
         return (try await admission.thumbnails.acquire(for: caller.client), reserve)
     }
 
-    /// A request that has to wait for memory doesn't hold the bytes meanwhile.
+    /// Returns a cached thumbnail. A request that has to wait for memory doesn't hold the
+    /// thumbnail's bytes meanwhile.
     private func cached(_ name: String, for caller: Caller) async throws -> Thumbnail? {
         let byteCount: Int
         do {
@@ -175,7 +179,7 @@ package actor Thumbnails {
         return [0..<beginningByteCount, byteCount - endByteCount..<byteCount]
     }
 
-    /// The caller holds a share of the renderers, so one of them is idle.
+    /// Renders a thumbnail. The caller holds a renderer slot, so one renderer is idle.
     private func render(
         _ content: FileContent, _ source: Source, _ size: Size, _ reserve: FairShare.Lease,
         for caller: Caller
@@ -201,7 +205,8 @@ package actor Thumbnails {
             throw Self.unreadable
         }
         if let blurHash = output.blurHash {
-            // A failure is harmless: rendering another size stores the BlurHash again.
+            // A failure to store the BlurHash is harmless: rendering another thumbnail size stores
+            // it again.
             Task { try? await files.setBlurHash(blurHash, of: content, for: caller) }
         }
         return output.bytes

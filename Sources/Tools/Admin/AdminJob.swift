@@ -1,6 +1,6 @@
 package import CommandLine
 
-/// A command of the command line. Not `Replication.Command`, which is an entry of a group's log.
+/// A CLI command, as opposed to `Replication.Command`, which is an entry of a Raft log.
 typealias AdminCLICommand = Command<AdminJob>
 
 /// The action that an administrator's command performs.

@@ -41,7 +41,8 @@ enum ClusterConnectionFlags {
         return [local]
     }
 
-    /// The data folder, unless `key` takes precedence. A flag overrides a variable.
+    /// The `--data` folder, unless the option `key` takes precedence. A flag overrides an
+    /// environment variable.
     private static func folder(insteadOf key: some AnyKey, _ settings: Settings) -> String? {
         switch (settings.source(of: key), settings.source(of: data)) {
         case (.default, _), (.variable, .flag): settings[data]
@@ -185,7 +186,8 @@ final class ClusterConnection: ControlClient {
                     + "from each node's local data."
             )
         } catch ClientError.timedOut where timeout > .seconds(3) {
-            // The cluster may only be slow, so the next request gets the full timeout.
+            // The cluster may only be slow, so keep the normal connection. Its next request gets
+            // the full timeout.
             return (self, nil)
         }
     }
@@ -208,8 +210,8 @@ final class ClusterConnection: ControlClient {
 
     /// Asks a node about itself, even if it is cut off from all others.
     func look(at endpoint: Endpoint, _ body: ClientRequestBody) async throws -> ClientAnswerBody {
-        // A node without a control replica refuses to answer alone, and each refusal costs a
-        // handshake. So an open connection is tried first.
+        // Prefer an already open connection. A node without a replica of the control group refuses
+        // to answer from local data, and each refusal costs a TLS handshake.
         let usual = Route(endpoint: endpoint, isAlone: false)
         if idle.clients.withLock({ $0[usual] != nil }), let answer = try? await ask(usual, body) {
             return answer
@@ -224,7 +226,8 @@ final class ClusterConnection: ControlClient {
 
     private func ask(_ route: Route, _ body: ClientRequestBody) async throws -> ClientAnswerBody {
         var known = idle.clients.withLock { $0.removeValue(forKey: route) }
-        // If the node is down, a new client fails at once, and the old one only after its timeout.
+        // Discard a disconnected client: if the node is down, a new client fails at once, but the
+        // old one only after its timeout.
         if await known?.isConnected == false { await known.take()?.close() }
         let client =
             try known
@@ -314,7 +317,8 @@ final class ClusterConnection: ControlClient {
         }
     }
 
-    /// Cancels the moves and returns how many were cancelled. The rest have progressed too far.
+    /// Cancels the moves of slots between shards, and returns how many were cancelled. The rest
+    /// have progressed too far.
     func giveUp(_ moves: [SlotMoveInfo]) async throws -> Int {
         var count = 0
         for item in moves {

@@ -34,7 +34,7 @@ package protocol NodeFolders: Sendable {
 package struct ExportedFiles: Sendable {
     let count: Int
     let byteCount: Int
-    /// Files that already existed.
+    /// The number of files that the export skipped because they already existed.
     let skippedCount: Int
     /// The paths that failed, each with the reason.
     let failures: [String]

@@ -7,7 +7,8 @@ internal import Platform
 internal import Schema
 internal import World
 
-/// How a flag's value is read and written. `Setting` has a `Kind` of its own.
+/// Describes how a flag's value is parsed and printed. The alias avoids a clash with
+/// `Setting.Kind`.
 private typealias FlagKind<Value: Sendable> = Kind<Value>
 
 /// Commands for the settings that operators may change while the cluster runs.

@@ -355,7 +355,8 @@ struct UserCommands {
             ]))
     }
 
-    /// Without a token no account can be looked up. The node's refusal has to explain everything.
+    /// Recovers an administrator's account. Without a token no account can be looked up, so the
+    /// node's error message has to explain any failure.
     private func recover() async throws {
         let word = settings[Self.user]
         let found = try await accounts().filter { account in

@@ -9,7 +9,8 @@ package func secondsText(_ time: String) -> String {
 }
 
 extension APIClient {
-    /// `path` has one of the forms of `RemotePath`. The caller adds the path to an error's text.
+    /// Looks up the item at `path`, in any syntax that `RemotePath` accepts. Errors don't name the
+    /// path; the caller adds it.
     package func item(at path: String) throws -> RemoteItem {
         let path = RemotePath(path)
         if let link, path.root != .link(link.address) {

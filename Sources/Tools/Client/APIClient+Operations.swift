@@ -1,7 +1,7 @@
 package import APIModel
 internal import JSON
 
-// Typed requests.
+// Sends typed API operations.
 extension APIClient {
     /// Sends a request, and reads its JSON response. `body` is for operations that take bytes.
     @discardableResult

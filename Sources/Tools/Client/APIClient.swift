@@ -14,10 +14,10 @@ package final class APIClient: @unchecked Sendable {
     private var gateways: [String]
     private let folder = UserConfigFolder()
     private var isLearning = false
-    /// Set for commands that a user waits for.
+    /// Reports a slow request to the user. Set only for interactive commands.
     private var reportWait: ((_ gateway: String) -> Void)?
-    /// The outage that `refreshGateways` has met. The next request fails with it, and doesn't wait
-    /// as long again.
+    /// The error from an outage that `refreshGateways` ran into. The next request fails with it,
+    /// instead of waiting as long again.
     private var knownOutage: Refused?
     /// The cached result of `sharedItems`.
     var knownSharedItems: [API.IncomingShare]?
@@ -51,7 +51,7 @@ package final class APIClient: @unchecked Sendable {
     }
 
     private static let silentTime = Duration.seconds(4)
-    /// An election ends well within this time.
+    /// How long to wait for a quorum. A Raft election ends well within this time.
     private static let quorumTime = Duration.seconds(8)
 
     /// Fetches the current addresses of the other gateways, for failover.
@@ -151,7 +151,8 @@ package final class APIClient: @unchecked Sendable {
                 }
                 guard mayTryAgain, !isLast else { throw error }
             }
-            // Every gateway gets a chance, because a single one may be cut off from the others.
+            // Give up only after trying every gateway, because a single one may be cut off from the
+            // others.
             if reportWait != nil, attempt >= gateways.count, let unavailable,
                 start.duration(to: .now) > Self.quorumTime,
                 Refused((try? Self.value(of: unavailable))?["error"], status: 503).code
@@ -165,7 +166,8 @@ package final class APIClient: @unchecked Sendable {
         preconditionFailure("the last attempt ends the loop")
     }
 
-    /// Waits while the account is over its rate limit. Any limit allows one request a minute.
+    /// Sends a request, and waits while the account is over its rate limit. Even the lowest limit
+    /// allows one request a minute.
     private func sendWithinLimit(
         _ request: HTTPConnection.Request, to sink: (([UInt8]) -> Bool)?
     ) throws(HTTPConnection.Failure) -> HTTPConnection.Response {

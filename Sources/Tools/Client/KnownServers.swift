@@ -20,8 +20,8 @@ package struct KnownServers {
 
     package var path: String { folder.path(Self.fileName) }
 
-    /// The entry of this server, or of a server that lists it as another node of its cluster. A CA
-    /// is never trusted for unrelated servers.
+    /// The trusted CA's entry for this server, or for a server that lists it as another node of its
+    /// cluster. A CA is never trusted for unrelated servers.
     package func entry(for server: String) throws -> Entry? {
         let entries = try entries()
         return entries.first { $0.server == server }

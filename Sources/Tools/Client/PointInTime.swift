@@ -44,8 +44,8 @@ package struct PointInTime: Sendable {
         throw TransferError("its version of that time isn't kept any more; a backup may have it")
     }
 
-    /// Whether the named timestamp is at or before the point in time. Compares whole seconds, as
-    /// users write them.
+    /// Whether the JSON field `name` holds a time at or before this point in time. Compares whole
+    /// seconds, as users write them.
     private func has(_ name: String, of json: JSONValue) -> Bool {
         guard let text = json[name]?.string, let moment = WallTime(text: secondsText(text)) else {
             return false

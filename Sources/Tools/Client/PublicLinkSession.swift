@@ -39,8 +39,8 @@ extension Login {
         other == gateway || UserConfigFolder().gateways(knownTo: gateway).list.contains(other)
     }
 
-    /// Returns a login that acts as a guest of the link. It keeps the trusted authority, but the
-    /// user's token is never sent to the link's server.
+    /// Returns a login that acts as a guest of the link. It keeps the trusted CA, but the user's
+    /// token is never sent to the link's server.
     package func opening(_ address: PublicLinkURL, password: () throws -> String) throws -> Login {
         var guest = self
         (guest.gateway, guest.token, guest.name) = (address.gateway, "", nil)

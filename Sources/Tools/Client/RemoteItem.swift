@@ -13,7 +13,8 @@ package struct RemoteItem: Sendable {
 
     package init(_ metadata: API.Item) { self.metadata = metadata }
 
-    /// Reads an answer that has at least an item's ID, name and type, such as that about a link.
+    /// Parses a response that has at least an item's ID, name and type, such as the description of
+    /// a public link.
     package init(_ json: JSONValue) throws {
         guard let id = json["file_id"]?.string, let name = json["name"]?.string,
             let kind = json["type"]?.string.flatMap(API.ItemKind.init(rawValue:))

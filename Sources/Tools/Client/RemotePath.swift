@@ -76,7 +76,8 @@ package struct RemotePath: Equatable, Sendable {
         return path
     }
 
-    /// The last name that the user wrote. Nil for `/`, a bare ID and a bare link.
+    /// The last component of the path as the user wrote it. Nil for `/`, a bare ID and a bare
+    /// public link.
     var lastName: String? {
         if case .shared(_, let name) = root { names.last ?? name } else { names.last }
     }

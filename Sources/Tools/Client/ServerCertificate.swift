@@ -3,7 +3,7 @@ internal import Crypto
 /// A certificate that a server presents. Nothing about it is verified.
 package struct ServerCertificate {
     package let pem: String
-    /// SHA-256, as 64 lowercase hexadecimal digits.
+    /// The certificate's SHA-256, as 64 lowercase hexadecimal digits.
     package let fingerprint: String
 
     /// Fetches the server's chain, from its own certificate up to the CA. Sends no request.
@@ -17,7 +17,8 @@ package struct ServerCertificate {
         }
     }
 
-    /// Also accepts the uppercase digits and the colons that browsers and OpenSSL show.
+    /// Parses a SHA-256 fingerprint. Accepts the uppercase digits and the colons that browsers and
+    /// OpenSSL show.
     package static func fingerprint(parsing text: String) -> String? {
         Digest(hex: text.lowercased().filter { $0 != ":" && $0 != " " })?.hex
     }

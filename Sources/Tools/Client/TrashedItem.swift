@@ -4,7 +4,7 @@ package import World
 /// An item in the trash, with the path that it had.
 package struct TrashedItem: Sendable {
     package let item: RemoteItem
-    /// Nil if its folder was permanently deleted.
+    /// The path that the item was deleted from. Nil if its folder was permanently deleted.
     package let origin: RemotePath?
     package let deleted: WallTime
 }

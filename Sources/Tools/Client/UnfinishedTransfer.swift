@@ -7,21 +7,24 @@ internal import World
 /// A copy or move that has begun. It is kept in the user's configuration folder until it ends, so that
 /// the same command can continue it by sending the same request with the same idempotency key.
 package struct UnfinishedTransfer {
-    /// The folder and the name of the copy.
+    /// The destination folder and name of the copy.
     package let folder: String
     package let name: String
     package let key: String
     private let began: Int
     private let file: String
 
-    /// The server remembers a key for a day.
+    /// Whether the transfer is too old to continue. The server remembers an idempotency key for
+    /// only a day.
     package var isExpired: Bool { Self.now - began > 23 * 3_600 }
 
-    /// `command` has all values that identify the command.
+    /// Records a new transfer. `command` holds the values by which a later run recognizes the same
+    /// CLI command.
     package init(beginning command: [String], folder: String, name: String) {
         (self.folder, self.name) = (folder, name)
         (key, began, file) = (APIClient.newIdempotencyKey(), Self.now, Self.file(of: command))
-        // Without a writable folder the transfer still works, but it can't be continued.
+        // If the configuration folder isn't writable, the transfer still works, but can't be
+        // resumed.
         try? UserConfigFolder().write(
             object([
                 ("folder", .string(folder)), ("name", .string(name)), ("key", .string(key)),

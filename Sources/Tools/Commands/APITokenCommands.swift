@@ -84,7 +84,8 @@ struct APITokenCommands {
         settings.sayDone("Revoked.")
     }
 
-    /// Sends the request, and adds each factor that the server demands.
+    /// Sends the request, and adds each credential (password, one-time code) that the server
+    /// demands.
     @discardableResult
     private func call<Operation: APIOperation>(
         _ request: Operation, confirming fields: WritableKeyPath<Operation, API.Confirmation>

@@ -60,7 +60,7 @@ struct ListCommands {
         operands.finish()
     }
 
-    /// Each folder is followed by its content.
+    /// Lists the entries. Each folder is followed by its content.
     private func entries(
         in folder: RemoteItem, at path: RemotePath, recursively: Bool
     ) throws -> [Entry] {
@@ -99,7 +99,7 @@ struct ListCommands {
         guard client.isLoggedIn else {
             throw UsageError(description: "--trash doesn't work with links; log in instead")
         }
-        // The root stands for the whole trash, including the items from shared folders.
+        // With `/` as the path, list the whole trash, including the items from shared folders.
         let found = try client.trashedItems().filter { trashed in
             folders.contains { $0 == RemotePath("/") || trashed.origin?.isAtOrBelow($0) == true }
         }
@@ -158,7 +158,7 @@ struct ListCommands {
         let metadata = item.metadata
         let type = item.isFolder ? "folder" : item.isSymbolicLink ? "symbolic link" : "file"
         let shares = (metadata.sharedWith ?? []).map { "\($0.name) (\($0.permission.roleName))" }
-        // An upload-only link tells nothing but the folder's name.
+        // An upload-only link reveals only the folder's name.
         let isKnown = metadata.permissions != nil
         let rows: [(String, String?)] = [
             ("Name", item.name), ("Path", RemotePath(path).text), ("ID", item.id), ("Type", type),

@@ -94,7 +94,7 @@ struct LoginCommand {
         guard settings[Self.fingerprint] == nil else {
             throw UsageError(description: "use either --fingerprint or --ca (CAIRN_CA), not both")
         }
-        // Later commands may run in another working directory.
+        // Make the path absolute, because later commands may run in another working directory.
         guard let full = unsafe realpath(path, nil) else {
             throw UsageError(description: "--ca \(path): no such file")
         }

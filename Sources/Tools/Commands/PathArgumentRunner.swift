@@ -24,7 +24,8 @@ struct PathArgumentRunner {
     /// `action` completes the message "cannot ACTION: ".
     mutating func attempt(_ action: String, _ body: () throws -> Void) throws {
         do { try body() } catch {
-            // The other paths would fail in the same way, after the same wait.
+            // Stop if the error affects all requests: the remaining paths would fail the same way,
+            // after the same wait.
             guard !APIClient.affectsAllRequests(error) else { throw FileCommandError("\(error)") }
             hasFailed = true
             Terminal.say(Terminal.escaped("\(command): cannot \(action): \(error)") + "\n")

@@ -148,7 +148,7 @@ struct SearchCommands {
 
     // MARK: Output
 
-    /// One element beyond the limit shows that there are more.
+    /// Fetch one result more than the limit, to learn whether there are more.
     private var fetchedCount: Int { settings[Self.limit] + 1 }
 
     /// Prints the elements up to the limit, and says if some were left out.
@@ -160,7 +160,8 @@ struct SearchCommands {
             elements, limit: settings[Self.limit], as: name, advice: advice, text: text)
     }
 
-    /// Each line begins with a path that other commands accept. Another user's item goes by its ID.
+    /// Formats one line per item, beginning with a path that other commands accept. Another user's
+    /// item is named by its ID.
     private func lines(for items: [API.Item]) throws -> [String] {
         guard !items.isEmpty else { return [] }
         let ownDrive = try client.item(at: "/").id.prefix { $0 != "-" } + "-"

@@ -63,7 +63,8 @@ struct ServerTrust {
         return try trust(match)
     }
 
-    /// Any server can present a copy of a CA's certificate, so the handshake must succeed with it.
+    /// Trusts a CA only if a TLS handshake verifies against it, since any server can present a copy
+    /// of a CA's certificate.
     private func trust(_ authority: ServerCertificate) throws -> String {
         let path = try known.save(authority)
         guard try !isRejected(by: path) else { throw invalidCertificate }
@@ -71,8 +72,8 @@ struct ServerTrust {
         return path
     }
 
-    /// An unreachable server is left to the login request, which can fail over to another node and
-    /// verifies the certificate again.
+    /// Whether the server's certificate fails verification. An unreachable server doesn't count:
+    /// the login request can fail over to another node, and verifies the certificate again.
     private func isRejected(by authority: String?) throws -> Bool {
         do {
             try HTTPConnection(authority: authority, progress: .init()).handshake(with: server)

@@ -221,6 +221,7 @@ struct SharingCommands {
 }
 
 extension API.SharePermission {
-    /// The API's word, and the web page's word if that is another one: `write (editor)`.
+    /// The permission's name in the API, plus its name on the web page if that differs: `write
+    /// (editor)`.
     var label: String { rawValue + (roleName.map { " (\($0))" } ?? "") }
 }

@@ -221,7 +221,7 @@ struct TreeCommands {
         operands.finish()
     }
 
-    /// Looks for the original path first, and then for an ID or a name.
+    /// Finds an item in the trash: by its original path, or else by ID or name.
     private static func find(_ text: String, in trash: [TrashedItem]) throws -> TrashedItem {
         let path = RemotePath(text)
         var found = trash.filter { $0.origin == path }

@@ -15,7 +15,8 @@ package enum ClientError: Error, CustomStringConvertible {
     /// A failed attempt to connect to a node.
     package struct Attempt: Equatable, Sendable, CustomStringConvertible {
         package let endpoint: Endpoint
-        /// The failure. Its reason is `unreachable`, unless the node itself reported the failure.
+        /// The error of this connection attempt. Its reason is `unreachable`, unless the node
+        /// itself reported it.
         package let failure: Failure
 
         package init(at endpoint: Endpoint, _ failure: Failure) {

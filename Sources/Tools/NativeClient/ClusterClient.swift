@@ -15,7 +15,7 @@ package import World
 /// 3. The client switches nodes if an answer is due and the node is silent for `silenceMax`.
 package actor ClusterClient {
     private struct ConnectAttempts {
-        /// How many of the addresses were tried, starting at `place`.
+        /// How many node addresses were tried, starting at the index `place`.
         var triedCount = 0
         var runners: [Connection] = []
         var lost: [ClientError.Attempt] = []
@@ -62,7 +62,7 @@ package actor ClusterClient {
     }
 
     /// Creates a client, which connects on its first request. `isRecovering` is for an operator of
-    /// a cluster without a quorum: a node then accepts the token by its own copy of the data, for
+    /// a cluster without a quorum: a node then checks the token against its local data, for
     /// recovery only. With `expected`, only that node is sent the token.
     package init(
         _ addresses: [Endpoint], token: AccessToken, expecting expected: PeerName? = nil,
@@ -119,7 +119,8 @@ package actor ClusterClient {
     package func read(
         _ group: UInt64, _ query: [UInt8], unlike known: [UInt8], waitingFor key: [UInt8]
     ) async throws -> [UInt8] {
-        // A waiting node is silent, and must not be mistaken for a dead node (invariant 3).
+        // A node is silent during a long poll, so keep the poll short enough that the node isn't
+        // taken for dead.
         let patience = silenceMax / 4
         let wait = ClientWait(
             key: key, known: known, milliseconds: UInt32(patience / .milliseconds(1)))
@@ -168,7 +169,8 @@ package actor ClusterClient {
     private var now: Duration { loop.clock.now() - Instant(nanoseconds: 0) }
 
     private func step(_ input: GroupClient.Input) {
-        // Move the effects out first, because closing a connection calls this method again.
+        // Move the pending effects to a local variable first, because closing a connection
+        // re-enters this method.
         var effects = GroupClient.Effects()
         swap(&effects, &self.effects)
         requests.step(input, at: now, into: &effects)
@@ -213,7 +215,8 @@ package actor ClusterClient {
         tryNext()
     }
 
-    /// Tries the next address (invariant 1). When none is left, pending attempts may still succeed.
+    /// Starts connecting to the next node's address. When none is left, pending attempts may still
+    /// succeed.
     private func tryNext() {
         guard let triedCount = race?.triedCount, triedCount < addresses.count, !isClosed else {
             return
@@ -247,7 +250,8 @@ package actor ClusterClient {
             place = addresses.firstIndex(of: runner.endpoint) ?? place
             endRace()
             step(.linked(node: 0))
-        // Keep trying other nodes after this refusal, because they may be more up to date.
+        // This node refused the client, but keep trying the others, because they may be more up to
+        // date.
         case .failure(.refused(let failure)) where failure.remedy != .none: lose(runner, failure)
         case .failure(let error): fail(error, isFinal: true)
         }
@@ -288,7 +292,7 @@ package actor ClusterClient {
         step(.lost(node: 0, reason: reason))
     }
 
-    /// Disconnects from a node that has been silent for too long (invariant 3).
+    /// Disconnects from a node that has been silent for too long.
     private func checkForSilence() {
         let now = loop.clock.now()
         if let connection, let owed = requests.owedSince {

@@ -91,7 +91,8 @@ final class Connection: ConnectionHandler, @unchecked Sendable {
         do throws(SchemaError) { try coder.encode(message, into: &frame) } catch {
             preconditionFailure("limits were checked earlier: \(error)")
         }
-        // Give up on a node that has stopped reading for this long.
+        // Abort the connection if its send queue is full, which means that the node has stopped
+        // reading.
         if unsafe link?.send(frame.span.bytes, RawSpan()) == .refused { link?.abort() }
     }
 

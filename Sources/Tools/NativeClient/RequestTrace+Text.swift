@@ -12,7 +12,8 @@ extension RequestTrace {
     ///     00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
     package static func parsing(_ text: String) throws(Malformed) -> RequestTrace? {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)
-        // Later versions start with the same fields and may add more.
+        // Later versions of the `traceparent` format start with the same four fields and may add
+        // more.
         guard parts.count >= 4, let version = number(parts[0], digitCount: 2), version != 0xff,
             version != 0 || parts.count == 4, parts[1].utf8.count == 32,
             let high = number(parts[1].prefix(16), digitCount: 16),

@@ -22,8 +22,9 @@ struct FirstStartBootstrap {
         self.folder = folder
     }
 
-    /// Returns only if the folder already belongs to a node. Otherwise the process restarts itself,
-    /// because the temporary node that creates the cluster keeps its threads and its database lock.
+    /// Creates the cluster and then restarts the process, because the temporary node that creates
+    /// it keeps its threads and its database lock. Returns only if the data folder already belongs
+    /// to a node.
     func createClusterIfNeeded() async throws {
         guard try !folder.isNodes else { return }
         var founding = ClusterBootstrap(
@@ -36,7 +37,7 @@ struct FirstStartBootstrap {
     }
 
     private func restartProcess() throws {
-        // The resolved path keeps the process's name, which would otherwise become "exe".
+        // Resolve `/proc/self/exe` first, or the restarted process would be named "exe".
         if let program = unsafe realpath("/proc/self/exe", nil) {
             unsafe execv(program, Swift.CommandLine.unsafeArgv)
         }

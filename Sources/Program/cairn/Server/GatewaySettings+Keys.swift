@@ -27,7 +27,7 @@ extension GatewaySettings {
         webFolder = settings[ServerConfigKeys.web]
     }
 
-    /// Returns nil for plain HTTP.
+    /// The gateway's TLS certificate, or nil if it serves plain HTTP.
     static func certificate(
         _ settings: Settings, _ folder: DataFolder
     ) throws -> Certificate? {

@@ -138,7 +138,8 @@ struct NodeProcess {
         guard token.kind == .join else { throw WrongToken() }
         let endpoints = [nodeSettings.nodeListen, nodeSettings.adminListen]
         let further = [nodeSettings.storageListen] + settings[ServerConfigKeys.clientListen]
-        // Check before joining: the cluster would wait for a node that has joined and can't start.
+        // Check the listen addresses before joining, or the cluster would wait for a node that has
+        // joined but can't start.
         for endpoint in endpoints + further
             + [settings[ServerConfigKeys.metricsListen]].compactMap(\.self)
         {
@@ -146,7 +147,8 @@ struct NodeProcess {
         }
         if endpoints.contains(where: { $0.port == 0 }) { throw NoFixedPort() }
         let addresses = endpoints.map(nodeSettings.advertised)
-        // The other nodes would wait for a node that they can't reach.
+        // Refuse to join a remote cluster with a loopback address: its nodes couldn't reach this
+        // one.
         if !seeds.contains(where: \.isLoopback), let own = addresses.first(where: \.isLoopback) {
             throw UnreachableAddress(address: own)
         }
@@ -186,7 +188,7 @@ struct NodeProcess {
 }
 
 extension EventLoop {
-    /// Waits for the next signal. Use this only on a dedicated loop.
+    /// Waits for the next POSIX signal. Use this only on a dedicated event loop.
     fileprivate func nextRequest() async -> Signals.Request {
         await withCheckedContinuation { continuation in
             run { continuation.resume(returning: Signals.next()) }

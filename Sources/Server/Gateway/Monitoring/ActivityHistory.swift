@@ -11,14 +11,15 @@ final class ActivityHistory: Sendable {
         var requestCount = 0
         var refusedCount = 0
         var failedCount = 0
-        /// The number of requests in each of `latencyBounds`.
+        /// A latency histogram: the number of requests in each bucket of `latencyBounds`.
         var latencies = [UInt32](repeating: 0, count: ActivityHistory.latencyBounds.count)
         var space: (used: Int, free: Int)?
     }
 
     private static let minuteCountMax: Int64 = 24 * 60
     private static let nanosecondsPerMinute: Int64 = 60_000_000_000
-    /// Upper bounds in microseconds, from 0.1 ms to a minute. Each is a quarter above the last.
+    /// The upper bounds of the latency buckets in microseconds, from 0.1 ms to a minute. Each is
+    /// 25% above the previous one.
     private static let latencyBounds = Array(sequence(first: 100) { $0 + $0 / 4 }.prefix(61))
 
     private let clock: any Clock
@@ -42,7 +43,8 @@ final class ActivityHistory: Sendable {
 
     func setSpace(used: Int, free: Int) { updateCurrent { $0.space = (used, free) } }
 
-    /// The samples of the last `count` minutes, oldest first. The last one is still growing.
+    /// The samples of the last `count` minutes, oldest first. The last sample covers the current,
+    /// incomplete minute.
     func samples(ofLast count: Int) -> [API.HistorySample] {
         let first = currentNumber - Int64(count)
         return minutes.withLock { $0.filter { $0.number > first } }.map { minute in
@@ -67,7 +69,8 @@ final class ActivityHistory: Sendable {
         minutes.withLock { minutes in
             let number = currentNumber
             if minutes.last?.number != number {
-                // If the clock was set back, the minutes that are now in the future go too.
+                // Drop old samples, and those that lie in the future because the clock was set
+                // back.
                 minutes.removeAll {
                     $0.number >= number || $0.number <= number - Self.minuteCountMax
                 }

@@ -32,7 +32,8 @@ struct HTTPEventRecorder: Sendable {
             logger.info("client too slow", ["with": .text("\(slowness)")])
         case .handlerFailed(let method, let path, let reason):
             events.child("handler_failed").add()
-            // The rest of a path may contain a link's code.
+            // Log only the start of the URL path, because the rest may contain a public link's
+            // secret code.
             let start = path.split(separator: "/").prefix(path.hasPrefix("/api/") ? 3 : 1)
             logger.error(
                 "request failed",

@@ -4,7 +4,7 @@ internal import Node
 
 /// The health checks for load balancers. They cost nothing, so they are public.
 enum HealthChecks {
-    /// Returns nil if the request isn't for one of them.
+    /// Answers a health check. Returns nil for any other request.
     static func answer(_ request: Request, of node: NodeServer) throws -> Response? {
         let path = request.target.path
         guard ["/health", "/health/live", "/health/ready"].contains(path) else { return nil }

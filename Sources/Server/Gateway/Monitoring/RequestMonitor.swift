@@ -90,7 +90,7 @@ final class RequestMonitor: Sendable {
     private func count(_ outcome: Outcome) {
         let (record, latency) = (outcome.record, SystemClock.shared.now() - outcome.began)
         requests.child(record.operation, "\(outcome.status)").add()
-        // Refusals may be late on purpose, so they say nothing about the server's speed.
+        // Don't record the latency of 4xx responses, which may be delayed on purpose.
         let isTimed = !(400..<500).contains(outcome.status)
         if isTimed { latencies.child(record.operation, record.kind.rawValue).observe(latency) }
         history.add(
@@ -101,7 +101,7 @@ final class RequestMonitor: Sendable {
         received.add(UInt64(request.byteCountReceived))
         sent.add(UInt64(request.byteCountSent))
         guard let accessLog else { return }
-        // The target isn't logged, because it may contain a link's code and key.
+        // The URL isn't logged, because it may contain a public link's secret code and key.
         let record = outcome.record
         var fields: LogFields = [
             "operation": .text(record.operation), "status": .number(outcome.status),

@@ -93,7 +93,7 @@ struct Bundler {
         return parts.joined(separator: "\"")
     }
 
-    /// `../base/dom.js` from `list/grid.js` is `base/dom.js`.
+    /// Resolves a relative import: `../base/dom.js` in `list/grid.js` gives `base/dom.js`.
     private static func resolve(_ relative: Substring, from path: String) -> String {
         var names = Array(path.split(separator: "/").dropLast())
         for name in relative.split(separator: "/") where name != "." {

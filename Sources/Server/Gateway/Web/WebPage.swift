@@ -57,13 +57,13 @@ package struct WebPage: Sendable {
 
     // MARK: Requests
 
-    /// Whether the path is one of the page's files, or an address that the page shows for a view,
-    /// a folder or a link.
+    /// Whether the path is one of the page's files, or an address that the page shows for a view, a
+    /// folder or a public link.
     package static func has(_ path: Substring) -> Bool {
         path.hasPrefix("/web/") || isView(path)
     }
 
-    /// These are the kinds in `navigation/places.js`, other than folders.
+    /// The page's views. They match the kinds in `navigation/places.js`, except for folders.
     private static let views: Set<Substring> = [
         "photos", "recent", "starred", "shared", "shares", "trash", "search", "notifications",
         "settings", "admin",

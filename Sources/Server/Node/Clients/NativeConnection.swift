@@ -102,8 +102,8 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
         guard let secret = hello.secret else { return accept(.joining) }
         state = .checking
         let (service, isRecovering) = (service, hello.isRecovering ?? false)
-        // Register before the lookup, so that a concurrent account change also reaches this
-        // connection.
+        // Register the connection before looking up its account, so that a concurrent account
+        // change also reaches it.
         service.opened(self, by: secret)
         Task { [self] in
             let refusal = await service.refusal(of: secret, byItself: isRecovering)
@@ -208,7 +208,8 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
         }
     }
 
-    /// Passes a request to the replicas. Runs on the host's lane.
+    /// Passes a client's request to this node's replicas. Runs on the executor of the
+    /// `ReplicaHost`.
     private func ask(
         _ body: ClientRequestBody, _ ticket: UInt64, _ service: NativeService,
         _ host: isolated ReplicaHost

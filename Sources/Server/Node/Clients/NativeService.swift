@@ -152,8 +152,8 @@ package final class NativeService: Sendable {
         let query = AccountQuery(token: FixedBytes(array: Secrets.hash(shown)))
         if secret.account == 0 { return admission.isOwners(shown) ? nil : refusal }
         do {
-            // The timeout is longer than an election, and shorter than a client waits to be
-            // admitted.
+            // The timeout for the account lookup is longer than an election, and shorter than the
+            // client's timeout for authentication.
             let answer =
                 byItself
                 ? try await control.queryLocal(.account(query))
@@ -170,7 +170,7 @@ package final class NativeService: Sendable {
                 .noCopy,
                 "this node has no replica of the control group to check the token (\(error))")
         } catch let failure as Schema.Failure where failure.reason == .halted {
-            // With this code the client tries other nodes, and then queries each node's local data.
+            // On `noLeader` the client tries other nodes, and then queries each node's local data.
             return .notDone(.noLeader, failure.message, retryAfter: .milliseconds(200))
         } catch {
             if let reason = await absence() {
@@ -209,7 +209,7 @@ package final class NativeService: Sendable {
             + "joined; try another node" + (other.map { ", such as \($0)" } ?? "")
     }
 
-    /// Builds the node's report. Don't call this on the loop: it reads files.
+    /// Builds the node's report. Don't call this on the event loop: it reads files.
     func report(withMetrics: Bool) async -> NodeReport {
         let look = await look()
         var metrics: [UInt8]?

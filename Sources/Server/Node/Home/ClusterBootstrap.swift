@@ -67,7 +67,8 @@ package struct ClusterBootstrap {
         return Result(cluster: cluster, token: token)
     }
 
-    /// Runs the node, unreachable from outside, until the first commands are done.
+    /// Runs the node, unreachable from outside, until the commands that initialize the cluster are
+    /// done.
     private func begin(
         _ folder: DataFolder, _ record: NodeRecord, _ identity: Schema.NodeIdentity, tls: TLS,
         _ secret: [UInt8]

@@ -44,7 +44,7 @@ package struct ClusterCertificateAuthority: Sendable {
         get throws { try signer.certificate.pem() }
     }
 
-    /// SHA-256 of the certificate in DER. Tokens carry it.
+    /// SHA-256 of the CA's certificate in DER. Admin and join tokens contain it.
     package var fingerprint: [UInt8] { signer.certificate.fingerprint.array }
 
     /// A certificate for a key that the node has proved to hold.

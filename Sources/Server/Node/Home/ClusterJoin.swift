@@ -30,8 +30,8 @@ package struct ClusterJoin {
         try folder.requireEmpty()
         let (request, key) = try SigningRequest.make()
         let incarnation = Incarnation(try Secrets.word() | 1)
-        // Allow a long wait: the node may be waiting for a leader, and a retry would make it sign
-        // another certificate.
+        // Use a long timeout: the node that handles the join may be waiting for a leader, and a
+        // retry would make it sign another certificate.
         let client = try ClusterClient(
             seeds, token: token, timeout: .seconds(60), silenceMax: .seconds(20), on: loop)
         let answer = try await client.ask(

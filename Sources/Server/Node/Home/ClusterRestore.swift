@@ -94,7 +94,8 @@ package struct ClusterRestore {
                 secret: secret), lost: lost)
     }
 
-    /// Creates an applier that restores groups into `store`.
+    /// Creates an `Applier`, which runs the state machines, to restore the backup's Raft groups
+    /// into `store`.
     static func applier(
         on store: any Store, _ files: any FileSystem, folder: String = Node.snapshotFolder,
         _ lane: any Lane
@@ -113,7 +114,7 @@ package struct ClusterRestore {
         let lane = try EventLoop(name: "verify", mayBlock: true)
         defer { lane.stop() }
         try await onLane(lane) {
-            // Without snapshots, the applier creates no files.
+            // No snapshots are restored here, so the `Applier` creates no files.
             let applier = Self.applier(on: MemoryStore(on: InMemoryDisk()), files, lane)
             try applier.assumeIsolated { applier in
                 for group in manifest.groups where group.group == StateMachineFactory.control {
@@ -227,7 +228,7 @@ package struct ClusterRestore {
     private var now: WallTime { SystemClock.shared.wallTime() }
 }
 
-/// Runs `body` on a lane that may block on files.
+/// Runs `body` on an executor that may block on files.
 func onLane<Result: Sendable>(
     _ lane: EventLoop, _ body: @escaping @Sendable () throws -> Result
 ) async throws -> Result {

@@ -9,7 +9,8 @@ internal import World
 /// with the marker has therefore never served a request, and its contents can be discarded.
 extension DataFolder {
     private static let marker = "initializing"
-    /// The entries that an empty folder may have. The last is the marker's temporary file.
+    /// The entries that a data folder may have and still count as empty. The last is the temporary
+    /// file of the initialization marker.
     static let ignoredNames = ["LOCK", "lost+found", marker + ".new"]
 
     /// Requires an empty folder, or the remains of an interrupted attempt, which it deletes.

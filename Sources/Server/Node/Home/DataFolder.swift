@@ -118,7 +118,7 @@ package struct DataFolder: Sendable {
         return read
     }
 
-    /// Reads the record and applies the new addresses in `peers`.
+    /// Reads the node's `node.json`, and updates its peers' addresses from `peers`.
     func readRecord(peers: [String: Endpoint]) throws -> NodeRecord {
         let kept = try readRecord()
         var record = kept
@@ -166,7 +166,8 @@ package struct DataFolder: Sendable {
         return record
     }
 
-    /// Moves the folder's contents aside, but not the folder, which may be a mount point.
+    /// Moves the data folder's contents aside. The folder itself stays, since it may be a mount
+    /// point.
     private func setAside() throws(FileError) {
         let names = try SmallFile.names(in: replicas).filter {
             $0 != "lost+found" && !$0.hasPrefix(Self.asidePrefix)
@@ -180,9 +181,9 @@ package struct DataFolder: Sendable {
 
     private static let asidePrefix = "set-aside-"
 
-    /// Restores the node's former incarnation when its missing disk is back. Returns nil if there
-    /// is none, or if the node has since taken part in a group. Going back would then lose its
-    /// newer promises.
+    /// Restores the node's former incarnation (the identity of its storage) when its missing disk
+    /// is back. Returns nil if there is none, or if the node has since taken part in a Raft group:
+    /// going back would lose its newer votes and acknowledgements.
     package func restoreFormerIncarnation(_ record: NodeRecord) throws -> NodeRecord? {
         guard !record.former.isEmpty, try SmallFile.names(in: path).contains("replicas"),
             let owner = try Node.owner(of: OSFileSystem(root: replicas)),

@@ -6,8 +6,8 @@ internal import Schema
 internal import Storage
 
 extension LostFiles {
-    /// Finds the versions that need one of the chunks, also in the trash. Chunks of unfinished
-    /// uploads belong to no version, and so don't count as lost.
+    /// Finds the file versions that need one of the lost chunks, including those in the trash.
+    /// Chunks of unfinished uploads belong to no version, and so don't count as lost.
     init(
         lacking missing: Set<Digest>, in drives: [RestoredDrive], _ applier: isolated Applier
     ) throws {

@@ -102,7 +102,7 @@ package struct NodeRecord: Equatable, Sendable {
         return value.indentedText + "\n"
     }
 
-    /// Parses the output of `text`. Returns nil for anything else.
+    /// Parses the content of `node.json`, as `text` writes it. Returns nil for anything else.
     package init?(_ text: String) {
         let limits = JSONLimits(byteCountMax: 1 << 20, depthMax: 4)
         guard let value = try? JSONValue(parsing: Array(text.utf8), limits: limits),

@@ -18,7 +18,7 @@ struct RestoredChunkWriter {
     /// Chunks that the backup lacks.
     private(set) var missing: Set<Digest> = []
 
-    /// This many bytes are made durable in one batch.
+    /// Restored chunks are made durable in batches of this many bytes.
     private static let byteCountAtOnce = 16 << 20
 
     init(_ archive: BackupArchive, to disk: StorageNode.Disk) throws {
@@ -26,8 +26,8 @@ struct RestoredChunkWriter {
         self.archive = archive
     }
 
-    /// Restores all chunks that the states refer to. Records missing chunks instead of failing,
-    /// because the other files are intact.
+    /// Restores all chunks that the restored drives refer to. Records missing chunks instead of
+    /// failing, because the other files are intact.
     mutating func restore(_ manifest: BackupManifest, in state: some StoreReader) throws {
         var chunks: Set<Digest> = []
         for group in manifest.groups.map(\.group) where StateMachineFactory.hasDrives(group) {

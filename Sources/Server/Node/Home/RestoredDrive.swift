@@ -4,7 +4,8 @@ internal import Replication
 internal import Requests
 internal import Schema
 
-/// A drive in a restored state. It answers queries as it would to its owner, without a cluster.
+/// A drive in a restored backup. It answers queries with its owner's permissions, without a running
+/// cluster.
 struct RestoredDrive {
     let ownerName: String
     private let owner: UInt64

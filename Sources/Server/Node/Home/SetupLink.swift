@@ -23,7 +23,7 @@ package struct SetupLink: Sendable {
         try SmallFile.write(noPassword + "\n", to: folder.path + "/" + fileName)
     }
 
-    /// Returns nil if the folder's cluster needs no link.
+    /// Returns nil if the folder's cluster needs no setup link.
     package init?(_ folder: DataFolder, _ node: NodeServer) throws {
         guard try SmallFile.names(in: folder.path).contains(Self.fileName) else { return nil }
         self.folder = folder
@@ -34,8 +34,8 @@ package struct SetupLink: Sendable {
         verifier = try PasswordHash.make(password, isTemporary: true)
     }
 
-    /// Activates this link and revokes the previous one. Returns nil if setup is already complete.
-    /// It is safe to call this again after an error.
+    /// Activates this setup link and revokes the previous one. Returns nil if setup is already
+    /// complete. It is safe to call this again after an error.
     package func activate() async throws -> LoginLink? {
         let path = folder.path + "/" + Self.fileName
         let pending = try SmallFile.text(at: path).split(separator: "\n").map { String($0) }
@@ -47,8 +47,8 @@ package struct SetupLink: Sendable {
         }
         let lines = [Self.line(for: found.credentials.password), Self.line(for: verifier)]
         try SmallFile.write(lines.joined(separator: "\n") + "\n", to: path)
-        // The command names the account's revision, so it can't overwrite a password that the user
-        // sets at this moment.
+        // `SetPassword` is conditional on the account's revision, so it can't overwrite a password
+        // that the user sets concurrently.
         let account = found.account
         try await control.command(
             .setPassword(

@@ -36,7 +36,8 @@ actor CertificateRenewer {
             try CertificateRenewalTimes(certificate: certificates.certificate))
     }
 
-    /// Call this periodically. Returns whether there is a new certificate.
+    /// Renews the node's certificate if it is due, and returns whether there is a new one. Call
+    /// this periodically.
     func look(asking addresses: [Endpoint]) async throws -> Bool {
         if let issued = unknown {
             try await admission.registry.record(issued.record, of: node.rawValue)

@@ -22,7 +22,7 @@ package actor NodeMaintenance {
         /// Checks the credentials of open connections after the control group has changed. Returns
         /// false if the check failed and has to be repeated.
         var recheckConnections: @Sendable () async -> Bool
-        /// Called when the folder has new certificates.
+        /// Called when the data folder has new certificates.
         var reload: @Sendable () throws -> Void
         /// Called when the cluster has removed the node.
         var whenRemoved: @Sendable () -> Void
@@ -34,7 +34,7 @@ package actor NodeMaintenance {
     private static let interval: Duration = .milliseconds(200)
     /// The interval between checks that the node still belongs to the cluster.
     private static let doubt: Duration = .seconds(3)
-    /// How many nodes each such check asks.
+    /// How many other nodes are asked in each check of whether the cluster has removed this node.
     private static let askedCount = 4
 
     private let folder: DataFolder
@@ -48,7 +48,7 @@ package actor NodeMaintenance {
     private let renewal: CertificateRenewer
     private var quorums = QuorumMonitor()
     private var task: Task<Void, Never>?
-    /// The cluster map that the reconciler read last.
+    /// The cluster map that `GroupReconciler` read last.
     private var map: ClusterMap?
     private var seen: LogIndex?
     private var lostNodes: Set<UInt64> = []
@@ -165,7 +165,8 @@ package actor NodeMaintenance {
         if record.isRemoved { obstacle = "the node was removed from its cluster" }
         let wasDrained = environment.readiness.obstacle == Readiness.drained
         if environment.readiness.set(obstacle), obstacle == nil { environment.whenReady() }
-        // Waiting clients retry, and are sent to other nodes.
+        // Once the node is drained, wake the clients that wait for changes. They retry, and are
+        // sent to other nodes.
         if obstacle == Readiness.drained, !wasDrained { replicas.watch.notifyAllListeners() }
         let here = links.union([record.node])
         for text in quorums.look(watched, reached: here, at: now) { environment.warn(text) }
@@ -197,7 +198,7 @@ package actor NodeMaintenance {
         }
         guard let applied, applied > .zero, let latest else { return }
         map = latest
-        // New peers come first: one of them may lead the groups that are queried below.
+        // Update the peers' addresses first: a new peer may lead the groups that are queried below.
         try await updatePeerAddresses(latest.nodes)
         let failed = environment.storage.failedDisks
         if applied != seen || leadsControl && (lost != lostNodes || failed != failedDisks) {
@@ -212,9 +213,10 @@ package actor NodeMaintenance {
         if leadsControl { try await raiseVersion(latest.nodes) }
     }
 
-    /// A node whose disk is missing starts no replica until each of its groups answers, which shows
-    /// that the group works without the lost data. If a majority's disks are only unmounted, no
-    /// answer comes, and each node can return to its former incarnation.
+    /// Forgets the node's former incarnations (the identities of its missing disks) once each of
+    /// its groups answers, which shows that the group works without the lost data. Until then the
+    /// node starts no replica. If a majority's disks are only unmounted, no answer comes, and each
+    /// node can return to its former incarnation.
     private func dropFormerIncarnations() async throws {
         guard !record.former.isEmpty else { return }
         let question = encoded(ShardQuery(question: .due(DueQuery())))
@@ -251,7 +253,8 @@ package actor NodeMaintenance {
             last = strange.last?.key ?? last
             if await isRemoved(by: strange.map(\.value)) {
                 record.isRemoved = true
-                // If the write fails, the node asks again at its next start.
+                // If saving the removal in `node.json` fails, the node learns of it again at its
+                // next start.
                 try? folder.write(record)
                 environment.whenRemoved()
             }
@@ -259,7 +262,8 @@ package actor NodeMaintenance {
         }
     }
 
-    /// A missing answer proves nothing: the other nodes may have no leader, or be down.
+    /// Asks other nodes whether the cluster has removed this one. A missing answer proves nothing:
+    /// they may have no leader, or be down.
     private func isRemoved(by others: [Endpoint]) async -> Bool {
         await withTaskGroup(of: Bool.self) { [peerCalls] tasks in
             for other in others {
@@ -304,7 +308,8 @@ package actor NodeMaintenance {
                 try? host.setPeer(node, at: endpoint)
             }
             for node in before.keys.sorted() where after[node] == nil {
-                // A node that is still a member of a group is dropped later, when it isn't.
+                // A peer that is still a member of a Raft group can't be dropped yet, so keep it
+                // for a later attempt.
                 do { try host.dropPeer(node) } catch { known[node] = before[node] }
             }
             host.nodeLast = nodeLast
@@ -321,8 +326,8 @@ package actor NodeMaintenance {
     private func checkVersion() async throws {
         let version = try await control.cluster().formatVersion
         guard version > record.clusterVersion else { return }
-        // Persist the version first: a release that doesn't support it exits, and must not start
-        // again.
+        // Persist the cluster's format version first: a release that doesn't support it exits, and
+        // must not start again.
         record.clusterVersion = version
         try folder.write(record)
         await replicas.look { $0.setClusterVersion(at: version) }

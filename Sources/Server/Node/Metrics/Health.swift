@@ -137,7 +137,7 @@ package struct Health: Sendable {
         }
         checkSpace(look.room, needed: 0, where: "data folder")
         if look.chunkSpace?.byteCount != look.room?.byteCount {
-            // The last part of the disk is reserved for metadata.
+            // The last 512 MiB of the chunks' disk are reserved for metadata.
             checkSpace(look.chunkSpace, needed: 512 << 20, where: "chunks")
         }
         if let journal = look.host.journal, journal.segmentCountMax > 0 {

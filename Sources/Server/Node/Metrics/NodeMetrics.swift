@@ -87,7 +87,7 @@ package final class NodeMetrics: ReplicaMetricsSink {
             "cairn_native_responses_total", "Responses to native clients, by outcome.",
             labels: ["outcome"])
         nativeDone = nativeAnswers.child("done")
-        // The series are created at startup, so that rates have a first value.
+        // Create the labelled series at startup, so that Prometheus has a first value for rates.
         for role in ["leader", "candidate", "follower"] { _ = roles.child(role) }
         for kind in NodeEvent.alarmKinds { _ = alarms.child(kind) }
         for reason in Raft.Notice.StepDownReason.kinds { _ = giveUps.child(reason) }
@@ -175,7 +175,8 @@ package final class NodeMetrics: ReplicaMetricsSink {
     }
 
     func answered(_ body: ClientAnswerBody) {
-        // The set of codes is fixed, and the registry limits the number of series anyway.
+        // Error codes are safe as metric labels: their set is fixed, and the registry limits the
+        // number of series anyway.
         if case .refused(let failure) = body {
             nativeAnswers.child(failure.code).add()
         } else {
@@ -193,8 +194,8 @@ package protocol SpanSink: AnyObject, Sendable {
 extension CommandStageTimes {
     package static let stageNames = ["proposed", "durable", "committed", "applied", "answered"]
 
-    /// The time from each stage's predecessor to that stage. Zero for a stage that came out of
-    /// order.
+    /// The duration of each stage of a command, from the end of the previous stage. Zero for a
+    /// stage that came out of order.
     package var stages: [Duration] {
         var before = received
         let reached: [Instant?] = [proposed, durable, committed, applied, answered]

@@ -14,7 +14,7 @@ package import World
 package final class Replicas: Sendable {
     /// Sends commands and reads to groups.
     package let client: LocalClient
-    /// The background tasks, which run on the host's lane.
+    /// The background tasks, which run on the executor of the `ReplicaHost`.
     package let tasks: ClusterBackgroundTasks
     package var host: ReplicaHost { client.host }
     /// Reports changes to drives.
@@ -67,9 +67,8 @@ package final class Replicas: Sendable {
         let place = folder.replicas
         let (store, waiting, watch) = (OpenStoreHolder(), PendingCalls(), DriveChangeNotifier())
         var settings = RocksStore.Settings()
-        // Half of the cache holds rows that the drives' state machines read often. They take a
-        // tenth of the memory of the store's blocks that contain them. The blocks get the other
-        // half.
+        // Half of the cache holds rows that the drives' state machines read often, and half holds
+        // RocksDB blocks. A cached row takes a tenth of the memory of the blocks that contain it.
         let rowByteCount = cacheByteCount / 2
         settings.byteCountCached = cacheByteCount - rowByteCount
         let started = Mutex<CheckedContinuation<(LocalClient, ClusterBackgroundTasks), any Error>?>(
@@ -88,8 +87,8 @@ package final class Replicas: Sendable {
                         StateMachineFactory(keptByteCountMax: rowByteCount, watch: watch)),
                     world: world,
                     whenStarted: { host in
-                        // Start with a new cluster's slot map. Later changes are read from the
-                        // control group.
+                        // Start with a new cluster's map from slots (partitions of the drives) to
+                        // shards. Later changes are read from the control group.
                         let slots = SlotMap { _ in StateMachineFactory.firstShard }
                         host.assumeIsolated { host in
                             let tasks = ClusterBackgroundTasks.begin(
@@ -167,7 +166,7 @@ package final class Replicas: Sendable {
         throw .refused(reason: "no reachable node answers for group \(group)")
     }
 
-    /// Runs `body` on the host's lane.
+    /// Runs `body` on the executor of the `ReplicaHost`.
     package func look<Result: Sendable>(
         _ body: @escaping @Sendable (isolated ReplicaHost) -> Result
     ) async -> Result {
@@ -187,14 +186,14 @@ extension Answer {
     }
 }
 
-/// The store that was opened last.
+/// Holds the RocksDB store that was opened last.
 private final class OpenStoreHolder: Sendable {
     private let store = Mutex<RocksStore?>(nil)
 
     func open(
         _ folder: String, _ settings: RocksStore.Settings
     ) throws(StoreError) -> RocksStore {
-        // An earlier attempt may still hold the lock on the store.
+        // Release the store of an earlier attempt first, because it may still hold RocksDB's lock.
         store.withLock { $0 = nil }
         let opened = try RocksStore(in: folder, settings)
         store.withLock { $0 = opened }

@@ -72,8 +72,8 @@ package final class NodeStorage: Sendable {
         let client = StorageClient(
             node, local: disk, on: lane, over: network, byteCountMax: byteCountMax,
             peerName: peerName)
-        // Maintenance has its own thread and connections, so that users' chunks never queue behind
-        // repairs.
+        // Chunk maintenance has its own thread and connections, so that users' chunks never queue
+        // behind repairs.
         let maintenanceClient = StorageClient(
             node, local: disk, on: try EventLoop(name: "maintenance", isBackground: true),
             over: network,
@@ -113,8 +113,9 @@ package final class NodeStorage: Sendable {
         return storage
     }
 
-    /// A node that is considered lost isn't consulted when its chunks are deleted or moved.
-    /// Therefore it stops acknowledging chunks well before that can happen.
+    /// Renews the lease under which this node acknowledges chunks. A node that the cluster
+    /// considers lost isn't consulted when its chunks are deleted or moved, so it has to stop
+    /// acknowledging well before that.
     private func renewStorageLease() async {
         let began = SystemClock.shared.now()
         guard let lostTime = try? await control.duration(of: .nodeLostTime) else { return }
@@ -177,7 +178,8 @@ package final class NodeStorage: Sendable {
         self.cluster = cluster
     }
 
-    /// Counts a user's request to this node. Maintenance yields when there are many.
+    /// Counts a user's request to this node. Background chunk maintenance yields when there are
+    /// many.
     package func countRequest() { disk.demand.countRequest() }
 
     /// Starts a scrub of all chunks on this node.
@@ -235,7 +237,8 @@ package final class NodeStorage: Sendable {
         let latest = placement.next ?? placement.current
         if latest?.members != members {
             let before = placement.current.flatMap { PlacementTable($0) }
-            // Runs on the shared thread pool: a hundred nodes take a tenth of a second.
+            // Compute the placement table on the shared thread pool: for a hundred nodes it takes
+            // 0.1 s.
             let table = await Self.table(for: members, after: before)
             try await control.command(
                 .beginPlacement(

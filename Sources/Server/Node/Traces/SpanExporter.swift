@@ -127,7 +127,7 @@ package final class SpanExporter: SpanSink {
         }
     }
 
-    /// The first traced index in the range. It is the same on all nodes.
+    /// The first log index in the range that is sampled for tracing. It is the same on all nodes.
     private func followed(_ first: LogIndex, through last: LogIndex) -> LogIndex? {
         let every = settings.every
         let next = (first.rawValue + every - 1) / every * every

@@ -6,21 +6,25 @@ internal import World
 // Reads JSON bodies within the client's share of memory.
 extension APICall {
     private static let bodyByteCountMax = 1 << 20
-    /// An anonymous body is charged to no account, so it must be small. Logins are far smaller.
+    /// The size limit for the body of an unauthenticated request. It counts against no account's
+    /// memory budget, so it must be small. Logins are far smaller.
     private static let anonymousBodyByteCountMax = 4 << 10
-    /// Bodies up to this size aren't charged, so they never wait for the client's transfers. The
-    /// limit on open requests bounds their sum.
+    /// Bodies up to this size don't count against the client's memory budget, so they never wait
+    /// for its transfers. The limit on open requests bounds their sum.
     private static let freeByteCount = 16 << 10
-    /// A parsed value takes up to `bytesPerValue`, though its text may have only two bytes.
+    /// The limit on JSON values in a body. A parsed value takes up to `bytesPerValue` of memory,
+    /// though its text may have only two bytes.
     private static let valueCountMax = 1 << 16
     private static let bytesPerValue = 96
 
-    /// Reads the whole body. The request gives up its slot while it waits for the client.
+    /// Reads the whole body. The request gives up its concurrency slot while it waits for the
+    /// client.
     func readBody(isAnonymous: Bool, charging memory: FairShare) async throws -> [UInt8] {
         guard request.hasBody else { return [] }
         let limit = isAnonymous ? Self.anonymousBodyByteCountMax : Self.bodyByteCountMax
         ticket.endWork()
-        // The rest is charged in one step. Bodies that each held a part could wait for each other.
+        // Reserve memory for the rest of the body in one step. Requests that each held a part could
+        // deadlock.
         let expected = request.byteCountDeclared ?? limit
         let body = try await request.readAll(byteCountMax: limit, pausingAfter: Self.freeByteCount)
         {

@@ -8,13 +8,13 @@ internal import JSON
 final class APICall {
     let request: Request
     let origin: RequestOrigin
-    /// A guest, for operations that need no credentials.
+    /// The authenticated caller, or a guest if the operation needs no credentials.
     private(set) var caller: Caller
-    /// Replaces the operation's usual status.
+    /// An HTTP status that replaces the operation's usual one.
     var status: Int?
     var responseHeaders: [HeaderField] = []
     let ticket: RequestTicket
-    /// The memory of a large JSON body and its parsed form.
+    /// The memory reserved for a large JSON body and its parsed form.
     var bodyMemory: FairShare.Lease?
     private(set) var hasWaited = false
     private let pathParameters: [String: String]
@@ -55,7 +55,8 @@ final class APICall {
         if definition.acceptsIdempotencyKey, let text = request.header("Idempotency-Key"),
             !text.isEmpty
         {
-            // A streamed body's checksum is added once it is known.
+            // The idempotency key covers the request's content. A streamed body's checksum is added
+            // once it is known.
             let headers = ["If-Match", "If-None-Match"].map { request.list($0) ?? "" }
             let content = ([request.method, request.target.text] + headers).map { Array($0.utf8) }
             caller.request = authenticator.idempotencyKey(
@@ -64,7 +65,7 @@ final class APICall {
         return input
     }
 
-    /// Call this before a long wait, so that the request no longer counts as a working one.
+    /// Releases the request's concurrency slot. Call this before a long wait.
     func releaseRequestSlot() {
         hasWaited = true
         ticket.endWork()

@@ -3,8 +3,8 @@ internal import HTTP
 internal import Identity
 
 extension Credentials {
-    /// Collects the token from the `Authorization` header or the session cookie, and the link from
-    /// its headers or the query.
+    /// Collects the token from the `Authorization` header or the session cookie, and a public
+    /// link's credentials from its headers or the query.
     init(of request: Request, from origin: RequestOrigin) throws {
         self.init(from: origin.address)
         if let code = try request.target.queryItem("link") ?? request.header("Cairn-Link") {

@@ -21,7 +21,7 @@ extension ServiceError.Kind {
         switch self {
         case .invalid: 400
         case .unauthenticated: 401
-        // A full quota is the caller's problem, as in Google Drive. Clients retry a 5xx.
+        // A full quota is a 403, as in Google Drive, because clients would retry a 5xx.
         case .forbidden, .quotaExceeded: 403
         case .notFound: 404
         case .conflict: 409

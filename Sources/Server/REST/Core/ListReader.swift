@@ -9,7 +9,7 @@ struct ListReader {
     typealias Query = [(name: String, value: String)]
 
     private static let skippedCountMax = 10_000
-    /// A list is sorted in memory.
+    /// The maximum length of a list that can be sorted, since sorting happens in memory.
     private static let sortedCountMax = 2_000
     private static let readCountMax = 100
     private static let offsetPrefix = "offset."
@@ -37,7 +37,8 @@ struct ListReader {
 
     private var limit: Int { parameters.limit ?? list.defaultLimit ?? 100 }
     private var cursor: String? { parameters.cursor?.nonEmpty }
-    /// A cursor has precedence over a page number.
+    /// The number of elements to skip for the `page` parameter. Zero with a cursor, which takes
+    /// precedence.
     private var skippedCount: Int { cursor == nil ? ((parameters.page ?? 1) - 1) * limit : 0 }
 
     func answer() async throws -> JSONValue {
@@ -54,7 +55,7 @@ struct ListReader {
         return parameters.page.map { answer.setting("page", $0.json) } ?? answer
     }
 
-    /// Nil if the handler's order is the requested one.
+    /// The key to sort the list by. Nil if the handler already returns the requested order.
     private func sortKey() throws -> API.Sorting.Key? {
         guard parameters.key != nil || parameters.order != nil else { return nil }
         switch list.order {
@@ -111,7 +112,8 @@ struct ListReader {
                 "cursor", hasMore ? "\(Self.offsetPrefix)\(start + limit)".json : JSONValue(.null))
     }
 
-    /// Also returns the handler's last answer, whose cursor follows the elements.
+    /// Reads `count` elements from the list's handler. Also returns the handler's last response,
+    /// whose cursor continues after them.
     private func read(
         from start: String?, skipping skipped: Int, count: Int, orThrow error: FieldError
     )
@@ -142,7 +144,7 @@ struct ListReader {
             .reduce(answer) { $0.setting($1, JSONValue(.array(elements))) }
     }
 
-    /// The name and the id break ties, so that all pages see the same order.
+    /// An item's sort rank. Its name and ID break ties, so that all pages see the same order.
     private static func rank(of item: JSONValue, by key: API.Sorting.Key) -> (
         Int, String, String, String
     ) {

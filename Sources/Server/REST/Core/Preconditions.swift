@@ -7,7 +7,8 @@ extension Precondition {
     private static let tagCountMax = 16
 
     init(_ headers: API.ConditionHeaders, of request: Request) throws {
-        // HTTP lets `If-Match` take the place of this header.
+        // `If-Unmodified-Since` isn't supported, but HTTP allows ignoring it if `If-Match` is
+        // present.
         if request.header("If-Unmodified-Since") != nil, headers.ifMatch == nil {
             throw Self.invalid("`If-Unmodified-Since` is not supported; send an ETag in `If-Match`")
         }

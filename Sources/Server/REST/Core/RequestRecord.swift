@@ -6,9 +6,9 @@ package struct RequestRecord: Sendable {
     /// Tells whether a request's latency says anything about the server.
     package enum Kind: String, Sendable {
         case interactive
-        /// The response comes after the whole file has arrived.
+        /// An upload, whose response comes only after the whole file has arrived.
         case upload
-        /// The response comes when something has changed.
+        /// A long poll, whose response comes only when something has changed.
         case wait
     }
 

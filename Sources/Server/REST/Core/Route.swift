@@ -57,7 +57,7 @@ struct Route: Sendable {
         self.run = run
     }
 
-    /// Nil if the operation needs no credentials.
+    /// The authentication that the route requires. Nil if it needs no credentials.
     var requirement: AuthRequirement? {
         let account: AuthRequirement.Accepted = [.session, .apiToken]
         return switch definition.access {
@@ -90,7 +90,7 @@ struct Router: Sendable {
     }
 
     let routes: [Route]
-    /// The entries by their first segment, which is never a parameter.
+    /// The routes by the first segment of their path, which is never a parameter.
     private let entries: [String: [Entry]]
 
     init(_ routes: [Route]) {
@@ -103,11 +103,12 @@ struct Router: Sendable {
         self.entries = Dictionary(grouping: entries) { $0.segments[0] }
     }
 
-    /// Also returns the values of the path's parameters.
+    /// Returns the request's route, and the values of its path parameters.
     func route(for request: Request) throws -> (Route, [String: String]) {
         let path = Array(try request.target.names().dropFirst(2))
         var matches = entries[path.first ?? ""]?.filter { $0.matches(path) } ?? []
-        // A fixed name wins over a parameter: `files/upload` is not a file's id.
+        // A literal path segment wins over a parameter: in `files/upload`, `upload` is not a file's
+        // ID.
         guard let fewest = matches.map(\.parameterCount).min() else {
             throw HTTPError(
                 status: 404, code: "not_found",

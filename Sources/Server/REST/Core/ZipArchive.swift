@@ -42,7 +42,7 @@ struct ZipArchive {
 
     private var entries: [Entry] = []
     private var offset: UInt64 = 0
-    /// The progress of the central directory.
+    /// The number of entries written to the central directory so far.
     private var listedCount = 0
     private var directoryByteCount: UInt64 = 0
 

@@ -122,7 +122,7 @@ extension RESTService {
     private func revokeToken(_ input: API.RevokeToken, _ call: APICall) async throws
         -> API.NoContent
     {
-        // No token has the number 0.
+        // An invalid token ID becomes 0, which matches no token.
         try await authenticator.revokeToken(
             UInt64(input.token) ?? 0, confirmation: Confirmation(input.confirmation),
             for: call.caller)

@@ -10,7 +10,8 @@ extension RESTService {
     private static let batchByteCountMax = 8 << 20
     /// Limits the size of the response, which describes each file.
     private static let batchFileCountMax = 10_000
-    /// Bytes of the line of JSON before a file. The longest valid fields fit, even with escapes.
+    /// The size limit for the JSON line that precedes each file of a batch. The longest valid
+    /// fields fit, even with escapes.
     private static let lineByteCountMax = 16 << 10
     /// The memory that one file's parsed fields and its result take.
     private static let byteCountPerFile = 3 << 10
@@ -68,7 +69,8 @@ extension RESTService {
         return answer
     }
 
-    /// Finds where each entry ends. Any other error fails only its own entry.
+    /// Splits a batch's body into entries, each a JSON line and a file's bytes. Only framing errors
+    /// fail the whole batch; any other error fails its own entry.
     private static func split(
         _ body: [UInt8]
     ) throws -> [(line: ArraySlice<UInt8>, data: ArraySlice<UInt8>)] {

@@ -58,13 +58,15 @@ extension RESTService {
         }
     }
 
-    /// A failure after the status ends the connection before the archive's central directory.
+    /// Streams a ZIP archive. A failure after the HTTP status was sent closes the connection before
+    /// the archive's central directory.
     private func downloadZip(_ input: API.DownloadZip, _ call: APICall) async throws -> Response {
         let caller = call.caller
         let tree = try await files.tree(of: input.ids.map(call.item), for: caller)
         if call.request.method != "HEAD" { try await files.startDownload(of: tree, for: caller) }
         let headers = Self.attachment((tree.name ?? "Files") + ".zip", type: "application/zip")
-        // Each lookup takes its turn like a request, so archives can't flood the shards.
+        // Each file lookup queues for a concurrency slot like a request, so ZIP downloads can't
+        // flood the shards.
         func lookUp(_ index: Int) async throws -> FileContent? {
             try await call.ticket.beginWork()
             defer { call.ticket.endWork() }
@@ -153,7 +155,7 @@ extension RESTService {
 
     /// Uploaded content must never run as a page, a script or a style sheet of this server.
     private static func attachment(_ name: String, type: String) -> [HeaderField] {
-        // A browser uses the last of several types, so the whole text is searched.
+        // Search the whole `Content-Type` value, because a browser uses the last of several types.
         let isActive = ["script", "text/css", "wasm"].contains { type.lowercased().contains($0) }
         let isPostScript = type == "application/postscript"
         return [

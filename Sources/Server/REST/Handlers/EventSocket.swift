@@ -7,7 +7,7 @@ internal import World
 ///
 /// `@unchecked Sendable`: the variables are used on the socket's loop only.
 final class EventSocket: WebSocketHandler, @unchecked Sendable {
-    /// The task takes the watcher when the socket opens.
+    /// The change watcher, until the socket opens and its task takes the watcher over.
     private var watcher: ChangeWatcher?
     private var watching: Task<Void, Never>?
     private weak var socket: WebSocket?

@@ -55,15 +55,16 @@ extension RESTService {
     }
 }
 
-/// A form that is being read. As a source, it gives the bytes of its file.
+/// A multipart form that is being read. As a `ByteSource`, it yields the bytes of its file.
 private final class Form: ByteSource {
     private static let names = API.UploadForm.fields.map(\.description.name)
-    /// A form isn't charged to the client's memory, so longer lists have to come as JSON.
+    /// The limit on chunks that a form may list. Forms don't count against the client's memory
+    /// budget, so longer lists have to come as JSON.
     private static let chunkCountMax = 3_000
     private static let listByteCountMax = 256 << 10
 
     private let reader: FormReader
-    /// The fields so far. A later value replaces an earlier one.
+    /// The form fields read so far. A later value of a field replaces an earlier one.
     private var members: [JSONMember] = []
     /// The values of the fields that can be repeated.
     private var lists: [String: [JSONValue]] = [:]
@@ -86,7 +87,7 @@ private final class Form: ByteSource {
             case "metadata":
                 let json = try APICall.json(
                     await reader.readAll(byteCountMax: Self.listByteCountMax))
-                // This check also bounds the number of members that are kept.
+                // Validating the fields here also bounds how many of them are kept in memory.
                 _ = try API.FormMetadata { try $0.read(body: json, .reject) }
                 if case .object(let added) = json.content { added.forEach(set) }
             case "chunk_hashes", "chunk_hashes[]":
@@ -109,7 +110,7 @@ private final class Form: ByteSource {
         throw Self.invalid("the form has too many fields; send each one once")
     }
 
-    /// Reads a JSON array, or values with commas between.
+    /// Reads a form field that holds a list, as a JSON array or as comma-separated values.
     private func append(to name: String, _ element: ValueSchema) async throws {
         let bytes = try await reader.readAll(byteCountMax: Self.listByteCountMax)
         let words = bytes.split { "[]\", \t\r\n".utf8.contains($0) }

@@ -54,7 +54,7 @@ function go(place, isReplaced = false) {
     return show(place);
 }
 
-// `response` is a promise for the listing, if that has been requested already.
+// Shows a location. `response` is a promise for its listing, if that has been requested already.
 function show(place, response = null) {
     if (place.code) place.id ??= state.guest.file_id;
     update({ place });
@@ -130,7 +130,8 @@ async function start() {
     show(initialPlace, initialListing);
     try {
         update({ user: await initialUser });
-        // A list that came before the account couldn't tell whose items it shows.
+        // Render the listing again if it loaded before the account, when the user's own items
+        // couldn't be told from others'.
         if (state.listing?.items[0]?.path) state.listing.onchange();
     } catch (error) {
         if (error.status === 401) return; // startup continues after the login
@@ -148,7 +149,7 @@ function registerServiceWorker() {
         .catch(() => {});
 }
 
-// This work can wait until the first listing is shown.
+// Does the startup work that can wait until the first listing is shown.
 async function finishStartup() {
     registerServiceWorker();
     viewFromURL();

@@ -12,7 +12,7 @@ const fileNames = /\/web\/[\w-]+\.(?:js|css)/g;
 const timeoutMilliseconds = 5000;
 
 addEventListener("install", (event) => {
-    // With static routes, a browser doesn't have to wait for this worker to start.
+    // With the Static Routing API, requests don't have to wait for this service worker to start.
     const rule = (pathname, source) => ({ condition: { urlPattern: { pathname } }, source });
     event.addRoutes?.([
         rule("/api/*", "network"),
@@ -64,7 +64,7 @@ async function cachePage(response) {
     const isKnown = await (await cache.match(pageURL))?.text() === cachedText;
     if (!response.ok || isKnown) return;
     const names = new Set(text.match(fileNames));
-    // The loop also visits the names that are added while it runs.
+    // The loop also visits the file names that are added to `names` while it runs.
     for (const name of names) {
         const file = await fetch(name);
         if (!file.ok) return; // the server has another version; the next visit tries again
@@ -79,7 +79,7 @@ async function cachePage(response) {
     }
 }
 
-// The copy has the same content type and security policy, but is not compressed.
+// Copies a response with the same content type and security policy, but without compression.
 function copyOf(response, text) {
     const headers = new Headers(response.headers);
     for (const name of ["Content-Encoding", "Content-Length", "Vary"]) headers.delete(name);

@@ -152,9 +152,9 @@ struct BackupCommands {
         BackupArchive(FolderBackupStore(try OSFileSystem(root: folder)))
     }
 
-    /// Locks the folder, for commands that write to it or need a backup to stay complete. Waits for
-    /// the lock, because hourly backups overlap with those of every minute. Returns nil if the
-    /// folder is read-only.
+    /// Locks the backup folder, for commands that write to it or need a backup to stay complete.
+    /// Waits for the lock, because scheduled hourly and per-minute backups overlap. Returns nil if
+    /// the folder is read-only.
     private func lock() async throws -> FolderLock? {
         for second in 0..<600 {
             do throws(FileError) { return try FolderLock(folder: folder) } catch {
@@ -212,7 +212,7 @@ struct BackupCommands {
         Terminal.exit(.failed)
     }
 
-    /// A line about chunks that a backup couldn't include, although no present file lacks them.
+    /// A message about chunks that a backup couldn't include, but that no current file needs.
     private static func note(absentCount: Int, in manifest: BackupManifest) -> String {
         guard absentCount > 0 else { return "" }
         return

@@ -14,8 +14,8 @@ struct ClusterBackup {
     /// Whether new data is read back and verified before the backup is published.
     private let isVerified: Bool
 
-    /// A run starts again if a node stopped or a log was truncated. It reuses the data that is
-    /// already stored.
+    /// The maximum number of backup attempts. A backup restarts if a node stopped or a Raft log was
+    /// truncated, and reuses the data that is already stored.
     private static let attemptCountMax = 3
     /// The limit on concurrent requests. Each returns at most 8 MiB.
     private static let askCountMax = 8
@@ -40,7 +40,8 @@ struct ClusterBackup {
             do {
                 return try await makeOnce(isLogOnly: isLogOnly, attempt: attempt)
             } catch  where attempt < Self.attemptCountMax && Self.isRetryable(error) {
-                // A node that is busy, or has just started, is ready a moment later.
+                // Wait before retrying: a node that is busy, or has just started, is ready a moment
+                // later.
                 if error is NoReplicaError { try await Task.sleep(for: .seconds(1)) }
             }
             attempt += 1
@@ -90,8 +91,8 @@ struct ClusterBackup {
                     return CreatedBackup(
                         name: name, manifest: manifest, byteCountNew: byteCountNew, chunks: chunks)
                 }
-                // First in, first out, so that a state that a node holds open doesn't wait for
-                // long.
+                // Send requests in FIFO order, so that a node doesn't have to keep a group's
+                // snapshot open for long.
                 asks += effects.asks
                 while askCount < Self.askCountMax, !asks.isEmpty {
                     let ask = asks.removeFirst()

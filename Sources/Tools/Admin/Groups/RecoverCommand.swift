@@ -100,8 +100,9 @@ struct RecoverCommand {
             reports(of: group).compactMap { RecoveryReport($0.1, of: $0.node) }
         }
 
-        /// The state of a group if these nodes are lost. All other members have to report about the
-        /// group: a member that answers without a report may still have the longest log.
+        /// The health of a Raft group if the nodes in `givenUp` are lost. All other members have to
+        /// report about the group: a member that answers without a report may still have the
+        /// longest log.
         func health(of group: UInt64, without givenUp: NodeSet) -> Health {
             let reports = reports(of: group)
             if let leader = reports.first(where: { $0.1.isLeading }) {
@@ -135,7 +136,8 @@ struct RecoverCommand {
         case hopeless(String)
     }
 
-    /// Asks all nodes concurrently, each as soon as an answer names it.
+    /// Surveys all nodes concurrently. Each node is queried as soon as another node's answer names
+    /// it.
     private func look() async throws -> ClusterSurvey {
         let (snapshot, reasons) = await withTaskGroup(of: Answer.self) { asking in
             var snapshot = ClusterSurvey()
@@ -187,7 +189,7 @@ struct RecoverCommand {
 
     func run() async throws {
         Terminal.say("Querying all nodes; a node that is down takes a few seconds to time out.\n")
-        // Ask twice: the first request wakes idle groups.
+        // Survey the nodes twice: the first survey wakes idle Raft groups.
         _ = try await look()
         try await Task.sleep(for: Self.noticeDuration)
         let snapshot = try await look()
@@ -219,8 +221,8 @@ struct RecoverCommand {
         for node in lost.intersection(after.lost) where snapshot.nodes[node.rawValue] != nil {
             try await drain(node.rawValue)
         }
-        // A move's copy of a slot may be newer than the remains of its source shard. An earlier
-        // attempt may have recovered that shard.
+        // Cancel slot moves that have begun, because the target's copy may be newer than the
+        // recovered source shard. An earlier run of this command may have recovered that shard.
         let copied = try await cluster.moves().filter { $0.row.state != .planned }
         let count = try await cluster.giveUp(copied)
         if count > 0 { Terminal.say("Cancelled \(count) slot moves; start them again.\n") }
@@ -264,8 +266,8 @@ struct RecoverCommand {
         throw Refused(description: "\(obstacles[0]); repeat the command to resume")
     }
 
-    /// Returns nil if the group has a leader, or else the reason why it has none yet. The operator
-    /// has given up only `lost`, although each survey may miss other nodes.
+    /// Tries to recover one group. Returns nil if it has a leader, or else the reason why it has
+    /// none yet. Only the nodes in `lost` count as lost, even if other nodes don't answer a survey.
     private func recover(
         _ group: UInt64, without lost: NodeSet, asOf snapshot: ClusterSurvey
     ) async throws -> String? {

@@ -127,8 +127,8 @@ struct ShardCommands {
         let nodes = try await ClusterStatus.take(admin.cluster).nodes.filter {
             $0.node.row.state == .active && $0.node.row.roles.metadata
         }
-        // A shard would never start on a node that is down. If no node answers, they are merely
-        // unreachable from here.
+        // Consider only nodes that answer, since a shard would never start on a node that is down.
+        // If none answers, assume that they are merely unreachable from here.
         let answering = nodes.filter { $0.report != nil }
         for node in answering.isEmpty ? nodes : answering { loads[node.number] = 0 }
         for member in try await admin.cluster.shards().flatMap(\.row.members) {

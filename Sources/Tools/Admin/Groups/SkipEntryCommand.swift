@@ -85,7 +85,8 @@ struct SkipEntryCommand {
         node.status?.groups.first { $0.group == groupNumber }
     }
 
-    /// Asks the leader, if it is still halted. Returns the reason for a failure.
+    /// Asks the group's leader to skip the log entry, if the leader is still halted at it. Returns
+    /// the reason for a failure.
     private func propose(at nodes: [ClusterStatus.Node]) async -> String? {
         for node in nodes {
             guard let replica = replica(on: node), replica.role == .leader,

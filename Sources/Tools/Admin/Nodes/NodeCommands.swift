@@ -215,7 +215,7 @@ struct NodeCommands {
                 members.removeAll { $0.weight == 0 }
             }
             let steps = ["give node \(node.node) \(changes)", moves].compactMap(\.self)
-            // Leave out the zone, which may not exist yet.
+            // The dry run's update omits the node's new zone, which may not exist yet.
             _ = try await admin.change(.updateNode(update), steps.joined(separator: "\n"))
             return
         }
@@ -363,7 +363,7 @@ struct NodeCommands {
             object([("node", number(node.node)), ("state", .string("active"))]))
     }
 
-    /// Fails if the node was changed since it was read.
+    /// Sets the node's state. Fails if the node's record was changed since it was read.
     private func set(_ node: ClusterNodeInfo, _ state: NodeState) async throws {
         try await cluster.control(
             .setNodeState(
@@ -411,7 +411,8 @@ struct NodeCommands {
         }
     }
 
-    /// A node stays *draining* until the new owners have its chunks, which may take days.
+    /// Waits until the node is drained. It stays *draining* until other nodes have its chunks,
+    /// which may take days.
     private func waitUntilDrained(_ node: UInt64) async throws {
         var copiedCount: UInt64?
         while try await !isDrainedWithinMinute(node) {
@@ -433,7 +434,8 @@ struct NodeCommands {
         for _ in 0..<300 {
             let state = try await cluster.node("\(node)").row.state
             if state == .drained || state == .removed {
-                // The group of `cairn kv` is in no table, so ask the nodes for its members.
+                // The Raft group behind `cairn kv` isn't listed in the control group, so ask the
+                // nodes for its members.
                 let look = try await ClusterStatus.take(cluster)
                 if look.groups.allSatisfy({ !$0.voters.contains(node) }) { return true }
                 try await Task.sleep(for: .milliseconds(200))

@@ -10,7 +10,7 @@ internal import World
 struct ClusterStatus: Sendable {
     struct Node: Sendable {
         let node: ClusterNodeInfo
-        /// Nil if the node is unreachable.
+        /// The node's report about itself. Nil if the node is unreachable.
         let report: NodeReport?
         let reason: String
 
@@ -25,7 +25,7 @@ struct ClusterStatus: Sendable {
             return isWell ? "ready" : "degraded"
         }
 
-        /// Warnings are displayed, but don't make a node unhealthy.
+        /// Whether the node is healthy. Warnings don't make it unhealthy.
         var isWell: Bool {
             status?.isReady == true
                 && problems.allSatisfy { $0.severity == .info || $0.severity == .warning }
@@ -55,7 +55,8 @@ struct ClusterStatus: Sendable {
         var isStarting = false
         /// The reachable voters.
         var answering: [UInt64] = []
-        /// The members that are halted, by the entry that crashes them.
+        /// Maps the index of a log entry that crashes the state machine to the members that are
+        /// halted at it.
         var halted: [UInt64: [UInt64]] = [:]
 
         var isHalted: Bool { !halted.isEmpty }
@@ -75,7 +76,7 @@ struct ClusterStatus: Sendable {
 
     let nodes: [Node]
     let groups: [Group]
-    /// The connection that answered, and a sentence about its limits.
+    /// The connection that provided this status. `caveat` warns if it read only local data.
     let source: ClusterConnection
     let caveat: String?
 
@@ -84,7 +85,8 @@ struct ClusterStatus: Sendable {
         while true {
             let look = try await takeOnce(cluster, withMetrics: withMetrics)
             triesLeft -= 1
-            // A group is briefly without a leader, even during a leadership transfer.
+            // Retry while an election is running: even a leadership transfer leaves a group briefly
+            // without a leader.
             guard look.groups.contains(where: \.isElecting), triesLeft > 0 else {
                 return look
             }
@@ -217,7 +219,7 @@ struct ClusterStatus: Sendable {
             && groups.allSatisfy { $0.leader != nil && $0.lag < 10_000 && !$0.isHalted }
     }
 
-    /// What to do next, most important first.
+    /// Advice for the operator, most important first.
     var advice: [String] {
         var advice = groups.flatMap(\.haltAdvice)
         for group in groups where group.leader == nil {
@@ -332,7 +334,7 @@ struct ClusterStatus: Sendable {
         let trouble =
             isAwaitingReplicaCheck
             ? "Unknown: the nodes are still checking replicas" : "Degraded: \(degradedReason)"
-        // Raft groups matter to an operator only while something is wrong.
+        // Show the Raft groups only while something is wrong.
         let groupLines =
             isWell ? [] : ["", "Raft groups, with the nodes that replicate them:", groupTable]
         let lines =

@@ -48,7 +48,8 @@ struct StatusCommands {
                 show(look, rates: before.map { rates(from: $0.look, to: look, in: now - $0.at) })
                 before = (look, now)
             } catch {
-                // Keep going: the operator wants to see when the cluster comes back.
+                // Keep polling after an error: the operator wants to see when the cluster comes
+                // back.
                 redraw("\(explained(error))\n")
             }
             number += 1

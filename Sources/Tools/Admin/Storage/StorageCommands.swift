@@ -129,8 +129,8 @@ struct StorageCommands {
         }
     }
 
-    /// Whether the only active placement has the nodes' current weights. Former owners are then no
-    /// longer needed.
+    /// Whether the only active chunk placement has the nodes' current weights. The chunks' former
+    /// owners are then no longer needed.
     private func isPlaced() async throws -> Bool {
         guard
             case .placement(let placement) = try await admin.cluster.control(
@@ -273,7 +273,8 @@ struct StorageCommands {
         while last.verified == before.verified {
             try await Task.sleep(for: .seconds(1))
             last = try await report(attemptCount: 60)
-            // Older releases don't report `started`, but their `verified` goes back to zero.
+            // Detect a restart during the scrub. Older releases don't report `started`, but their
+            // `verified` count goes back to zero.
             guard last.started == before.started, last.verified >= before.verified else {
                 throw AdminCommands.Refused(
                     description: "node \(node.node) restarted during the scrub; scrub again")

@@ -45,7 +45,8 @@ struct PlacementCommands {
         var member: PlacementMember
     }
 
-    /// Losses are computed for this many nodes, the heaviest first. Each needs its own table.
+    /// The loss of a node is simulated for this many nodes, those with the highest weight first.
+    /// Each needs its own placement table.
     private static let lossCountMax = 100
 
     let settings: Settings
@@ -163,7 +164,7 @@ struct PlacementCommands {
         settings.say(head + "\n\n" + rows.text, object(summary + moves + [("nodes", array(items))]))
     }
 
-    /// The largest fraction by which a survivor's load grows.
+    /// The largest fraction by which another node's load grows if `node` is lost.
     private func worstBurden(of node: UInt64, _ table: PlacementTable) -> Double {
         let before = zip(table.members, table.loads).filter { $0.0.node != node }.map(\.1)
         return zip(table.burden(ofLosing: node), before).map { Double($0) / Double(max($1, 1)) }

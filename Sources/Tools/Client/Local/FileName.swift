@@ -15,7 +15,7 @@ struct FileName: Hashable, Sendable {
         guard !text.isEmpty, text != ".", text != "..", !hasSeparator else {
             throw TransferError("\"\(text)\" is not a valid file name")
         }
-        // Some file systems ignore case.
+        // Compare with the reserved prefix in lower case, because some file systems ignore case.
         guard !text.lowercased().utf8.starts(with: Self.partialPrefix.utf8) else {
             throw TransferError(
                 "names that begin with \(Self.partialPrefix) are reserved for partial downloads; "

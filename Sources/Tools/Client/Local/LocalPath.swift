@@ -63,7 +63,7 @@ struct LocalPath: Hashable, Sendable {
         while true {
             errno = 0
             guard let entry = unsafe readdir(stream) else { break }
-            // An entry is only as long as its name, so `d_name` must not be copied as a whole.
+            // A `dirent` is only as long as its name, so `d_name` must not be copied as a whole.
             let offset = MemoryLayout<dirent>.offset(of: \.d_name) ?? 0
             let start = unsafe UnsafeRawPointer(entry).advanced(by: offset)
             let count = unsafe strlen(start.assumingMemoryBound(to: CChar.self))
@@ -101,7 +101,7 @@ struct LocalPath: Hashable, Sendable {
 
     // MARK: Writing
 
-    /// Creates a symbolic link. Fails if the path is no longer as `expected`.
+    /// Creates a symbolic link. Fails if the file at the path no longer has the status `expected`.
     func createLink(to target: [UInt8], modified: WallTime, expecting expected: FileStatus?) throws
     {
         guard !target.contains(0) else {
@@ -115,7 +115,7 @@ struct LocalPath: Hashable, Sendable {
             guard unsafe symlinkat(text, folder, first) == 0 else {
                 throw TransferError(cannot: "create the symbolic link")
             }
-            // Not every file system stores times of links.
+            // Ignore errors: not every file system stores timestamps of symbolic links.
             _ = unsafe utimensat(folder, first, modified.fileTimes, AT_SYMLINK_NOFOLLOW)
             guard expected != nil else { return }
             defer { _ = unsafe unlinkat(folder, first, 0) }

@@ -54,7 +54,8 @@ final class PartialFile {
         return file
     }
 
-    /// Keeps the bytes of an earlier run, unless there are more than `byteCountMax`.
+    /// Keeps the bytes that an interrupted download left, unless there are more than
+    /// `byteCountMax`.
     func resume(byteCountMax: Int) throws {
         guard try file.status().byteCount <= byteCountMax else { return try restart() }
         while case let bytes = try file.read(1 << 20, at: byteCount), !bytes.isEmpty {

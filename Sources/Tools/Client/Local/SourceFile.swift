@@ -30,9 +30,9 @@ struct SourceFile: Sendable {
         case link(target: [UInt8])
     }
 
-    /// Waits briefly if the file has just been written. A second write within the granularity of
-    /// the file system's timestamps would leave the status as it is. After the wait, every write
-    /// changes it. So the mtime that is uploaded identifies the content that is read.
+    /// Opens the file, and waits briefly if it has just been written, because a second write within
+    /// the timestamps' granularity wouldn't change its `stat` result. After the wait every write
+    /// does, so the uploaded mtime identifies the content that is read.
     init(_ path: LocalPath, isLink: Bool = false) throws {
         if isLink {
             let target = try path.linkTarget()

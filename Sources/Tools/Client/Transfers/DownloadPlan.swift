@@ -34,9 +34,10 @@ extension Transfers {
     private struct RemoteEntry: Sendable {
         let source: RemotePath
         let item: RemoteItem
-        /// The local name.
+        /// The name that the item gets on the local disk.
         let name: FileName
-        /// The folders from a source down to this entry's parent. Empty for a source itself.
+        /// The remote folders from the download's source argument down to this entry's parent.
+        /// Empty for the source itself.
         let ancestors: [(id: String, name: String)]
     }
 
@@ -220,7 +221,8 @@ extension Transfers {
         return (plan, jobs)
     }
 
-    /// Reports the file if it is unchanged. Throws if it differs and must not be replaced.
+    /// Whether the file has to be downloaded. Reports it if it is unchanged, and throws if the
+    /// local file differs and must not be replaced.
     private func isNeeded(_ file: DownloadPlan.File) async throws -> Bool {
         guard let existing = file.existing else { return true }
         if existing.byteCount == file.remote.byteCount {

@@ -69,8 +69,9 @@ struct RemoteFile: Sendable {
         hasSizeAndTime(of: local) && saved.map { $0 < local.changed } == true
     }
 
-    /// A time in whole seconds is not enough: the file may have been written twice in that second.
-    /// Small files are compared by content, because many of them are written in one clock tick.
+    /// Whether the local file's size and mtime prove it equal to this version. An mtime in whole
+    /// seconds doesn't: the file may have been written twice in that second. Neither does that of a
+    /// small file, because many are written in one clock tick.
     private func hasSizeAndTime(of local: FileStatus) -> Bool {
         local.byteCount == byteCount && local.modified == modified && !modified.isWholeSecond
             && byteCount > Self.alwaysComparedByteCountMax

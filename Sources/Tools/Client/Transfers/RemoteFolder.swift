@@ -114,7 +114,7 @@ actor RemoteFolder {
         await parent.keep()
     }
 
-    /// Removes the folder if this run created it but saved nothing in it. It goes to the trash,
+    /// Removes the folder if this upload created it but saved nothing in it. It goes to the trash,
     /// because another client may save a file in it between the check and the removal.
     func removeIfUnused(_ transfers: Transfers) async throws {
         guard let id = unusedID else { return }

@@ -40,7 +40,7 @@ extension Transfers {
                 return try Self.complete(begun.id, client)
             }
         } catch let error as SourceFile.Changed {
-            // No run can resume this upload, so it would only hold quota.
+            // Cancel the upload: no later `cairn put` can resume it, so it would only hold quota.
             _ = try? await run { try $0.call(API.CancelUpload { $0.upload = begun.id }) }
             throw error
         }
@@ -78,7 +78,8 @@ extension Transfers {
         }
     }
 
-    /// The server checks the chunks of a very large file in several requests.
+    /// Completes an upload. For a very large file this takes several requests, while the server
+    /// checks its chunks.
     private static func complete(_ upload: String, _ client: APIClient) throws -> API.Item? {
         var request = API.CompleteUpload { $0.upload = upload }
         while true {

@@ -49,7 +49,8 @@ extension Transfers {
                 self.report(.failed(folder.text, error))
             }
         }
-        // Children come first, because a parent's permissions may deny access to them.
+        // Set the permissions of subfolders first, because a parent's permissions may deny access
+        // to them.
         for folder in plan.missingFolders.reversed() where !failedFolders.contains(folder.path) {
             do {
                 try await pool.run { _ in
@@ -113,8 +114,8 @@ extension Transfers {
         reportDownloaded(file)
     }
 
-    /// Whether a link's target lies within the `depth` folders around the link. A `..` after a name
-    /// may lead anywhere, because that name may be a link too.
+    /// Whether a symbolic link's target stays within the `depth` folders that enclose the link. A
+    /// `..` after a name may lead anywhere, because that name may be a symbolic link too.
     private static func staysInside(_ target: [UInt8], depth: Int) -> Bool {
         let (slash, dot) = (UInt8(ascii: "/"), UInt8(ascii: "."))
         let names = target.split(separator: slash).filter { $0 != [dot] }
@@ -123,7 +124,8 @@ extension Transfers {
             && !names.dropFirst(upCount).contains([dot, dot])
     }
 
-    /// Asks who saved the version. The item's `modified_by` won't do, since a rename changes it.
+    /// Whether the current user saved this version of the file. The item's `modified_by` can't
+    /// tell, since a rename changes it.
     private func isOwnVersion(_ file: RemoteFile, _ client: APIClient) throws -> Bool {
         guard client.login.link == nil else { return false }
         let version = try client.versions(ofFile: file.id).first { $0.id == "\(file.version)" }

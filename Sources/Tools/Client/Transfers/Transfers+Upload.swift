@@ -28,7 +28,7 @@ extension Transfers {
     }
 
     package func execute(_ plan: UploadPlan) async {
-        // Pipes come first, because other programs wait for them.
+        // Upload pipes first, because the programs that write to them are waiting.
         await inParallel(plan.files.filter { $0.status == nil }) { await self.upload($0) }
         var groups: [[File]] = []
         var batch: [File] = []
@@ -142,7 +142,7 @@ extension Transfers {
     private func saveInChunks(_ file: File, from source: SourceFile) async throws -> UploadResult {
         var hasher = SHA256()
         var chunks: [ChunkedFile.Chunk] = []
-        // Both hashes come from one read, so the checksum always matches the chunks.
+        // The file's checksum and its chunks' hashes come from one read, so they always match.
         for range in source.ranges(of: Self.chunkByteCount) {
             let bytes = try await run { _ in try source.read(range) }
             async let hash = SHA256.digest(array: bytes)
@@ -244,7 +244,7 @@ extension Transfers {
         for (file, content) in zip(files, contents) where content == nil { await upload(file) }
     }
 
-    /// Returns exactly `count` answers.
+    /// Uploads a batch of `count` files, and returns exactly one result for each.
     private func send(batch body: [UInt8], count: Int) async -> [Result<API.Item?, any Error>] {
         guard count > 0 else { return [] }
         do {
@@ -285,7 +285,7 @@ extension Transfers {
             await file.folder.keep()
             reportUploaded(file, save.status, isPreview: false)
         } catch let refusal as APIClient.Refused where refusal.status == 412 {
-            // The concurrent save may have had the same content.
+            // After a conflict, check whether the other client saved the same content.
             let current = try? await run { try $0.item(at: file.destination) }
             let isSame = current?.metadata.checksum == save.checksum
             let path = file.source.text

@@ -67,8 +67,8 @@ package final class Transfers: Sendable {
         }
     }
 
-    /// Runs jobs in parallel, and the jobs that they return. A job's output comes before the
-    /// outputs of the jobs that it returned.
+    /// Runs jobs in parallel. A job may return further jobs, which run too; their outputs come
+    /// after its own.
     func walk<Job: Sendable, Output: Sendable>(
         _ jobs: [Job], _ visit: @escaping @Sendable (Job) async -> (Output, [Job])
     ) async -> [Output] {

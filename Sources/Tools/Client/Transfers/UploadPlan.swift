@@ -5,7 +5,7 @@ internal import World
 package struct UploadPlan: Sendable {
     struct File: Sendable {
         let source: LocalPath
-        /// The status when the plan was made. Nil for a pipe.
+        /// The local file's `stat` result when the plan was made. Nil for a pipe.
         var status: FileStatus?
         let folder: RemoteFolder
         let name: FileName
@@ -71,8 +71,8 @@ extension Transfers {
         return plan
     }
 
-    /// Reports a local file that is older than the different file in the cluster. It is probably
-    /// stale, and would hide a later save.
+    /// Whether the file may be uploaded. Reports a local file that differs from the remote one and
+    /// is older: it is probably stale, and would hide a later save.
     private func mayUpload(_ file: UploadPlan.File) -> Bool {
         guard !options.overwrites, let status = file.status, let existing = file.existing,
             existing.modified > status.modified
@@ -162,7 +162,7 @@ extension Transfers {
         return (plan, pairs)
     }
 
-    /// Lists a local folder. It is empty if it has nothing but excluded entries.
+    /// Lists a local folder. It counts as empty if it has nothing but excluded entries.
     private func entries(in folder: LocalPath) throws -> (entries: [Entry], isEmpty: Bool) {
         var entries: [Entry] = []
         var hasFailures = false

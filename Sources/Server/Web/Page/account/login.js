@@ -106,7 +106,8 @@ customElements.define(
                             : errorMessage(error),
                         [],
                         isEnded ? "Continue" : "Try again",
-                        // The user may be logged in already.
+                        // If the login link is no longer valid, go to the drive: the user may be
+                        // logged in already.
                         isEnded ? () => location.assign("/drive") : openLoginLink,
                     );
                 }
@@ -157,7 +158,7 @@ customElements.define(
     },
 );
 
-// Password managers read the hidden username.
+// The fields for a new password, with a hidden username field for password managers.
 function newPasswordFields(name) {
     return [
         h("input", { type: "hidden", name: "name", autocomplete: "username", value: name }),

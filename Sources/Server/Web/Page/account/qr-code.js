@@ -1,7 +1,7 @@
 // Encodes short texts as QR codes (ISO/IEC 18004): byte mode, versions 1 to 6, error correction
 // level L.
 
-// Each version has its data bytes per block, error correction bytes per block, and block count.
+// For each QR version: data bytes per block, error correction bytes per block, and block count.
 const versions = [[19, 7, 1], [34, 10, 1], [55, 15, 1], [80, 20, 1], [108, 26, 1], [68, 18, 2]];
 
 const masks = [
@@ -15,7 +15,7 @@ const masks = [
     (x, y) => ((x + y) % 2 + (x * y) % 3) % 2,
 ];
 
-// Returns rows of 0 and 1. Throws if the text is longer than 134 bytes.
+// Returns the QR code as rows of 0 and 1. Throws if the text is longer than 134 bytes.
 export function encodeQRCode(text) {
     const bytes = new TextEncoder().encode(text);
     const version = versions.findIndex(([count, , blocks]) => count * blocks >= bytes.length + 2);
@@ -27,7 +27,7 @@ export function encodeQRCode(text) {
         putContent(rows, isFixed, content, mask);
         return rows;
     });
-    // Scanners read the mask with the fewest runs of one colour best.
+    // Choose the mask with the fewest runs of one colour, which scanners read best.
     return codes.toSorted((a, b) => pairCount(a) - pairCount(b))[0];
 }
 

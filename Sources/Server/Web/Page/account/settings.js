@@ -85,7 +85,8 @@ customElements.define(
 
         #passwordSection() {
             const { api, showToast } = this.host;
-            // Only an older session of an account with a second factor needs a code.
+            // The field for a one-time code is hidden at first. Only an older session of an account
+            // with two-factor authentication needs it.
             const codeSlot = h("div", { hidden: true });
             const part = form(
                 [

@@ -24,13 +24,15 @@ export function canWriteHere() {
     return state.place?.kind === "folder" && canEdit();
 }
 
-// A guest has the link's permission, and a user has their role in the folder.
+// Returns whether editing is allowed: by the public link's permission for a guest, or by the role
+// in the folder for a user.
 function canEdit() {
     return ["write", "owner"].includes(state.guest?.permission ?? state.permission);
 }
 
 const isInTrash = () => state.place?.kind === "trash";
-// Only their owners can delete the items that the user has trashed in shared folders.
+// Counts the user's own items in the trash. Items trashed in shared folders can be deleted only by
+// their owners.
 const ownTrashCount = () =>
     state.listing.count - state.listing.items.filter((item) => item?.isInOwnersTrash).length;
 const hasItems = (items) => items.length > 0 && !isInTrash();

@@ -30,7 +30,8 @@ async function sendEach(items, send) {
     return { done, failed };
 }
 
-// The server returns no item if the user has no access to it in its new place.
+// Returns the resulting items. The server omits an item if the user has no access to it in its new
+// location.
 function visibleItems(done) {
     return done.map(({ response }) => response).filter((item) => item?.file_id);
 }
@@ -94,7 +95,7 @@ export async function moveItems(items, folder, folderName) {
     );
 }
 
-// The items get new IDs there, so the move is neither shown in advance nor undone.
+// Items get new IDs in another drive, so this move is not shown optimistically and can't be undone.
 async function moveToAnotherDrive(items, folder, folderName) {
     const { done, failed } = await sendEach(
         items,
@@ -163,7 +164,7 @@ async function sendToTrash(items) {
     return done.map(({ item }) => item);
 }
 
-// Keyboard users continue with the next item.
+// Selects the next item, so that keyboard users can continue from there.
 function selectNext() {
     const { selection } = state;
     if (selection?.count === 0 && selection.cursor >= 0 && document.querySelector(".by-keyboard")) {

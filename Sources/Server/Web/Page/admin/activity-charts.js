@@ -11,7 +11,8 @@ const chartPeriods = {
 const plotWidth = 300;
 const plotHeight = 100;
 
-// Each line is a label and a field of the samples. The first line is the chart's main one.
+// Each line of a chart has a label and the sample field that it plots. The first line is the main
+// one.
 const chartKinds = [
     {
         title: "Requests per minute",

@@ -27,7 +27,7 @@ function checkbox(label, name, checked) {
     return h("label.check", {}, h("input", { type: "checkbox", name, checked }), label);
 }
 
-// The link can be shown only once, because the server stores only its hash.
+// Shows a user's login link. It can be shown only once, because the server stores only its hash.
 function showLoginLink(name, { login_link: link, expires_at: end }) {
     const copied = h("p.hint", { role: "status" });
     openDialog(`Login link for ${name}`, [

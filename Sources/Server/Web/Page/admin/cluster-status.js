@@ -12,7 +12,7 @@ const leaderColumn = 3;
 // `status` is the response of `GET admin/status`.
 export function renderClusterStatus(status) {
     const { level, title, text } = overallHealth(status);
-    // A single node leads everything, so it needs no column for that.
+    // A single node leads all Raft groups, so its table needs no column for leaderships.
     const hasLeaders = status.nodes.length > 1;
     const columns = (cells) => hasLeaders ? cells : cells.toSpliced(leaderColumn, 1);
     return [

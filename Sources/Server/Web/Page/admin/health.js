@@ -2,7 +2,7 @@
 // where `level` is "ok", "unknown", "warning" or "error".
 import { countText, durationText, timeText } from "../base/format.js";
 
-// A drained node has no work, so it may be off.
+// Returns the nodes that aren't drained. A drained node has no work, so it may be switched off.
 function nodesInService({ nodes }) {
     return nodes.filter((node) => node.state !== "drained");
 }

@@ -11,7 +11,8 @@ export function watchConnection() {
     watch(["isConnected"], () => state.isConnected && checkVersion());
 }
 
-// This script's URL contains its hash, so a server with another version answers 404.
+// Detects a server upgrade: this script's URL contains its hash, so a server with another version
+// answers 404.
 export async function checkVersion() {
     const url = import.meta.url.replace("/kept/", "/web/");
     const response = await fetch(url, { method: "HEAD", cache: "no-store" }).catch(() => null);

@@ -15,7 +15,7 @@ let changesCursor = null;
 let retrySeconds = 1;
 let userTimer = 0;
 
-// Subscribes to a feed that covers the current folder.
+// Subscribes to a change feed that covers the current folder.
 export async function followPlace() {
     const id = state.place.id ?? "root";
     const isCovered = !isFeedPartial || await isOwn(id).catch(() => true);
@@ -51,7 +51,8 @@ function connect(drive) {
 let isCatchingUp = false;
 let isBehind = false;
 
-// Only one request runs at a time. Events that arrive meanwhile cause one more request.
+// Fetches the latest changes, one request at a time. Events that arrive meanwhile cause one more
+// request.
 async function catchUp() {
     // Storage usage and notifications are refreshed at most once a second.
     userTimer ||= setTimeout(() => {

@@ -36,7 +36,7 @@ async function writeResponses() {
     for (const [path, response] of responses) {
         await cache.put(cacheKey(path), Response.json(response));
     }
-    // The keys are ordered from oldest to newest.
+    // The cache's keys are ordered from oldest to newest.
     const all = await cache.keys();
     for (const request of all.slice(0, -responseCountMax)) await cache.delete(request);
 }
@@ -66,7 +66,7 @@ export function watchAccount() {
         savePreference("account", account);
         deleteCaches((name) => name !== cachePrefix + account);
     });
-    // Other tabs have the account's files in memory.
+    // React to a logout in another tab, because each tab has the account's files in memory.
     if (logoutChannel) logoutChannel.onmessage = () => state.user && location.assign("/drive");
 }
 

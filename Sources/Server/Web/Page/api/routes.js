@@ -5,8 +5,8 @@ import { loadPreference, savePreference, update } from "../base/state.js";
 
 let knownRoutes = new Set(loadPreference("routes", []));
 
-// A route is written like "GET folders/{}/zip", without parameter names. An absent route counts as
-// available.
+// Returns whether the server offers a route, written like "GET folders/{}/zip", without parameter
+// names. Returns true if no route is given.
 export function hasRoute(route) {
     return !route || knownRoutes.has(route);
 }

@@ -1,7 +1,7 @@
 // Creates DOM elements. User input only ever becomes text nodes and attributes, so markup in a file
 // name is never interpreted.
 
-// h("button.quiet", { type: "button", onclick: save }, "Save")
+// Creates an element, as in `h("button.quiet", { type: "button", onclick: save }, "Save")`.
 export function h(selector, ...parts) {
     const [tag, ...classes] = selector.split(".");
     const element = document.createElement(tag);

@@ -2,7 +2,7 @@
 
 const sizeUnits = ["bytes", "kB", "MB", "GB", "TB", "PB"];
 
-// 1,234,567 → "1.2 MB". Three digits are enough for comparing sizes.
+// Formats a size with three digits, which is enough for comparing: 1,234,567 → "1.2 MB".
 export function sizeText(byteCount) {
     let value = byteCount;
     let unit = 0;
@@ -45,7 +45,7 @@ export function fullTimeText(text) {
     return dateText(new Date(text), "full");
 }
 
-// "June 2019"
+// Formats a month, as in "June 2019".
 export function monthText(date) {
     return dateText(date, "month");
 }
@@ -54,7 +54,7 @@ export function isSameDay(text, other) {
     return new Date(text).toDateString() === new Date(other).toDateString();
 }
 
-// "Wed 12 Jun"
+// Formats a day, as in "Wed 12 Jun".
 export function dayText(text) {
     return dateText(new Date(text), "day");
 }
@@ -66,12 +66,12 @@ export function countText(count, noun) {
     return `${numberFormat.format(count)} ${noun}${count === 1 ? "" : "s"}`;
 }
 
-// “Budget.xlsx”, or “3 items”.
+// Names one item or counts several, as in “Budget.xlsx” or “3 items”.
 export function itemsText(items) {
     return items.length === 1 ? `“${items[0].name}”` : countText(items.length, "item");
 }
 
-// "about 3 minutes"
+// Formats a rough duration, as in "about 3 minutes".
 export function durationText(seconds) {
     if (seconds < 50) return "less than a minute";
     if (seconds < 55 * 60) return `about ${countText(Math.round(seconds / 60), "minute")}`;
@@ -93,7 +93,7 @@ export function extensionOf(name) {
     return dot > 0 ? name.slice(dot + 1).toLowerCase() : "";
 }
 
-// The kind is also the name of the item's icon.
+// Returns an item's kind, which is also the name of its icon.
 export function kindOf(item) {
     if (item.type === "folder") return "folder";
     const [main] = (item.mime_type ?? "").split("/");

@@ -14,7 +14,7 @@ export const state = {
     // True if the server has another version of the page, so this version's bundles can't be
     // loaded.
     isOutdated: false,
-    // "list", "tiles" or "timeline"
+    // How files are displayed: "list", "tiles" or "timeline".
     view: "list",
     isShowingDetails: false,
     // The query parameters that authorize a guest's requests.
@@ -24,7 +24,8 @@ export const state = {
     guest: null,
     // The items that were copied or cut: { items, isCut }.
     clipboard: null,
-    // The number of known API routes. It is watched, because commands depend on routes.
+    // The number of API routes that the server offers. Modules watch it, because routes decide
+    // which commands are enabled.
     routeCount: 0,
 };
 

@@ -11,7 +11,7 @@ const liveRegion = h("p.visually-hidden", { role: "status" });
 const undoSteps = [];
 document.addEventListener("close", () => document.body.append(toastArea, liveRegion), true);
 
-// Everything outside an open modal dialog is inert, so the live regions move into it.
+// Everything outside an open modal dialog is inert, so the ARIA live regions move into it.
 function bringToFront() {
     const parent = topDialog() ?? document.body;
     if (toastArea.parentElement !== parent || !liveRegion.isConnected) {

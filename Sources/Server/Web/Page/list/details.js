@@ -24,7 +24,7 @@ const typeNames = {
     archive: "Archive",
     file: "File",
 };
-// Each verb is followed by the affected item.
+// The verb for each type of activity. The affected item's name follows it on the screen.
 const activityNames = {
     create: "created",
     move: "moved",

@@ -51,7 +51,7 @@ export const filesView = h(
 );
 export const breadcrumbs = h("nav.breadcrumbs", { "aria-label": "Breadcrumb" });
 
-// `go` navigates to another place.
+// Sets up the file browser. `go` is the function that navigates to another location.
 export function setUpFiles(go) {
     watch(["routeCount"], () => state.listing && showToolbar());
     defineFileCommands({
@@ -155,7 +155,7 @@ export function showFiles(place, response = null) {
     return response ?? listing.refresh();
 }
 
-// Announces the place once both its name and its listing have loaded.
+// Announces the current location to screen readers once its name and its listing have loaded.
 function announcePlace() {
     const { listing } = state;
     if (!placeName || !listing?.isLoaded) return;
@@ -292,7 +292,8 @@ function showMessage() {
 let toolbarKey = "";
 
 function showToolbar() {
-    // Most cursor moves don't change the toolbar, so it is rebuilt only when this key changes.
+    // Most cursor moves don't change the toolbar, so it is rebuilt only when one of these values
+    // changes.
     const { selection, listing, view, isShowingDetails } = state;
     const key = JSON.stringify([
         selection.count,
@@ -312,7 +313,7 @@ function showToolbar() {
     if (listing.isLoaded) focusList(); // the focused button may have been removed
 }
 
-// Only the first items of a large folder are checked.
+// Returns whether a listing has photos. Only the first items of a large folder are checked.
 function hasPhotos({ items }) {
     return items.slice(0, 200).some((item) => /^(image|video)\//.test(item?.mime_type));
 }

@@ -26,7 +26,8 @@ export function listingOf(place) {
                 response.items = response.items.concat(await sharedTrash());
             }
             if (place.kind === "folder" && response.has_more) {
-                // There is no total if some children may be hidden from the user.
+                // The server omits a folder's item count if some children may be hidden from the
+                // user.
                 response.total ??= (await api("GET", `files/${place.id}`)).child_count;
             }
             const items = response.items ?? response.results;
@@ -114,7 +115,7 @@ export function isRoot(id) {
     return id === "root" || id === rootID;
 }
 
-// Folders shared by other users are in those users' drives.
+// Returns whether a folder is in the user's own drive, rather than shared from another user's.
 export async function isOwn(id) {
     if (id === "root") return true;
     rootID ??= (await api("GET", "files/root")).file_id;

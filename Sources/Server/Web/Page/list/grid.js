@@ -185,7 +185,8 @@ export class Grid {
         });
     }
 
-    // The number of list pixels per scrolled pixel (invariant 2).
+    // How many pixels of the list one scrolled pixel stands for. It exceeds 1 if the list is taller
+    // than browsers allow an element to be.
     get #scale() {
         const view = this.#viewHeight;
         const { height } = this.#layout;

@@ -70,7 +70,8 @@ export class MonthLayout {
     lineAt(top) {
         return lastAtMost(this.#topLevelNames, top, this.lineCount);
     }
-    // A heading has the same first item as the line below it.
+    // Returns the grid line that shows an item. A month heading has the same first item as the line
+    // below it.
     lineOf(index) {
         return lastAtMost(this.#starts, index, this.lineCount);
     }

@@ -107,7 +107,7 @@ export class Listing {
     // previous page's cursor.
     async loadRange(first, last) {
         if (this.#isComplete || !this.isLoaded) return;
-        // A growing list loads a little ahead (invariant 3).
+        // A list of unknown length loads a little beyond the visible rows.
         const end = this.order ? Math.min(last, this.count - 1) : last + 50;
         for (
             let page = Math.floor(first / this.#pageSize);
@@ -123,12 +123,14 @@ export class Listing {
         const [pages, order] = [this.#pages, this.order];
         const cursor = this.#cursors.get(page);
         if (cursor === null || (!cursor && !this.order)) return;
-        // Without a cursor the server has to count rows, which is slower.
+        // Pass the page's cursor if it is known. Without it the server has to count rows, which is
+        // slower.
         const position = cursor ? `&cursor=${encodeURIComponent(cursor)}` : `&page=${page + 1}`;
         try {
             const response = await this.load(this.#query() + position);
             if (this.#isComplete || order !== this.order) return;
-            // A response from before a refresh only fills holes, until the page is reloaded.
+            // A response requested before the last refresh may be stale, so it only fills in
+            // missing items.
             const isCurrent = pages === this.#pages;
             if (isCurrent) this.#cursors.set(page + 1, response.cursor);
             (response.items ?? response.results).forEach((item, offset) => {
@@ -174,7 +176,8 @@ export class Listing {
         const isHere = (item) => ids.has(item?.file_id);
         if (!this.items.some(isHere)) return;
         this.#text = "";
-        // `filter` would close the holes.
+        // Don't use `filter`: it would close the array's holes, which stand for items not loaded
+        // yet.
         const kept = this.items.slice();
         for (let index = kept.length - 1; index >= 0; index -= 1) {
             if (index in kept && isHere(kept[index])) kept.splice(index, 1);

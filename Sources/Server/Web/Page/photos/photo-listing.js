@@ -98,7 +98,7 @@ export class PhotoListing extends Listing {
         this.onchange();
     }
 
-    // All pages load in the background anyway.
+    // Does nothing, because all pages of photos load in the background anyway.
     loadRange() {
         return null;
     }

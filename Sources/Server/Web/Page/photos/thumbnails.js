@@ -8,7 +8,8 @@ const loadingImages = new Set();
 const loadedURLs = new Set();
 let pauseTimer = 0;
 
-// The caller may attach `image` right after this call. A detached image is dropped from the queue.
+// Queues a thumbnail for loading. The caller may add `image` to the DOM right after this call. An
+// image that isn't in the DOM is dropped from the queue.
 export function queueThumbnail(image, url) {
     if (loadedURLs.has(url)) {
         image.src = url;

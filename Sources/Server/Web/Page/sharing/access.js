@@ -20,7 +20,7 @@ export const roleNames = {
 };
 const permissionsByStrength = ["owner", "write", "comment", "read", "upload"];
 
-// "Anna, Bob and 2 others"
+// Joins names, as in "Anna, Bob and 2 others".
 function namesText(names) {
     if (names.length <= 2) return names.join(" and ");
     if (names.length === 3) return `${names[0]}, ${names[1]} and ${names[2]}`;
@@ -36,8 +36,8 @@ export function recipientOfShare({ kind, name, user_id }) {
     return `${kind}:${user_id ?? (kind === "domain" ? name.split(" ").at(-1) : name)}`;
 }
 
-// Returns all links, and the effective share of each user or group. The server lists the nearest
-// share first.
+// Returns an item's public links, and the effective share of each user or group. The server lists
+// the share on the nearest ancestor first.
 export function effectiveShares(items) {
     return items.filter((share) => {
         const sameRecipient = items.filter((other) =>
@@ -48,7 +48,8 @@ export function effectiveShares(items) {
     });
 }
 
-// "Bob can edit, Carla and Dan can view; anyone with the link can view until 3 May."
+// Describes who has access, as in "Bob can edit, Carla and Dan can view; anyone with the link can
+// view until 3 May."
 export function accessText({ items }, currentUserName) {
     const people = effectiveShares(items).filter((share) => share.kind !== "link");
     const links = items.filter((share) => share.kind === "link" && !share.is_disabled);

@@ -40,7 +40,7 @@ export function openAuditLog(title, path, api) {
         isLoading = true;
         try {
             let page;
-            // A page can be empty without being the last.
+            // Keep fetching, because a page of the audit log can be empty without being the last.
             do {
                 const query = cursor ? `?cursor=${encodeURIComponent(cursor)}` : "";
                 page = await api("GET", path + query);

@@ -65,7 +65,7 @@ async function copyText(promise) {
     return true;
 }
 
-// The server stores only a link's hash, so the browser that created the link saves its URL.
+// The server stores only a public link's hash, so the browser that created the link saves its URL.
 const savedLinkCountMax = 500;
 
 function saveLink(share) {
@@ -103,7 +103,8 @@ function linkCopiedText({ has_password, permission }) {
     return `Link copied. ${audience} ${permissionPhrases[permission]}.`;
 }
 
-// Copies an existing link. A new link makes the item public, so the user has to confirm it.
+// Copies an item's public link. If a new link is needed, the user has to confirm, because it makes
+// the item public.
 async function copyLink(item, oncreated = () => {}) {
     const known = knownLink(item);
     const url = known.then((share) =>
@@ -317,7 +318,8 @@ function shareRow(share, item, isOwnDrive, onchanged) {
         share.download_limit && `${share.download_count} of ${share.download_limit} downloads`,
         ...uploadNotes(share),
     ].filter(Boolean).join(", ");
-    // An inherited share isn't changed. It is overridden for this item.
+    // A share inherited from a parent folder isn't changed. These menu entries override it for this
+    // item only.
     const exceptions = [...assignablePermissions, "none"].map((permission) => ({
         title: roleNames[permission],
         isChecked: share.permission === permission,

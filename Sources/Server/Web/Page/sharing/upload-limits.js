@@ -31,7 +31,7 @@ export function showUploadLimits({ form, value: permission }) {
     for (const input of section.querySelectorAll("input")) input.disabled = section.hidden;
 }
 
-// Converts the values of these fields to those of the API.
+// Converts the link dialog's upload limit fields to the API's values.
 export function uploadLimits({ gigabytes, fileCount }) {
     return {
         ...(gigabytes && { upload_limit: Math.round(Number(gigabytes) * 1e9) }),

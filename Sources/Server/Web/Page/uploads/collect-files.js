@@ -18,7 +18,7 @@ async function collectEntry(entry, parent, found) {
     found.folders.push(path);
     const reader = entry.createReader();
     for (;;) {
-        // Each call returns up to 100 entries, and an empty array at the end.
+        // Each `readEntries` call returns up to 100 entries, and an empty array at the end.
         const entries = await new Promise((resolve, reject) => reader.readEntries(resolve, reject));
         if (entries.length === 0) return;
         await Promise.all(entries.map((child) => collectEntry(child, `${path}/`, found)));

@@ -16,7 +16,7 @@ export async function modificationTime(file) {
 
 export async function captureTime(file) {
     if (file.type !== "image/jpeg") return null;
-    // An unreadable file is reported when it is uploaded.
+    // Ignore a read error here: the upload reports it later.
     const head = await file.slice(0, headByteCountMax).arrayBuffer().catch(() => null);
     return head && parseCaptureTime(head);
 }
@@ -53,7 +53,7 @@ function exifBlock(view) {
     return null;
 }
 
-// Offsets are relative to the block, whose first two bytes give the byte order.
+// An Exif block. Offsets are relative to its start, and its first two bytes give the byte order.
 class ExifBlock {
     constructor(view) {
         this.view = view;
@@ -65,7 +65,7 @@ class ExifBlock {
     uint32(at) {
         return this.view.getUint32(at, this.isLittleEndian);
     }
-    // Strings of up to four bytes are stored in the entry itself.
+    // Reads an Exif string. Strings of up to four bytes are stored in the directory entry itself.
     text({ at, count }, length) {
         const start = count > 4 ? this.uint32(at) : at;
         return Array.from(

@@ -114,7 +114,8 @@ export async function sendFile(item, api, onsent, discard) {
     }
 }
 
-// The server checks the chunks of a very large file in several requests.
+// Completes an upload. For a very large file this takes several requests, while the server checks
+// its chunks.
 async function complete(id, api) {
     let answer = {};
     do {

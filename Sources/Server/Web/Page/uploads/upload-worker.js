@@ -240,7 +240,7 @@ class Upload {
         try {
             const onsent = (byteCount) =>
                 this.report({ sentByteCount: this.progress.sentByteCount + byteCount });
-            // If this request fails, the upload expires later.
+            // Cancels an upload on the server. If the request fails, the upload expires later.
             const discard = (id) =>
                 requestWithRetry("DELETE", `uploads/${id}`, { access: this.#job.access }, 2)
                     .catch(() => {});

@@ -18,8 +18,8 @@ function viewURL(item) {
     return `${url}${url.includes("?") ? "&" : "?"}view=${item.file_id}`;
 }
 
-// The arrows step through the other files of the listing. `onclose` is called when the viewer
-// closes.
+// Opens a file in the viewer, whose arrows step through the other files of the listing. `onclose`
+// is called when the viewer closes.
 export async function view(item, onclose = () => {}) {
     try {
         await import("./viewer.js");

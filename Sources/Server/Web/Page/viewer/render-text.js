@@ -38,7 +38,7 @@ async function render(text, language, signal) {
             convertInWorker(text, language, signal),
             import("../vendor/purify.js"),
         ]);
-        // Where it isn't supported, DOMPurify returns its input unchanged.
+        // In unsupported browsers, DOMPurify returns its input unsanitized.
         if (html === null || !globalThis.DOMPurify.isSupported) return null;
         return globalThis.DOMPurify.sanitize(html, sanitizerOptions);
     } catch {

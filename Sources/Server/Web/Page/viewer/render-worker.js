@@ -31,7 +31,7 @@ async function markdownToHTML(text) {
     const tokens = marked.lexer(text, options);
     const codeBlocks = [];
     marked.walkTokens(tokens, (token) => {
-        // The page has its own h1.
+        // Demote Markdown headings, because the page has its own h1.
         if (token.type === "heading") token.depth = Math.min(6, token.depth + 1);
         if (token.type === "code" && token.lang) codeBlocks.push(token);
     });

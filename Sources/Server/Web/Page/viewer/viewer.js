@@ -196,7 +196,7 @@ customElements.define(
         #fill(...parts) {
             this.stage.className = `viewer-stage is-${kindOf(this.item)}`;
             this.stage.replaceChildren(...parts);
-            // The focused element may have been removed.
+            // Restore the focus if the focused element was removed.
             if (!this.contains(document.activeElement)) this.stage.focus();
         }
 
