@@ -7,7 +7,7 @@ internal import CZstd
 ///
 /// `@unchecked Sendable` because the context has one owner and every use of it is `mutating`.
 @safe package struct Compressor: ~Copyable, @unchecked Sendable {
-    /// Levels above 19 need larger windows than `Decompressor` accepts.
+    /// The supported zstd levels. Levels above 19 need larger windows than `Decompressor` accepts.
     package static let levels = 1...19
 
     private let context: OpaquePointer
@@ -83,7 +83,7 @@ internal import CZstd
 
     deinit { unsafe ZSTD_freeDCtx(context) }
 
-    /// Writes the content and returns its size. The size of `output` is the limit.
+    /// Decompresses a frame into `output`, whose size is the limit, and returns the content's size.
     package mutating func decompress(
         _ frame: RawSpan, into output: inout MutableRawSpan
     ) throws(CompressionError) -> Int {
@@ -110,7 +110,8 @@ internal import CZstd
         guard let claimed = try Decompressor.check(frame, byteCountMax: byteCountMax) else {
             return try grow(frame, byteCountMax: byteCountMax)
         }
-        // The allocation is at most `byteCountMax`, and untouched pages cost nothing.
+        // The output buffer has at most `byteCountMax` bytes, and its untouched pages cost no
+        // memory.
         var failure: CompressionError?
         let content = unsafe [UInt8](unsafeUninitializedCapacity: Int(claimed)) { buffer, count in
             var output = unsafe MutableRawSpan(_unsafeBytes: UnsafeMutableRawBufferPointer(buffer))

@@ -2,7 +2,7 @@ package struct JSONLimits: Sendable {
     package var byteCountMax: Int
     /// The limit on the nesting of arrays and objects. It also bounds the parser's recursion.
     package var depthMax: Int
-    /// The limit on all values together, which bounds the memory of the parsed form.
+    /// The limit on the number of values in a document, which bounds the memory of the parsed form.
     package var valueCountMax: Int
 
     package init(byteCountMax: Int, depthMax: Int, valueCountMax: Int = .max) {

@@ -8,9 +8,9 @@ package final class ChangedRows {
     /// The state is one struct, so that a change needs one exclusivity check instead of five.
     private struct Rows {
         var keys = SortedKeys()
-        /// Values by key number; nil for a removed row.
+        /// The new value of each changed key, by the key's index; nil for a removed row.
         var values: [[UInt8]?] = []
-        /// For each key number, whether the key is absent from the underlying store.
+        /// For each changed key, by its index: whether the key is absent from the underlying store.
         var areNew: [Bool] = []
         var byteCount = 0
 
@@ -62,7 +62,7 @@ package final class ChangedRows {
 
     // MARK: Writing out
 
-    /// Adds the changes in the order in which their keys were first changed.
+    /// Applies the changes to `state`, in the order in which their keys were first changed.
     package func add(to state: inout some StateMachineRows) throws(StoreError) {
         let rows = rows
         for number in rows.values.indices {
@@ -76,7 +76,7 @@ package final class ChangedRows {
         }
     }
 
-    /// Adds the changes in key order.
+    /// Adds the changes to `batch`, in key order.
     package func add(to batch: inout WriteBatch) {
         rows.keys.sort()
         let rows = rows
@@ -122,7 +122,7 @@ package final class ChangedRows {
     ) throws(StoreError) {
         guard !range.isEmpty else { return }
         rows.keys.sort()
-        // Use a local copy, because `body` may start another scan.
+        // Scan a local copy of the changed rows, because `body` may start another scan.
         let rows = rows
         try rows.keys.scan(range, descending: descending, of: rows.values, over: base, body)
     }

@@ -37,7 +37,7 @@ package final class InMemoryDisk: Sendable {
     }
 
     private struct State: Sendable {
-        /// The first version is durable, and the last is visible to readers.
+        /// The disk's successive states. The first is durable, and the last is visible to readers.
         var versions = [Version(writtenAt: 0, map: SortedMap())]
         /// The completed flushes. A power cut before a flush's end time still undoes it.
         var flushes: [Flush] = []
@@ -91,7 +91,8 @@ package final class InMemoryDisk: Sendable {
             case .unreadable: damaged.isDamaged = true
             case .silent: damaged.bytes[damaged.bytes.count / 2] ^= 1
             }
-            // All kept states share the stored bytes of a row, so damage affects every state.
+            // All states that a power cut could restore share the stored bytes of a row, so damage
+            // affects every state.
             state.versions = state.versions.map { version in
                 guard version.map[key] == whole else { return version }
                 var map = version.map

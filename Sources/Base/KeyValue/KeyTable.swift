@@ -17,7 +17,7 @@ package struct KeyTable: Sendable {
 
     package var count: Int { ends.count }
 
-    /// The memory in use: the keys, their ends, and two to four slots for each.
+    /// The memory in use: the keys, their end offsets, and two to four hash slots for each key.
     package var byteCount: Int { bytes.count + 32 * ends.count }
 
     package func number(of key: RawSpan) -> Int? {
@@ -25,7 +25,7 @@ package struct KeyTable: Sendable {
         return find(key, Self.hash(key)).number
     }
 
-    /// Returns the key's number. A new key gets the next one.
+    /// Returns the key's index in insertion order. Adds the key if it is new.
     package mutating func add(_ key: RawSpan) -> Int {
         if 2 * ends.count >= slots.count { grow() }
         let hash = Self.hash(key)
@@ -147,8 +147,8 @@ package struct KeyTable: Sendable {
         }
     }
 
-    /// The seed is random, so an attacker can't choose colliding keys. No result depends on the
-    /// order of the slots.
+    /// The hash's seed is random, so an attacker can't choose colliding keys. No result depends on
+    /// the order of the slots.
     private static func hash(_ key: RawSpan) -> UInt64 {
         var hasher = Hasher()
         unsafe key.withUnsafeBytes { unsafe hasher.combine(bytes: $0) }

@@ -5,7 +5,7 @@ internal import Synchronization
 package final class MemoryStore: Store {
     private let device: InMemoryDisk
 
-    /// The store begins with the device's contents.
+    /// Opens a store with the current contents of the simulated disk.
     package init(on device: InMemoryDisk) {
         self.device = device
     }

@@ -45,7 +45,7 @@ package struct PendingWrites: StoreReader {
         removeAll()
     }
 
-    /// Applies the changes to another state.
+    /// Applies the pending changes to `state` instead of the underlying store.
     package func add(to state: inout some StateMachineRows) throws(StoreError) {
         try changes.add(to: &state)
     }

@@ -11,8 +11,8 @@ internal import Glibc
 /// 3. When three quarters of the memory are used, reading a row from the older half moves it to the
 ///    front.
 @safe package struct RowCache: ~Copyable {
-    /// The limit for all blocks together. Nothing is cached if it is below two blocks. A lowered
-    /// limit takes effect gradually, as rows are added.
+    /// The cache's memory limit for rows. Nothing is cached if it is below two memory blocks. A
+    /// lowered limit takes effect gradually, as rows are added.
     package var byteCountMax: Int
 
     /// The hash tables, sharded by the upper bits of the hash. Each table grows separately, in a
@@ -25,7 +25,7 @@ internal import Glibc
     private var numbers = 0..<0
     /// The write offset in the last block.
     private var end: Int
-    /// The offset in the first block up to which rows are evicted (invariant 2).
+    /// The offset in the oldest memory block up to which rows have been evicted.
     private var evictedOffset = RowCache.firstOffset
 
     fileprivate static let tableBitCount = 10
@@ -165,8 +165,8 @@ internal import Glibc
         }
     }
 
-    /// Moves an old row to the front (invariant 3). Rows that are about to be evicted are left
-    /// alone.
+    /// Makes an old row the newest, to delay its eviction (invariant 3). Rows that are about to be
+    /// evicted are left alone.
     private mutating func refresh(_ place: UInt32, _ hash: UInt32) {
         guard 4 * numbers.count > 3 * blockCountMax else { return }
         let number = Int(place >> offsetBitCount)
@@ -316,7 +316,8 @@ private struct LocationTable {
         for slot in before where slot != 0 { set(slot) }
     }
 
-    /// Removes a location. Does nothing if it is absent, as it is after the row was rewritten.
+    /// Removes a row's location from the hash table. Does nothing if the location is absent, as it
+    /// is after the row was rewritten.
     mutating func remove(_ place: UInt32, _ hash: UInt32) {
         guard !slots.isEmpty else { return }
         let mask = slots.count - 1
@@ -326,7 +327,8 @@ private struct LocationTable {
             hole = (hole + 1) & mask
         }
         count -= 1
-        // Shift the following entries back, but not before their home slots.
+        // Close the gap in the hash table: shift the following entries back, but not before the
+        // slots that they hash to.
         var next = (hole + 1) & mask
         while slots[next] != 0 {
             let home = Int(slots[next] >> 32) & mask

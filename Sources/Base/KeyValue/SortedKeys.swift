@@ -1,4 +1,4 @@
-/// The values of changed keys, by key number.
+/// The new values of changed rows, looked up by the key's index in insertion order.
 package protocol ChangedValues {
     /// Calls `body` with the changed value. Returns nil if the row was removed.
     func withValue<Result>(_ number: Int, _ body: (RawSpan) -> Result) -> Result?
@@ -14,7 +14,8 @@ extension [[UInt8]?]: ChangedValues {
 /// range scans.
 package struct SortedKeys: Sendable {
     private var keys = KeyTable()
-    /// Key numbers in key order. Keys that were added since the last `sort` are missing.
+    /// The keys' insertion indexes, sorted by key. Keys that were added since the last `sort` are
+    /// missing.
     private var sorted: [Int] = []
 
     package init() {}
@@ -38,7 +39,7 @@ package struct SortedKeys: Sendable {
         sorted.removeAll(keepingCapacity: true)
     }
 
-    /// All key numbers in key order. Call `sort` first.
+    /// The insertion indexes of all keys, sorted by key. Call `sort` first.
     package var order: [Int] {
         precondition(sorted.count == keys.count, "the keys must be sorted first")
         return sorted
@@ -69,7 +70,7 @@ package struct SortedKeys: Sendable {
 
     // MARK: Reading
 
-    /// Scans `base` with the changes on top. The keys must be sorted.
+    /// Scans the store `base` as if the changes were applied to it. Call `sort` first.
     package func scan(
         _ range: KeyRange, descending: Bool, of values: some ChangedValues,
         over base: any StoreReader, _ body: (_ key: RawSpan, _ value: RawSpan) -> Bool

@@ -81,7 +81,8 @@ extension Arena {
     func unpack(_ layout: Layout, from bytes: RawSpan) -> Native? {
         var allocator = unsafe ProtobufCAllocator(
             alloc: { arena, byteCount in
-                // The caller of `unpack` retains the arena for the duration of the call.
+                // Unretained is safe: the caller of `unpack` retains the arena for the duration of
+                // the call.
                 unsafe Unmanaged<Arena>.fromOpaque(arena.unsafelyUnwrapped)
                     ._withUnsafeGuaranteedRef { unsafe $0.take(byteCount) }
             },

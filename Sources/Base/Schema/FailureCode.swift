@@ -39,9 +39,10 @@ package enum FailureCode: String, CaseIterable, Sendable {
     case unknown
     /// The caller's deadline passed before any node responded.
     case timedOut = "timed_out"
-    /// The session has expired, so the command can no longer be applied.
+    /// The client's session with the Raft group has expired, so the command can no longer be
+    /// applied.
     case sessionExpired = "session_expired"
-    /// The group still has the session, but no longer its response to this command.
+    /// The Raft group still has the client's session, but no longer its response to this command.
     case answerForgotten = "answer_forgotten"
 
     // MARK: Not retryable
@@ -51,9 +52,9 @@ package enum FailureCode: String, CaseIterable, Sendable {
     /// No attempt reached any node.
     case unreachable
     case tooLarge = "too_large"
-    /// The group has reached its session limit, and all sessions are in use.
+    /// The Raft group has reached its limit of client sessions, and all of them are in use.
     case tooManySessions = "too_many_sessions"
-    /// This version can't decode the request.
+    /// This software version can't decode the request.
     case malformed
     /// The request was rejected; the failure's message gives the reason.
     case refused
@@ -69,9 +70,10 @@ package enum FailureCode: String, CaseIterable, Sendable {
     case addressTaken = "address_taken"
     case notTransferred = "not_transferred"
     case notRecovered = "not_recovered"
-    /// An entry of the group's log crashes the nodes, and the group waits for an operator.
+    /// An entry of the Raft group's log crashes the nodes that apply it, so the group is halted
+    /// until an operator intervenes.
     case halted
-    /// The request crashed the nodes, and an operator has turned it into this refusal.
+    /// Applying the request's log entry crashed the nodes, so an operator has made them skip it.
     case skipped
 
     /// How a caller can recover from a failure.

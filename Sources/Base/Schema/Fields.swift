@@ -23,7 +23,7 @@ func readText(
     _ text: UnsafePointer<CChar>?, max: Int, _ field: String
 ) throws(SchemaError) -> String {
     guard let text = unsafe text else { preconditionFailure("a present string has no address") }
-    // Leave out the NUL that protobuf-c appends (invariant 3 of `Arena`).
+    // Leave out the NUL that protobuf-c appends to a string; the allocation's size includes it.
     let bytes = unsafe UnsafeRawBufferPointer(start: text, count: Arena.byteCount(of: text) - 1)
     guard bytes.count <= max else {
         throw .tooLong(field: field, byteCount: bytes.count, max: max)

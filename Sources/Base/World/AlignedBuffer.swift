@@ -23,7 +23,7 @@ internal import Synchronization
         pool = nil
     }
 
-    /// Uses memory from the pool, and returns it when the buffer is released.
+    /// Creates a buffer with pooled memory, which returns to the pool when the buffer is released.
     @unsafe fileprivate init(
         _ base: UnsafeMutableRawPointer, capacity: Int, of pool: BufferPool
     ) {
@@ -166,8 +166,8 @@ internal import Synchronization
         return unsafe AlignedBuffer(base, capacity: capacity, of: self)
     }
 
-    /// Rounds up to the next power of two plus one page, so that a chunk of such a size fits
-    /// together with its header.
+    /// Rounds a buffer's capacity up to the next power of two plus one page, so that a chunk of
+    /// such a size fits together with its header.
     package static func size(for capacity: Int) -> Int {
         var size = AlignedBuffer.alignment
         while size + AlignedBuffer.alignment < capacity { size *= 2 }

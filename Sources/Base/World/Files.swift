@@ -55,7 +55,7 @@ package protocol File: AnyObject, Sendable {
     func syncData() throws(FileError)
     func byteCount() throws(FileError) -> Int
     func truncate(byteCount: Int) throws(FileError)
-    /// Frees the space of these bytes, if the file system supports that. They read as zero
+    /// Frees the disk space of a byte range, if the file system supports that. They read as zero
     /// afterwards. The range must cover whole pages.
     func punchHole(_ range: Range<Int>) throws(FileError)
 }
@@ -63,7 +63,7 @@ package protocol File: AnyObject, Sendable {
 extension File {
     package func punchHole(_ range: Range<Int>) throws(FileError) { try writeZeros(range) }
 
-    /// Emulates a hole on file systems that don't support holes.
+    /// Overwrites the range with zeros, for file systems that can't punch holes.
     package func writeZeros(_ range: Range<Int>) throws(FileError) {
         let zeros = AlignedBuffer(capacity: 16 * AlignedBuffer.alignment)
         var offset = range.lowerBound

@@ -9,7 +9,8 @@ extension WallTime {
             + "\(two(time % 60))Z"
     }
 
-    /// With the fraction of the second in 3, 6 or 9 digits, unless it is zero.
+    /// The time in RFC 3339 format, with the fraction of the second in 3, 6 or 9 digits unless it
+    /// is zero.
     package var preciseText: String {
         let fraction = max(0, nanosecondsSince1970) % 1_000_000_000
         guard fraction > 0 else { return text }
@@ -18,7 +19,7 @@ extension WallTime {
         return "\(text.dropLast()).\(digits)Z"
     }
 
-    /// Howard Hinnant's `civil_from_days`, for days from 1970 on.
+    /// Converts days since 1970 to year, month and day (Howard Hinnant's `civil_from_days`).
     private static func date(ofDay day: Int64) -> (Int64, Int64, Int64) {
         let days = day + 719_468
         let (era, dayOfEra) = days.quotientAndRemainder(dividingBy: 146_097)

@@ -15,7 +15,8 @@ package final class ChunkBuffer: @unchecked Sendable {
     private let buffer: AlignedBuffer
     /// The size of the chunk, without header and padding.
     package private(set) var byteCount = 0
-    /// Accounts for the buffer's memory, and is released together with the buffer.
+    /// A token that counts the buffer against a memory budget, and is released together with the
+    /// buffer.
     package var lease: (any AnyObject & Sendable)?
 
     /// Creates an empty chunk without a hash. Call `computeHash` after the last byte.
@@ -34,8 +35,8 @@ package final class ChunkBuffer: @unchecked Sendable {
         buffer.appendZeros(byteCount: RecordHeader.byteCount)
     }
 
-    /// Parses a record that was read from disk. Fails if the record is damaged, or is not the
-    /// expected one.
+    /// Parses a chunk's record that was read from disk. Fails if the record is damaged, or is not
+    /// the expected one.
     init?(reading buffer: AlignedBuffer, at place: ChunkLocation) {
         let header = buffer.withBytes { bytes -> RecordHeader? in
             let header = RecordHeader(bytes, volume: place.volume, block: place.block)

@@ -33,13 +33,14 @@ struct ChunkIndex: Sendable {
         private(set) var before: [Digest: ChunkLocation] = [:]
         fileprivate var order: [Digest] = []
         fileprivate var purged: [Digest] = []
-        /// Locations whose records are no longer needed.
+        /// The disk locations of records that are no longer needed, and are to be freed by punching
+        /// holes.
         var holes: [ChunkLocation] = []
 
         /// The chunks that are added, removed or moved.
         var ids: [Digest] { order }
 
-        /// Returns nil if the chunk is unchanged or removed.
+        /// The chunk's new location. Nil if these changes remove the chunk or don't affect it.
         func place(of id: Digest) -> ChunkLocation? { places[id] ?? nil }
 
         mutating func put(_ id: Digest, at place: ChunkLocation, before: ChunkLocation? = nil) {
@@ -188,7 +189,8 @@ struct ChunkIndex: Sendable {
         }
     }
 
-    /// The missing or truncated volumes, each with its length when its chunks were dropped.
+    /// The missing or truncated volume files, each with the length that it had when its lost chunks
+    /// were dropped from the index.
     func incompleteVolumes() throws(ChunkError) -> [UInt32: Int] {
         try read(Self.incompleteVolumes) { value in
             stride(from: 0, through: value.byteCount - 12, by: 12).reduce(into: [:]) {

@@ -18,13 +18,15 @@ package final class ChunkInventory: Sendable {
         var entries: [Entry] = []
         var condemnations: [Digest: DeletionMark] = [:]
 
-        /// Estimates the chunk's index by interpolation, since hashes are uniformly distributed.
+        /// Estimates the chunk's position in the sorted entries by interpolation, since hashes are
+        /// uniformly distributed.
         func guess(_ id: Digest) -> Int {
             let fraction = (Int(id.bytes[1]) & 15) << 16 | Int(id.bytes[2]) << 8 | Int(id.bytes[3])
             return (fraction * entries.count) >> 20
         }
 
-        /// Finds the chunk's index, or its insertion point. The search starts at the estimate.
+        /// Finds the chunk's position in the sorted entries, or its insertion point. The search
+        /// starts at an interpolated estimate.
         func search(_ id: Digest) -> (place: Int, isFound: Bool) {
             var (low, high) = (0, entries.count)
             var (middle, step) = (guess(id), 1)
@@ -51,7 +53,7 @@ package final class ChunkInventory: Sendable {
     private let buckets = Mutex(
         [Bucket](repeating: Bucket(), count: PartitionDigests.partitionCount))
 
-    /// The lengths of chunks; nil for those that aren't stored, or are condemned.
+    /// The lengths of chunks; nil for those that aren't stored, or are marked for deletion.
     package func byteCounts(of ids: [Digest], at time: UInt64) -> [Int?] {
         buckets.withLock { buckets in
             // Each lookup misses the processor's cache twice. In these two short loops, the misses of
@@ -73,7 +75,7 @@ package final class ChunkInventory: Sendable {
             bucket.condemnations[id] = condemnation
             let (place, isFound) = bucket.search(id)
             guard !isFound else { return bucket.entries[place].byteCount = byteCount }
-            // Doubling would leave up to half of the memory unused.
+            // Grow the array in small steps: doubling would leave up to half of its memory unused.
             bucket.entries.reserveCapacity((bucket.entries.count + 16) & ~15)
             bucket.entries.insert(Entry(id: id, byteCount: byteCount), at: place)
         }

@@ -71,8 +71,8 @@ package final class ChunkReader: @unchecked Sendable {
         return found.map { PendingRead(id: id, place: $0, buffer: makeBuffer($0.range.count)) }
     }
 
-    /// Reads one slice. Returns false if at most one slice was left, or the read failed; `finish`
-    /// handles both cases.
+    /// Reads the next slice of a chunk. Returns false if at most one slice was left, or the read
+    /// failed; `finish` handles both cases.
     package func readSlice(of reading: PendingRead) -> Bool {
         let left = reading.byteCountLeft
         guard left > sliceByteCount else { return false }
@@ -83,7 +83,7 @@ package final class ChunkReader: @unchecked Sendable {
     package func finish(_ reading: PendingRead) throws(ChunkError) -> ChunkBuffer? {
         let (id, place, buffer) = (reading.id, reading.place, reading.buffer)
         do throws(FileError) {
-            // A partial block is the end of a volume that was cut short.
+            // A read that ends within a block has reached the end of a truncated volume file.
             if buffer.byteCount % RecordHeader.blockByteCount == 0 {
                 try fill(reading, byteCount: reading.byteCountLeft)
             }

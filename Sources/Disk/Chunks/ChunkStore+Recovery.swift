@@ -3,13 +3,14 @@ internal import KeyValue
 internal import World
 
 extension ChunkStore {
-    /// Brings the index up to date with the volumes. Writing continues in a new volume.
+    /// Brings the chunk index up to date with the volume files. Later writes go to a new volume.
     func recover() throws(ChunkError) {
         let byteCounts = try volumeByteCounts()
         var missing = try index.incompleteVolumes()
         var start = try index.position() ?? ChunkIndex.Position(volume: 0, blockCount: 0)
-        // Invariant 3: the index may point into lost volumes, so their numbers are never reused.
-        // The newest one is recorded, because the scan below may move the position back.
+        // Invariant 3: the index may point into lost volume files, so their numbers are never
+        // reused. The newest lost volume is recorded, because the scan below may move the index's
+        // recovery position back before it.
         if start.volume > 0, byteCounts[start.volume] == nil {
             missing[start.volume] = 0
             try index.drop([], incompleteVolumes: missing)
@@ -20,7 +21,8 @@ extension ChunkStore {
         if let first = returned.min(), first <= start.volume {
             start = ChunkIndex.Position(volume: first, blockCount: 0)
         }
-        // The scan must not adopt the records of failed writes, which are about to be punched.
+        // The recovery scan must not index the records of failed writes, whose space is about to be
+        // freed.
         let unpunched = try index.pendingHoles().filter { (try? punch($0)) == nil }
         for number in byteCounts.keys.sorted() where number >= start.volume {
             try recover(
@@ -40,8 +42,9 @@ extension ChunkStore {
         return byteCounts
     }
 
-    /// Drops the chunks of missing or truncated volumes from the index, and counts the others. The
-    /// next comparison with other owners then finds the chunks that this disk has lost.
+    /// Drops the chunks of missing or truncated volumes from the index, and counts the remaining
+    /// chunks. The next comparison with other nodes' replicas then finds the chunks that this disk
+    /// has lost.
     private func dropUnreadable(_ incomplete: [UInt32: Int]) throws(ChunkError) {
         let byteCounts = try volumeByteCounts()
         var incomplete = incomplete
@@ -75,12 +78,14 @@ extension ChunkStore {
                 end = scan.block
                 switch record {
                 case .chunk(let id, let place):
-                    // A deleted record stays deleted: `purge` is going to punch its location.
+                    // Don't index the record of a deleted chunk again: `purge` is going to free its
+                    // space.
                     guard try index.deletedChunk(id)?.place != place,
                         !holes.contains(where: place.range.overlaps)
                     else { continue }
                     let known = try changes.place(of: id) ?? index.place(of: id)
-                    // A scan that starts early meets a later record again, and keeps that one.
+                    // If the index has a later record of this chunk, the scan will reach that
+                    // record too, and keep it.
                     if let known, known.precedes(place) { changes.holes.append(known) }
                     changes.put(id, at: place)
                 case .unfinished(let place): changes.holes.append(place)
@@ -131,7 +136,8 @@ private final class VolumeScan {
         self.file = file
         self.volume = volume
         self.block = block
-        // Readable data may still be only in the device's volatile cache.
+        // Sync the volume file before trusting it: readable data may still be only in the device's
+        // volatile cache.
         try file.syncData()
         blockCount = try file.byteCount() / RecordHeader.blockByteCount
     }
@@ -162,8 +168,8 @@ private final class VolumeScan {
         }
     }
 
-    /// Returns nil if the content doesn't match the header. A chunk must also match its hash,
-    /// because an apparent record may be part of a user's file.
+    /// Reads a record. Returns nil if its content doesn't match its header. A chunk must also match
+    /// its hash, because an apparent record may be part of a user's file.
     private func read(_ header: RecordHeader) throws(FileError) -> Record? {
         guard header.place.byteCount <= ChunkBuffer.byteCountMax else { return nil }
         guard header.kind != .reservation else { return .unfinished(header.place) }

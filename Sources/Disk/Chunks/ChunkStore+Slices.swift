@@ -17,7 +17,7 @@ extension ChunkStore {
         let record: AlignedBuffer
         /// The offset of the next slice.
         var offset = RecordHeader.blockByteCount
-        /// Whether another write has stored the chunk meanwhile.
+        /// Whether another write has stored the same chunk while this one was writing it in slices.
         var isOvertaken = false
 
         var start: ChunkIndex.Position {
@@ -29,7 +29,7 @@ extension ChunkStore {
         case unfinished
         /// The chunk is durable, as after `write`.
         case stored
-        /// The caller must store the chunk with `write` instead.
+        /// The write in slices was abandoned. The caller must store the chunk with `write` instead.
         case givenUp
     }
 
@@ -57,7 +57,7 @@ extension ChunkStore {
         return true
     }
 
-    /// Writes the next slice. An error aborts the whole write.
+    /// Writes the next slice of the chunk. An error aborts the write of the whole chunk.
     package func writeSlice() throws(ChunkError) -> SlicedWriteOutcome {
         guard var write = sliced.take() else { return .givenUp }
         guard let volume = current, volume.number == write.place.volume, !write.isOvertaken else {

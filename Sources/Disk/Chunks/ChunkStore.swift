@@ -43,7 +43,8 @@ package final class ChunkStore {
         package var reservedByteCount = 256 << 20
         /// The size of each repair or scrub read and write under user load.
         package var sliceByteCount = 256 << 10
-        /// The disk has failed when this many more probes have failed than succeeded.
+        /// The disk counts as failed once failed test writes outnumber successful ones by this
+        /// many.
         package var probeFailureCountMax = 30
 
         package init() {}
@@ -56,13 +57,14 @@ package final class ChunkStore {
     var current: Volume?
     var sliced: SlicedWrite?
     var volumeNext: UInt32 = 1
-    /// Holes that were punched since the last checkpoint.
+    /// The locations in volume files where holes were punched since the last checkpoint.
     private var punched: Set<ChunkLocation> = []
-    /// Failed probes minus successful ones since a write failed. Nil while the disk is healthy.
+    /// The number of failed test writes minus successful ones, since a chunk write failed. Nil
+    /// while the disk is healthy.
     private var probeFailureCount: Int?
     /// The error that took the disk out of service. Only reopening the store clears it.
     package private(set) var failure: ChunkError?
-    /// The digests of all stored chunks, including condemned ones.
+    /// The per-partition digests of all stored chunks, including those marked for deletion.
     package internal(set) var digests = PartitionDigests()
     package let inventory = ChunkInventory()
     private var condemnationLast: UInt64 = 0
@@ -77,12 +79,13 @@ package final class ChunkStore {
         self.settings = settings
         self.index = ChunkIndex(index)
         try recover()
-        // Checkpoint after recovery, or a machine in a crash loop would scan more at each start.
+        // Checkpoint after recovery, or a machine in a crash loop would scan more of the volume
+        // files at each start.
         try checkpoint()
     }
 
     /// Makes the chunks durable with a single sync. Chunks that are already stored are skipped,
-    /// unless they are condemned or `areReplaced` says that their replicas are damaged.
+    /// unless they are marked for deletion or `areReplaced` says that their replicas are damaged.
     package func write(
         _ chunks: [ChunkBuffer], at time: UInt64, areReplaced: Bool = false
     ) throws(ChunkError) {
@@ -96,8 +99,8 @@ package final class ChunkStore {
             if let known {
                 let isCondemned = known.condemnation?.isActive(at: time) ?? false
                 if !isCondemned, !areReplaced, try isReadable(chunk.id) { continue }
-                // Write a new record instead of clearing the condemnation, which a power cut could
-                // bring back.
+                // Write the chunk again instead of clearing its deletion mark, which a power cut
+                // could bring back.
                 replaced.append(RemovalRecord.Removal(id: chunk.id, place: known.place))
             }
             if let current, !records.isEmpty,
@@ -112,8 +115,9 @@ package final class ChunkStore {
                 volume: volume.number,
                 block: UInt32((volume.byteCount + byteCount) / RecordHeader.blockByteCount),
                 byteCount: UInt32(chunk.byteCount))
-            // Invariant 5: skip locations where the content would parse as a record. Each block of
-            // the chunk can rule out only one location.
+            // Invariant 5: skip disk locations where part of the chunk's content would parse as a
+            // record header. A header names its own location, so each block of the chunk rules out
+            // at most one.
             while chunk.imitatesRecord(at: place) {
                 let gap = AlignedBuffer(capacity: RecordHeader.blockByteCount)
                 gap.appendZeros()
@@ -149,7 +153,8 @@ package final class ChunkStore {
         try freeRecords(removals) { $0.remove($1.id, before: $1.place) }
     }
 
-    /// Writes removal records and punches their holes. `note` updates the index for each removal.
+    /// Writes removal records, and punches holes where the removed chunks were. `note` updates the
+    /// index for each removal.
     private func freeRecords(
         _ removals: [RemovalRecord.Removal],
         _ note: (inout ChunkIndex.Changes, RemovalRecord.Removal) -> Void
@@ -165,8 +170,8 @@ package final class ChunkStore {
             for removal in part { note(&changes, removal) }
             // Invariant 6: the index lists each freed location until its hole is durable.
             changes.holes = part.map(\.place)
-            // The removal is durable after this. By invariant 3, recovery can safely punch the same
-            // holes again.
+            // The removal is durable after this call. Locations are never reused (invariant 3), so
+            // recovery can safely punch the same holes again.
             try finish([RemovalRecord.make(of: part, at: place)], changes)
             for removal in part { try punch(removal.place) }
         }
@@ -174,7 +179,8 @@ package final class ChunkStore {
 
     // MARK: Deleting
 
-    /// Returns the number of each condemnation; 0 for chunks that aren't stored.
+    /// Marks chunks for deletion. Returns each mark's number, which `delete` requires; 0 for chunks
+    /// that aren't stored.
     package func condemn(
         _ ids: [Digest], at time: UInt64, until end: UInt64
     ) throws(ChunkError) -> [UInt64] {
@@ -185,7 +191,8 @@ package final class ChunkStore {
                 numbers.append(0)
                 continue
             }
-            // Using the time keeps the numbers increasing across restarts.
+            // Deriving the numbers of deletion marks from the time keeps them increasing across
+            // restarts.
             condemnationLast = max(condemnationLast + 1, time)
             numbers.append(condemnationLast)
             condemned.append((id, place, DeletionMark(number: condemnationLast, end: end)))
@@ -197,8 +204,8 @@ package final class ChunkStore {
         return numbers
     }
 
-    /// Deletes the chunks that are still condemned under these numbers. Their bytes stay until
-    /// `purge`.
+    /// Deletes the chunks that still have deletion marks with these numbers. Their bytes stay on
+    /// disk until `purge`.
     package func delete(
         _ chunks: [(id: Digest, number: UInt64)], at time: UInt64
     ) throws(ChunkError) {
@@ -209,7 +216,8 @@ package final class ChunkStore {
             else { continue }
             deleted.append((id, entry.place))
         }
-        // Free older deleted records of chunks that were stored again since.
+        // If a chunk was deleted before and then stored again, free the record of the earlier
+        // deletion.
         var former: [RemovalRecord.Removal] = []
         for (id, _) in deleted {
             guard let place = try index.deletedChunk(id)?.place else { continue }
@@ -269,7 +277,8 @@ package final class ChunkStore {
     package func checkpoint() throws(ChunkError) {
         let holes = Dictionary(grouping: try index.pendingHoles(), by: \.volume)
         for (volume, places) in holes.sorted(by: { $0.key < $1.key }) {
-            // Invariant 6: after an error, the next checkpoint punches these holes again.
+            // Invariant 6: if syncing the punched holes fails, they stay in the index, and the next
+            // checkpoint punches them again.
             if (try? syncHoles(at: places, in: volume)) != nil { try index.removeHoles(at: places) }
         }
         punched = []
@@ -301,7 +310,8 @@ package final class ChunkStore {
         }
     }
 
-    /// Starts probing if the disk may be to blame. Returns the error, for the caller to throw.
+    /// Starts test writes if the error may be the disk's fault. Returns the error, for the caller
+    /// to throw.
     private func noting(_ error: ChunkError) -> ChunkError {
         if error.isDiskFault { probeFailureCount = probeFailureCount ?? 0 }
         return error
@@ -379,7 +389,8 @@ package final class ChunkStore {
         } catch { preconditionFailure("\(error)") }
     }
 
-    /// A number is used up as soon as its file exists, so that the next attempt takes another.
+    /// Creates the next volume file. Its number is used up as soon as the file exists, so that a
+    /// retry after a failure takes another.
     private func makeVolume() throws(FileError) -> Volume {
         let (number, name) = (volumeNext, Volume.name(volumeNext))
         let file: any File
@@ -401,7 +412,7 @@ package final class ChunkStore {
         try files.open(Volume.name(volume), OpenMode(.mustExist, isDirect: true))
     }
 
-    /// Frees a location that was never indexed (invariant 6).
+    /// Frees the disk space of a record that was never indexed (invariant 6).
     func discard(_ place: ChunkLocation) throws(ChunkError) {
         try index.addHole(at: place)
         try punch(place)

@@ -3,7 +3,7 @@ package import Crypto
 /// A deletion mark on a chunk. Until the mark expires, the chunk is reported as missing but can
 /// still be read.
 package struct DeletionMark: Equatable, Sendable {
-    /// A unique number that the deletion must present.
+    /// The mark's unique number. A request to delete the chunk must state it.
     package var number: UInt64
     /// The expiry, in nanoseconds since 1970. An expired mark has no effect.
     package var end: UInt64

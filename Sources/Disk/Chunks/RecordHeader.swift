@@ -17,9 +17,10 @@ internal import World
 struct RecordHeader: Equatable {
     enum Kind: UInt32 {
         case chunk = 1
-        /// A list of the locations of removed chunks.
+        /// A record that lists the locations of removed chunks.
         case removal = 2
-        /// A location whose chunk is being written in slices. The chunk's header replaces this one.
+        /// A placeholder record for a chunk that is being written in slices. The chunk's header
+        /// overwrites it at the end.
         case reservation = 3
     }
 
@@ -41,7 +42,8 @@ struct RecordHeader: Equatable {
         self.checksum = checksum
     }
 
-    /// Parses a header. Fails unless it is intact and contains this location.
+    /// Parses a record header. Fails unless it is intact and names the volume and block where it
+    /// was read.
     init?(_ bytes: RawSpan, volume: UInt32, block: UInt32) {
         guard bytes.byteCount >= Self.byteCount, bytes.uint64(at: 0) == Self.magic,
             bytes.uint32(at: 16) == volume, bytes.uint32(at: 20) == block,

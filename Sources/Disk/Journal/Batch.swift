@@ -31,23 +31,26 @@ package struct HardState: Equatable, Sendable {
 /// One batch can be filled while another is written.
 package final class Batch: @unchecked Sendable {
     package static let opaqueByteCountMax = 4096
-    /// The largest size that fits into 24 bits.
+    /// The size limit of an entry's payload: the largest number that fits into 24 bits.
     static let entryByteCountMax = 1 << 24 - 1
-    /// The longest record without opaque bytes: a tag, a kind, five numbers.
+    /// The maximum size of a journal record, excluding opaque bytes: a tag, a kind and five
+    /// numbers.
     private static let recordByteCountMax = 2 + 5 * 10
     private static let bufferByteCount = 64 << 10
 
     let sectorCountMax: Int
-    /// Buffers in use come first. The others are empty, and kept for reuse.
+    /// The batch's buffers. Those in use come first; the others are empty, and kept for reuse.
     private(set) var buffers: [AlignedBuffer] = []
     private var bufferCount = 0
     /// The free bytes in the sector that is being filled.
     private var byteCountFreeInSector = 0
     private var records: [UInt8] = []
     private var recordCount = 0
-    /// Entries that have no record yet, because more entries may extend the run.
+    /// A run of similar log entries that isn't recorded in the batch's directory yet, because more
+    /// entries may extend it.
     private var pending: EntryRun?
-    /// The last recorded run. An entry that continues it needn't repeat the group and term.
+    /// The last run of log entries that was recorded in the batch's directory. An entry that
+    /// continues it needn't repeat the group and term.
     private var described: EntryRun?
     private var isFinished = false
 
@@ -89,7 +92,8 @@ package final class Batch: @unchecked Sendable {
         add(payload)
     }
 
-    /// Restores a lost payload that was fetched from a peer. The rest of the log is unchanged.
+    /// Restores a log entry's lost payload with a copy from a peer. The rest of the log is
+    /// unchanged.
     package func repair(group: UInt64, term: UInt64, index: UInt64, kind: UInt8, payload: RawSpan)
         throws(JournalError)
     {
@@ -147,8 +151,8 @@ package final class Batch: @unchecked Sendable {
         entryCount = 0
     }
 
-    /// Adds a checkpoint that lists all groups. The caller limits its size; `sectorCountMax`
-    /// doesn't apply.
+    /// Adds a checkpoint that lists the state of all groups. The caller limits its size; the
+    /// batch's size limit doesn't apply.
     func addCheckpoint(of groups: [GroupCheckpoint]) {
         for group in groups {
             records.append(Record.Tag.group)
@@ -261,15 +265,16 @@ package final class Batch: @unchecked Sendable {
 
     // MARK: Writing
 
-    /// The records as a reader will find them.
+    /// The batch's directory (its records without the entries' payloads), as a reader will find it
+    /// on disk.
     var directory: BatchDirectory {
         precondition(isFinished)
         return BatchDirectory(
             records: records, recordCount: recordCount, payloadByteCount: payloadByteCount)
     }
 
-    /// Adds both copies of the directory, and returns the batch's sector count. The copies are
-    /// added only once, even if the batch is written again.
+    /// Appends the batch's list of records (its directory) twice, for redundancy, and returns the
+    /// batch's sector count. The copies are added only once, even if the batch is written again.
     func finish() -> Int {
         guard !isFinished else { return shape.sectorCount }
         describePending()

@@ -11,8 +11,8 @@ extension Journal {
             files: files, folder: folder, store: store, settings: settings, clock: clock)
         var findings: [RecoveryFinding] = []
         guard try journal.list(&findings).isEmpty else { throw .exists(folder: folder) }
-        // Sequences restart, so data in an earlier journal's spares could be mistaken for newer
-        // batches.
+        // Sequence numbers restart in a new journal, so old data in an earlier journal's spare
+        // files could be mistaken for newer batches.
         for spare in journal.spares { try journal.remove(spare.name) }
         journal.spares.removeAll()
         try journal.roll(holdsEntries: true)
@@ -56,14 +56,15 @@ extension Journal {
             findings: replay.findings)
     }
 
-    /// Makes the replay's decisions durable, so that no later `open` decides differently.
+    /// Makes the outcome of recovery durable, such as discarding a torn batch, so that no later
+    /// `open` recovers a different state.
     private func settle(_ replay: JournalReplay) throws(JournalError) {
         let newest = segments[segments.count - 1]
         if let last = replay.lastBatch {
             try writeAgain(last.sector, last.sectorCount, newest)
         }
-        // A full segment with a damaged seal has no space for another seal. Nor is there always
-        // space for a checkpoint after other batches.
+        // A full segment whose seal (the empty batch that ends it) is damaged has no space for
+        // another seal. Nor is there always space for a checkpoint after other batches.
         let hasSpace = replay.lastBatch?.isSeal == true || tail < newest.sectorCount
         let isWhole =
             newest.isReusable && hasSpace && !replay.isDamaged
@@ -73,7 +74,8 @@ extension Journal {
             if needsCheckpoint { try writeCheckpoint() }
             if isTailDirty { try putSeal() }
         } else {
-            // The next segment's checkpoint records what survived, and which groups aren't trusted.
+            // The checkpoint at the start of the next segment records what was recovered, and which
+            // groups may have lost data.
             needsCheckpoint = false
             try roll(holdsEntries: false)
         }
@@ -123,7 +125,8 @@ extension Journal {
 
     // MARK: Files
 
-    /// Returns the names of the segments, in order. Also removes unfinished files and opens spares.
+    /// Returns the names of the segment files, in order. Also removes half-created files, and opens
+    /// the preallocated spare files.
     private func list(_ findings: inout [RecoveryFinding]) throws(JournalError) -> [SegmentName] {
         var segments: [(number: UInt32, name: SegmentName)] = []
         var spares: [UInt32] = []
@@ -201,8 +204,8 @@ extension Journal {
         return segment
     }
 
-    /// Returns nil for a header that is unreadable or damaged. A header from another store or file
-    /// is an error.
+    /// Opens a segment file. Returns nil if its header is unreadable or damaged. A header from
+    /// another store or file is an error.
     private func openFile(_ name: String, _ id: UInt32)
         throws(JournalError) -> (any File, SegmentHeader?, byteCount: Int)
     {

@@ -9,14 +9,16 @@ struct SegmentCompactionProgress {
     var index: UInt64 = 0
 }
 
-/// Creating, filling and freeing files. Files are renamed one at a time and in order, each followed
-/// by a sync of the folder. So a crash leaves no gap in the numbers.
+/// Creating, filling and freeing the journal's numbered segment files. Files are renamed one at a
+/// time and in order, each followed by a sync of the folder. So a crash leaves no gap in the
+/// numbers.
 extension Journal {
     func path(_ name: String) -> String { "\(folder)/\(name)" }
 
     var modeOfFiles: OpenMode { OpenMode(.mustExist, isDirect: settings.isDirect) }
 
-    /// Creates a spare file if one may be needed soon, so that a write doesn't have to wait for it.
+    /// Creates a preallocated segment file if one may be needed soon, so that a write doesn't have
+    /// to wait for it.
     package func prepare() throws(JournalError) {
         try checkUsable()
         if spares.count < 2 && segments.count + spares.count < settings.segmentCountMax {
@@ -24,7 +26,8 @@ extension Journal {
         }
     }
 
-    /// Continues in a new segment. One spare is reserved for batches without entries.
+    /// Switches writing to a new segment file. One spare file is reserved for batches without log
+    /// entries.
     func roll(holdsEntries: Bool) throws(JournalError) {
         if isTailDirty { try putSeal() }
         while spares.count < (holdsEntries ? 2 : 1) {
@@ -45,7 +48,8 @@ extension Journal {
         needsCheckpoint = true
     }
 
-    /// Whether the reserved segment is in use. It accepts only batches without entries.
+    /// Whether the journal is writing to its last, reserved segment file, which accepts only
+    /// batches without log entries.
     var isReserveInUse: Bool { spares.isEmpty && segments.count >= settings.segmentCountMax }
 
     var full: JournalError {
@@ -53,7 +57,8 @@ extension Journal {
             segmentCount: segments.count, byteCount: segments.count * settings.segmentByteCount)
     }
 
-    /// Creates a file and writes all of its blocks. Only then is it renamed to a spare.
+    /// Creates a spare segment file. It gets a spare's name only after all of its blocks are
+    /// written.
     func makeSpare() throws(JournalError) {
         let id = fileIDNext
         fileIDNext += 1
@@ -100,8 +105,8 @@ extension Journal {
 
     // MARK: Freeing
 
-    /// Frees segments after a write, whose success does not depend on this. A full disk only delays
-    /// the freeing. A file error is remembered and reported by the next call.
+    /// Frees unneeded segments after a write; a failure here doesn't fail that write. A full disk
+    /// only delays the freeing. A file error is remembered and reported by the next call.
     func reclaimSegments(byteCountWritten: Int) {
         do {
             try recycle()
@@ -140,14 +145,15 @@ extension Journal {
         }
     }
 
-    /// Copies a slow group's live entries out of the oldest segment, a bounded amount per write.
-    /// Runs only when segments are scarce and copying would free some.
+    /// Copies the log entries that lagging groups still need out of the oldest segment, a bounded
+    /// amount per write. Runs only when segments are scarce and copying would free some.
     private func copyForward(byteCountMax: Int) throws(JournalError) {
         guard segments.count >= settings.segmentCountBeforeCopying,
             catalog.live.byteCount <= settings.segmentByteCount * settings.segmentCountMax / 2
         else { return }
         let oldest = segments[0]
-        // Copying only part of the segment would use up the reserve and free nothing.
+        // Copying only some of the oldest segment's entries would use up the reserved segment and
+        // free nothing.
         if isReserveInUse, !hasSpace(for: catalog.live[oldest.number]) { return }
         var progress = copying ?? SegmentCompactionProgress(segment: 0, groups: [])
         if progress.segment != oldest.number {
@@ -162,7 +168,8 @@ extension Journal {
             try put(copies)
             counters.byteCountCopied += copies.payloadByteCount
         }
-        // Save the progress only now, so that entries are collected again after a failed write.
+        // Save the copying progress only after the write, so that a failed write's entries are
+        // copied again.
         copying = progress
     }
 
@@ -196,7 +203,8 @@ extension Journal {
         }
     }
 
-    /// Returns false if the batch is full.
+    /// Copies log entries from the oldest segment into the batch. Returns false if the batch is
+    /// full.
     private func copy(
         _ group: UInt64, _ index: UInt64, _ location: EntryLocation, _ reader: inout SectorReader
     ) throws(JournalError) -> Bool {

@@ -55,18 +55,21 @@ package final class Journal {
     /// The last segment has no checkpoint yet. The checkpoint must be written before any other
     /// batch.
     var needsCheckpoint = false
-    /// Whether the tail may hold parts of a failed batch. They are overwritten with a higher
-    /// sequence before the segment is left.
+    /// Whether the space after the last durable batch may hold parts of a failed batch. They are
+    /// overwritten by a batch with a higher sequence number before writing moves to another
+    /// segment.
     var isTailDirty = false
     private var isSealed = false
     private var sequenceIssued: UInt64 = 0
     private var sequenceDurable: UInt64 = 0
     /// The error that stopped the journal. Set only once.
     private var failure: FileError?
-    /// An upper bound on the checkpoint's size, made exact when it gets near the limit.
+    /// An upper bound on the size of a checkpoint of all groups. It is recomputed exactly when it
+    /// gets near the size limit.
     private var checkpointByteCount = 0
 
-    /// The reusable batch for seals and checkpoints.
+    /// The reusable batch for the journal's own writes: checkpoints, and the empty batches (seals)
+    /// that confirm earlier ones.
     private let control: Batch
     let copies: Batch
     let window = AlignedBuffer(capacity: 1 << 20)
@@ -112,7 +115,7 @@ package final class Journal {
     }
 
     /// Records durably that all earlier batches are complete. Does nothing if nothing was written
-    /// since the last seal.
+    /// since the last call.
     package func seal() throws(JournalError) {
         try checkUsable()
         if needsCheckpoint { try writeCheckpoint() }
@@ -136,8 +139,8 @@ package final class Journal {
     }
 
     private func checkpointByteCountMax(for preview: BatchValidator, entryCount: Int) -> Int {
-        // A batch that creates groups gets the lowest checkpoint size limit, unless it doesn't grow
-        // the checkpoint.
+        // A batch that creates groups must keep the checkpoint of all groups within the strictest
+        // size limit, unless it doesn't grow the checkpoint.
         if preview.createsGroups && preview.checkpointByteCount > 0 {
             return settings.checkpointByteCountMax
         }
@@ -172,7 +175,8 @@ package final class Journal {
         try put(control)
     }
 
-    /// Writes a batch at the tail, and applies it once it is durable. The batch must fit.
+    /// Writes a batch at the end of the current segment, where it must fit. Applies it to the
+    /// in-memory state once it is durable.
     func put(_ batch: Batch) throws(JournalError) {
         let segment = segments[segments.count - 1]
         let sectorCount = batch.finish()
@@ -211,8 +215,9 @@ package final class Journal {
     /// The sequence of the last durable batch. It never decreases, unless the disk is rolled back.
     package var sequenceLast: UInt64 { sequenceDurable }
 
-    /// Call this when a peer knows of a batch that this journal has lost. No group's state is
-    /// trusted from now on, and later batches get higher sequences than the lost one.
+    /// Call this when a peer knows of a batch that this journal has lost. All groups are then
+    /// marked as possibly having lost data, and later batches get higher sequence numbers than the
+    /// lost one.
     package func disown(through sequence: UInt64) throws(JournalError) {
         try checkUsable()
         catalog.distrustAllGroups()
@@ -236,7 +241,8 @@ package final class Journal {
         return .failed(error)
     }
 
-    /// Continues from the end of a replay.
+    /// Takes over the state that replaying the segments has recovered, so that writing can
+    /// continue.
     func resume(_ replay: JournalReplay) {
         catalog = replay.catalog
         tail = replay.tail
@@ -248,7 +254,8 @@ package final class Journal {
         checkpointByteCount = catalog.checkpointByteCountMax
     }
 
-    /// The term of an entry, or of the log's base; nil outside the log.
+    /// The term of a log entry, or of the index just before the log's first entry; nil outside the
+    /// log.
     package func term(group: UInt64, index: UInt64) -> UInt64? {
         catalog.groups[group]?.term(at: index)
     }
@@ -274,12 +281,13 @@ package struct Statistics: Sendable, Equatable {
     package fileprivate(set) var byteCountWritten = 0
     package fileprivate(set) var syncDurationLast: Duration = .zero
     package internal(set) var byteCountCopied = 0
-    /// Entries that were good when the journal was opened, and were damaged when they were read.
+    /// The number of entries that were intact when the journal was opened, but damaged when read
+    /// later.
     package internal(set) var corruptEntryCount = 0
     package fileprivate(set) var segmentCount = 0
     package fileprivate(set) var spareCount = 0
     package fileprivate(set) var segmentCountMax = 0
-    /// The number of live entries, which aren't released yet.
+    /// The number of log entries that the groups haven't released for compaction yet.
     package fileprivate(set) var entryCount = 0
     package fileprivate(set) var byteCountLive = 0
 }

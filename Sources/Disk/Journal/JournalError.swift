@@ -8,14 +8,16 @@ package enum JournalError: Error, Equatable, Sendable, CustomStringConvertible {
     /// A write or sync failed. The contents of the disk are unknown until the process restarts and
     /// reads its files again. Every later call throws the same error.
     case failed(FileError)
-    /// All segments are in use. Releases, removals and hard states are still accepted.
+    /// All segments are in use. Batches that only release entries, remove groups or save terms and
+    /// votes are still accepted.
     case full(segmentCount: Int, byteCount: Int)
     /// The disk has no space for another segment. A copy-on-write file system may have no space for
     /// a batch either. If the process then dies before it writes or seals again, that batch may be
     /// recovered completely.
     case diskFull(FileError)
     case tooManyEntries(max: Int)
-    /// The groups' logs have too many terms in total. Handle it like `full`.
+    /// The groups' logs have too many terms in total to fit into a segment's checkpoint. Handle
+    /// this error like a full journal.
     case checkpointFull(byteCount: Int, max: Int)
     case checkpointTooLarge(byteCount: Int, max: Int)
 

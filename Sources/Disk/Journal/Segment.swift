@@ -4,7 +4,7 @@ internal import World
 /// the first is a checkpoint.
 struct Segment {
     let number: UInt32
-    /// A lower bound on the sequences of batches written since the file was last recycled.
+    /// A lower bound on the sequence numbers of batches written since the file was last recycled.
     let sequenceFirst: UInt64
     let fileID: UInt32
     let file: any File
@@ -13,8 +13,8 @@ struct Segment {
     /// A file whose header is damaged, or that is too short, is not used again.
     var isReusable = true
 
-    /// The number of sectors available to batches. The last block is reserved, so that a seal
-    /// always fits.
+    /// The number of sectors available to batches. The last block is reserved, so that the empty
+    /// batch that seals the segment always fits.
     var sectorCountForBatches: Int { sectorCount - Sector.countInBlock }
 
     var name: String {

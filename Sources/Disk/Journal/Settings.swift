@@ -7,7 +7,7 @@ package struct Settings: Sendable, Equatable {
     package var segmentCountMax = 64
     /// The size limit of one batch.
     package var batchByteCountMax = 4 << 20
-    /// The limit on live entries. Each takes 16 bytes of memory.
+    /// The limit on log entries that aren't released yet. Each takes 16 bytes of memory.
     package var entryCountMax = 32 << 20
     /// Bypass the page cache, so that the next start reads the actual contents of the disk.
     package var isDirect = true
@@ -15,26 +15,29 @@ package struct Settings: Sendable, Equatable {
     package init() {}
 
     var sectorCountInSegment: Int { segmentByteCount / Sector.byteCount }
-    /// The checkpoint size up to which new groups are accepted. Each segment begins with two copies
-    /// of the checkpoint, and half of the segment must remain for batches.
+    /// New groups are accepted while the checkpoint (the summary of all groups) is within this
+    /// size. Each segment begins with two copies of it, and half of the segment must remain for
+    /// batches.
     var checkpointByteCountMax: Int {
         min(segmentByteCount / 8, Sector.countInBatchMax * Sector.byteCount / 4)
     }
-    /// The largest checkpoint that fits. Up to this size, existing groups may write records other
-    /// than entries. If a term, a vote or a release were rejected, the node would have to stop, and
-    /// again after each restart.
+    /// The largest checkpoint (summary of all groups) that fits into a segment. Up to this size,
+    /// existing groups may write records other than entries. If a term, a vote or a release were
+    /// rejected, the node would have to stop, and again after each restart.
     var checkpointByteCountHeld: Int {
         let sectorCount = min(
             sectorCountInSegment / 2 - Sector.first - Sector.countInBlock, Sector.countInBatchMax)
         return sectorCount / Sector.countInBlock * Sector.countInBlock / 2
             * Sector.payloadByteCount - BatchDirectory.fixedByteCount
     }
-    /// The checkpoint size up to which entries are accepted, since each may begin a term. It is
-    /// halfway between the other two limits.
+    /// Log entries are accepted while the checkpoint (the summary of all groups) is within this
+    /// size, since each may add a term to it. The size is halfway between the limit for new groups
+    /// and the hard limit.
     var checkpointByteCountWithEntries: Int {
         (checkpointByteCountMax + checkpointByteCountHeld) / 2
     }
-    /// The segment count at which entries of slow groups are copied forward, to free old segments.
+    /// The segment count from which entries that lagging groups still need are copied to the newest
+    /// segment, so that old segments can be freed.
     var segmentCountBeforeCopying: Int { max(2, segmentCountMax * 3 / 4) }
 
     func check() {

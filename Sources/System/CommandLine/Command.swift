@@ -7,17 +7,18 @@ package struct Command<Action: Sendable>: Sendable {
     }
 
     package let name: String
-    /// One line, shown in the parent's list of commands.
+    /// The command's one-line summary, shown in its parent's list of subcommands.
     package let summary: String
-    /// Shown below the summary in the command's own help.
+    /// The long description, shown below the summary in the command's own help.
     package let discussion: String
     package let examples: [Example]
-    /// The positional arguments, in order. A list takes all words that the other arguments don't
-    /// need.
+    /// The positional arguments, in order. An argument of list type takes all words that the others
+    /// don't need.
     package let arguments: [KeyDeclaration]
     package let sections: [HelpSection]
     package let rules: [KeyConstraint]
-    /// The key in `sections` that names a JSON configuration file for the other keys.
+    /// The option in `sections` whose value is the path of a JSON configuration file for the other
+    /// options.
     package let file: Key<String?>?
     package let body: Body
     /// The heading under which the parent's help lists this command.
@@ -95,7 +96,7 @@ package struct Command<Action: Sendable>: Sendable {
     }
 }
 
-/// Keys that belong together, under a title of their own in the help.
+/// Options that belong together, under a title of their own in the help.
 package struct HelpSection: Sendable {
     package let title: String
     package let keys: [KeyDeclaration]

@@ -174,7 +174,7 @@ private struct CompletionContext {
 }
 
 extension KeyDeclaration {
-    /// The allowed words, parsed from the text that `Kind.choice` produces.
+    /// The option's allowed values, parsed from the description that `Kind.choice` produces.
     fileprivate var choices: [String]? {
         let start = "one of "
         guard allowed.hasPrefix(start) else { return nil }

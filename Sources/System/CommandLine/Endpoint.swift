@@ -16,7 +16,7 @@ extension Endpoint {
         var host = text[..<colon]
         if host.first == "[", host.last == "]" {
             host = host.dropFirst().dropLast()
-            // A zone may follow the address: fe80::1%eth0.
+            // An IPv6 zone ID may follow the address, as in fe80::1%eth0.
             let address = host.prefix { $0 != "%" }
             guard Self.looksLikeIPv6(address), host.utf8.allSatisfy({ 0x21...0x7e ~= $0 })
             else { throw Refusal(form) }

@@ -7,8 +7,8 @@ struct Help<Action: Sendable> {
     init(path: CommandPath<Action>, variablePrefix: String?, width: Int) {
         self.path = path
         self.variablePrefix = variablePrefix
-        // Below 60 columns, descriptions don't fit beside the keys. Above 100, lines are hard to
-        // read.
+        // Below 60 columns, descriptions don't fit beside the option names. Above 100, lines are
+        // hard to read.
         self.width = min(max(width, 60), 100)
     }
 
@@ -69,7 +69,8 @@ struct Help<Action: Sendable> {
 
     typealias Row = (name: String, paragraphs: [String])
 
-    /// The command's sections. The built-in flags are added to the one titled "Options".
+    /// The command's options, by help section. The built-in flags are added to the section titled
+    /// "Options".
     var optionGroups: [(title: String, rows: [Row])] {
         var groups: [(title: String, rows: [Row])] = command.sections.map { section in
             (section.title, section.keys.map { key -> Row in (synopsis(key), [describe(key)]) })
@@ -102,7 +103,8 @@ struct Help<Action: Sendable> {
         [key.help, notes(key)].filter { !$0.isEmpty }.joined(separator: " ")
     }
 
-    /// Returns a key's notes, such as `(1KiB to 1MiB; default: 64KiB; env: CAIRN_NAME)`.
+    /// Returns the help's notes on an option, such as `(1KiB to 1MiB; default: 64KiB; env:
+    /// CAIRN_NAME)`.
     private func notes(_ key: KeyDeclaration) -> String {
         var notes = key.isSwitch || key.allowed.isEmpty ? [] : [key.allowed]
         switch key.fallback {

@@ -20,7 +20,7 @@ package struct Key<Value: Sendable>: AnyKey {
         extract = { KeyDeclaration.value(in: $0) }
     }
 
-    /// A required key.
+    /// Creates an option that must be given.
     package init(
         required name: String, _ kind: Kind<Value>, help: String,
         reach: KeyDeclaration.AllowedSources = .everywhere, isSecret: Bool = false
@@ -30,7 +30,7 @@ package struct Key<Value: Sendable>: AnyKey {
         extract = { KeyDeclaration.value(in: $0) }
     }
 
-    /// An optional key without a default.
+    /// Creates an option that may be left out, and has no default.
     package init<Present>(
         optional name: String, _ kind: Kind<Present>, help: String,
         reach: KeyDeclaration.AllowedSources = .everywhere, isSecret: Bool = false
@@ -49,19 +49,20 @@ extension Key<Bool> {
     }
 }
 
-/// A key, regardless of its value type.
+/// A command-line option, regardless of its value type.
 package protocol AnyKey: Sendable {
     var declaration: KeyDeclaration { get }
 }
 
-/// A key's description, independent of the type of its values.
+/// The description of a command-line option, independent of its value type.
 package struct KeyDeclaration: AnyKey {
     package enum AllowedSources: Sendable {
-        /// The key can be set by a flag, a variable or the file. This suits configuration.
+        /// The option can be set by a flag, an environment variable or the configuration file.
         case everywhere
-        /// The key can be set by a flag or a variable. This suits keys that locate the file.
+        /// The option can be set by a flag or an environment variable. This suits options that
+        /// locate the configuration file.
         case outsideFile
-        /// The key can be set only by a flag. This suits keys that request an action.
+        /// The option can be set only by a flag. This suits options that request an action.
         case flag
     }
 
@@ -71,7 +72,7 @@ package struct KeyDeclaration: AnyKey {
         case required
     }
 
-    /// A value together with its written form.
+    /// An option's parsed value, together with its text form.
     package struct FormattedValue: Sendable {
         let value: any Sendable
         package let json: JSONValue

@@ -1,12 +1,12 @@
-/// A constraint on several keys.
+/// A constraint on the values of several command-line options.
 package struct KeyConstraint: Sendable {
     let names: [String]
     /// The rule as a sentence, such as `set both or neither`.
     let sentence: String
     let holds: @Sendable (Settings) -> Bool
 
-    /// - Parameter holds: the predicate. It can read only `keys`, and runs only if each key is
-    ///   valid.
+    /// - Parameter holds: the predicate. It can read only the options in `keys`, and runs only if
+    /// each of them is valid.
     package init(
         _ keys: [any AnyKey], sentence: String, holds: @escaping @Sendable (Settings) -> Bool
     ) {
@@ -15,7 +15,7 @@ package struct KeyConstraint: Sendable {
         self.holds = holds
     }
 
-    /// Requires all of the keys or none.
+    /// Requires that all of the options are set, or none.
     package static func together(_ keys: any AnyKey...) -> KeyConstraint {
         KeyConstraint(keys, sentence: "set \(keys.count == 2 ? "both" : "all") or none of them") {
             settings in

@@ -14,8 +14,8 @@ extension Kind {
                 var seen: Set<Item> = []
                 let rawItems = try split(raw)
                 for rawItem in rawItems {
-                    // The caller's error message already shows the value, so a single item isn't
-                    // repeated.
+                    // The caller's error message already shows the whole list, so the bad item is
+                    // named only if there are several.
                     let value =
                         try rawItems.count == 1
                         ? item.read(rawItem) : rawItem.read(by: item)

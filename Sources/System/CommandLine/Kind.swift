@@ -1,7 +1,7 @@
 package import JSON
 
-/// How a key's values are parsed, validated and formatted. Values round-trip through `write` and
-/// `read`.
+/// How an option's values are parsed, validated and formatted. Values round-trip through `write`
+/// and `read`.
 package struct Kind<Value: Sendable>: Sendable {
     package enum Shape: Sendable {
         case scalar
@@ -13,7 +13,8 @@ package struct Kind<Value: Sendable>: Sendable {
 
     /// The value's placeholder in help, such as `PATH`.
     package let placeholder: String
-    /// The type's name in messages: `a size`. Empty if `allowed` is enough.
+    /// The value type's name in error messages, such as `a size`. Empty if listing the allowed
+    /// values is enough.
     package let noun: String
     /// The allowed values: `1KiB to 16TiB`. Empty if any value is allowed.
     package let allowed: String
@@ -32,7 +33,8 @@ package enum RawValue: Sendable {
     case json(JSONValue)
 }
 
-/// Why a value is invalid. The reason completes the message "PLACE VALUE: ".
+/// Why an option's value is invalid. In the error message, the reason follows the option's name and
+/// the value.
 package struct Refusal: Error, Equatable, Sendable {
     package let reason: String
 
@@ -42,7 +44,7 @@ package struct Refusal: Error, Equatable, Sendable {
 }
 
 extension Kind {
-    /// Creates a kind whose values are single words.
+    /// Creates a value type for options whose values are single words.
     ///
     /// - Parameter fromJSON: converts a JSON value to its text form. Returns nil for a wrong JSON
     ///   type.

@@ -6,7 +6,7 @@ package struct ManualPage: Sendable {
 }
 
 extension Program {
-    /// A page for each command, from the same descriptions as `--help`.
+    /// A man page for each command, from the same descriptions as `--help`.
     package var manual: [ManualPage] { pages(CommandPath(root)) }
 
     private func pages(_ path: CommandPath<Action>) -> [ManualPage] {

@@ -60,8 +60,8 @@ package struct Program<Action: Sendable>: Sendable {
         Help(path: path, variablePrefix: variablePrefix, width: environment.width).text
     }
 
-    /// The variables of all commands, since a variable may be set for a command other than this
-    /// one.
+    /// The environment variables of all commands, since one may be set for a command other than the
+    /// one being run.
     private func variables(below command: Command<Action>) -> [String] {
         guard let variablePrefix else { return [] }
         return command.keys.filter { $0.reach != .flag }.map { $0.variable(prefix: variablePrefix) }
@@ -164,7 +164,8 @@ struct CommandPath<Action: Sendable>: Sendable {
         return nil
     }
 
-    /// Further problems are only counted, because users fix the first few and try again.
+    /// The maximum number of usage errors to print. Further errors are only counted, because users
+    /// fix the first few and try again.
     private var problemsShownMax: Int { 20 }
 
     /// Lists the problems one per line, followed by the command that shows help.

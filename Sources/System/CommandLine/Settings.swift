@@ -19,7 +19,7 @@ package enum Source: Equatable, Sendable, CustomStringConvertible {
     }
 }
 
-/// The values of all keys of a command, validated individually and against the command's rules.
+/// The values of all options of a command, validated individually and against the command's rules.
 package struct Settings: Sendable {
     struct Entry: Sendable {
         let declaration: KeyDeclaration
@@ -31,7 +31,7 @@ package struct Settings: Sendable {
     package let command: String
     /// Problems that don't stop the command.
     package let warnings: [String]
-    /// The entries, in the order in which the help lists them.
+    /// The options' values, in the order in which the help lists them.
     private let entries: [Entry]
     private let entriesByName: [String: Entry]
 
@@ -64,7 +64,7 @@ package struct Settings: Sendable {
         return entry
     }
 
-    /// The effective configuration in JSON, with each key's value and source.
+    /// The effective configuration in JSON, with each option's value and source.
     package var effective: String {
         let members = entries.filter { $0.declaration.reach == .everywhere }.map { entry in
             JSONMember(
@@ -85,7 +85,7 @@ extension Settings.Entry {
         return declaration.isSecret ? JSONValue(.string(mask)) : stored.json
     }
 
-    /// The entry's text in a message about several keys.
+    /// The option and its value, as shown in an error message about several options.
     var shownText: String {
         guard let stored else { return "\(declaration.name) is not set" }
         let text = declaration.isSecret ? mask : shown(stored.json.plainText)
@@ -93,7 +93,7 @@ extension Settings.Entry {
     }
 }
 
-/// Replaces a secret. Its length is fixed, so it reveals nothing.
+/// The placeholder that is shown instead of a secret. Its length is fixed, so it reveals nothing.
 let mask = "***"
 
 /// Shortens a value for use in a message.

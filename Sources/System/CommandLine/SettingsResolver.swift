@@ -1,7 +1,8 @@
 internal import JSON
 
-/// Finds the value of each key of a command. The precedence is flag, variable, file, default.
-/// Overridden values are validated too, or they would fail on the day the override is removed.
+/// Finds the value of each option of a command. The precedence is flag, environment variable,
+/// configuration file, default. Overridden values are validated too, or they would fail on the day
+/// the override is removed.
 struct SettingsResolver<Action: Sendable> {
     /// Settings files are small, so a larger file is probably the wrong one.
     private let fileByteCountMax = 1 << 20
@@ -11,11 +12,11 @@ struct SettingsResolver<Action: Sendable> {
     private let keys: [KeyDeclaration]
     private let keysByName: [String: KeyDeclaration]
     private let variablePrefix: String?
-    /// The variables of all commands of the program.
+    /// The environment variables that any command of the program accepts.
     private let variablesKnown: Set<String>
 
-    /// The problems, in this order: unknown flags, bad flag values, variables, the file, missing
-    /// keys, and conflicts.
+    /// The usage errors, in this order: unknown flags, bad flag values, errors in environment
+    /// variables, errors in the configuration file, missing options, and conflicts.
     private(set) var problems: [String] = []
     private var warnings: [String] = []
     private var fromFlags: [String: ResolvedValue] = [:]
@@ -38,7 +39,7 @@ struct SettingsResolver<Action: Sendable> {
         keysByName = Dictionary(uniqueKeysWithValues: keys.map { ($0.name, $0) })
     }
 
-    /// The result is complete only if there are no `problems`.
+    /// Resolves the values of all options. The result is complete only if `problems` stays empty.
     mutating func resolve(
         _ words: ArraySlice<String>, _ environment: Environment
     ) -> Settings {
@@ -52,7 +53,8 @@ struct SettingsResolver<Action: Sendable> {
         let settings = Settings(entries, of: path.text, warnings: warnings)
         for rule in command.rules {
             let entries = rule.names.compactMap { settings.entry(of: $0) }
-            // An invalid key was already reported, and rules about it can't be checked.
+            // An invalid option was already reported, and constraints that involve it can't be
+            // checked.
             guard entries.count == rule.names.count,
                 !rule.holds(Settings(entries, of: path.text))
             else { continue }
@@ -95,8 +97,8 @@ struct SettingsResolver<Action: Sendable> {
 
 extension SettingsResolver {
     private struct Flags {
-        /// The given keys, in the order of their first occurrence. A list has one text per
-        /// occurrence.
+        /// The options given as flags, in the order of their first occurrence. A list option has
+        /// one text per occurrence.
         var given: [(key: KeyDeclaration, texts: [String], written: String)] = []
         var arguments: [String] = []
         var hasUnknown = false
@@ -205,7 +207,8 @@ extension SettingsResolver {
         var rest = flags.arguments[...]
         for (index, key) in command.arguments.enumerated() {
             guard let first = rest.first else { break }
-            // A list takes at least one word, and leaves one for each argument after it.
+            // A positional argument of list type takes at least one word, and leaves one for each
+            // argument after it.
             let laterCount = command.arguments.count - index - 1
             let count = key.isList ? max(1, rest.count - laterCount) : 1
             let raw = key.isList ? RawValue.words(Array(rest.prefix(count))) : .text(first)
@@ -255,7 +258,8 @@ extension SettingsResolver {
                 fromVariables[key.name] = read(
                     .text(text), of: key, from: .variable(name), place: "\(name)=")
             } else if !variablesKnown.contains(name) {
-                // A typo must not leave a configured service running with a default value.
+                // A typo in an environment variable's name must not leave a configured service
+                // running with a default value.
                 let message = unknownVariable(name, prefix: variablePrefix)
                 if command.file == nil {
                     warnings.append(message)
@@ -272,12 +276,14 @@ extension SettingsResolver {
             $0.reach == .flag && $0.variable(prefix: prefix) == name
         }
         if let flagOnly { return "\(start): \(flagOnly.flag) is only a flag" }
-        // Compare without the common prefix, which would make all names look similar.
+        // Compare the variables' names without their common prefix, which would make all names look
+        // similar.
         let known = variablesKnown.sorted().map { String($0.dropFirst(prefix.count)) }
         if let nearest = nearest(to: String(name.dropFirst(prefix.count)), among: known) {
             return "\(start); did you mean \(prefix)\(nearest)?"
         }
-        // Kubernetes sets such variables in every pod of a namespace with a service named "cairn".
+        // Kubernetes sets environment variables with such names in every pod of a namespace with a
+        // service named "cairn".
         if name.contains("_SERVICE_") || name.contains("_PORT") {
             return "\(start); if Kubernetes set it, put `enableServiceLinks: false` into the pod"
         }

@@ -36,8 +36,9 @@ package enum Terminal {
         }
     }
 
-    /// Overwrites the values of flags in the process's arguments, which every user of the machine can
-    /// read. They were visible since the start, so environment variables are still safer.
+    /// Overwrites the values of flags in the process's arguments, which every user of the machine
+    /// can read. The values were visible until this call, so environment variables are still safer
+    /// for secrets.
     private static func hideValues(of flags: [String]) {
         let arguments = CommandLine.arguments
         for index in arguments.indices.dropFirst() {
@@ -124,7 +125,7 @@ package enum Terminal {
         let file = unsafe open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0 else { throw Refusal(lastError) }
         defer { close(file) }
-        // One byte more than allowed, to detect files that are too large.
+        // Read one byte more than the limit, to detect files that are too large.
         var bytes = [UInt8](repeating: 0, count: byteCountMax + 1)
         var count = 0
         while count < bytes.count {

@@ -11,7 +11,8 @@ package struct TimeArgument: Sendable {
         case local(WallTime, isWholeDay: Bool)
     }
 
-    /// Relative times stay far from the year 2262, in which `WallTime` overflows.
+    /// The limit on relative times such as `7d`. It keeps them far from the year 2262, in which
+    /// `WallTime` overflows.
     private static let relativeSecondsMax: Int64 = 100 * 365 * 86_400
     private static let units: [Character: Int64] = [
         "s": 1, "m": 60, "h": 3_600, "d": 86_400, "w": 7 * 86_400, "y": 365 * 86_400,

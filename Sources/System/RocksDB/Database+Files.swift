@@ -17,9 +17,9 @@ extension Database {
             }
             return
         }
-        // The C interface flushes one family at a time, which would keep half of a batch. A
-        // checkpoint flushes all families together. Its folder isn't used, and costs a hard link
-        // per file.
+        // The C interface flushes one family at a time, so a crash could keep half of a batch.
+        // Creating a checkpoint flushes all families together. The checkpoint itself isn't used,
+        // and costs a hard link per file.
         let folder = path + "/flushing"
         let scratch = unsafe rocksdb_options_create()
         defer { unsafe rocksdb_options_destroy(scratch) }
@@ -48,10 +48,10 @@ extension Database {
         let ingestOptions = unsafe rocksdb_ingestexternalfileoptions_create()
         defer { unsafe rocksdb_ingestexternalfileoptions_destroy(ingestOptions) }
         unsafe rocksdb_ingestexternalfileoptions_set_move_files(ingestOptions, 1)
-        // Existing snapshots don't see the new keys.
+        // Existing snapshots don't see the ingested keys.
         unsafe rocksdb_ingestexternalfileoptions_set_snapshot_consistency(ingestOptions, 1)
-        // The files may overlap existing keys and override them. Overlapping keys in memory are
-        // flushed first.
+        // The ingested files may overlap existing keys and override them. Overlapping keys in
+        // memory are flushed first.
         unsafe rocksdb_ingestexternalfileoptions_set_allow_global_seqno(ingestOptions, 1)
         unsafe rocksdb_ingestexternalfileoptions_set_allow_blocking_flush(ingestOptions, 1)
         try unsafe checked("ingest \(paths.count) files into \(path)") { message in

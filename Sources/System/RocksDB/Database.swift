@@ -63,9 +63,9 @@ package import KeyValue
         unsafe rocksdb_writeoptions_disable_WAL(writeOptions, options.log == .off ? 1 : 0)
         unsafe rocksdb_writeoptions_set_sync(writeOptions, options.log == .synced ? 1 : 0)
         // Batches are sorted, so with concurrent writers each insertion searches from where the
-        // last one ended. A lone writer would need `memtable_insert_with_hint_prefix_extractor` for
-        // that. Before RocksDB 9.2, that option loses keys to range deletions in the same memory
-        // table.
+        // last one ended. A single writer would need `memtable_insert_with_hint_prefix_extractor`
+        // for that speed-up. Before RocksDB 9.2, that option loses keys to range deletions in the
+        // same memory table.
         unsafe rocksdb_writeoptions_set_memtable_insert_hint_per_batch(writeOptions, 1)
         unsafe readOptions = Database.makeReadOptions()
         precondition(unsafe self.families.count == familyNames.count)
@@ -147,8 +147,8 @@ package import KeyValue
     /// Creates the read options for point lookups.
     static func makeReadOptions() -> OpaquePointer {
         let options: OpaquePointer = unsafe rocksdb_readoptions_create()
-        // This is the default, but it is set explicitly because nothing else keeps damaged bytes
-        // from being served.
+        // Verifying checksums is the default, but it is set explicitly because nothing else keeps
+        // damaged bytes from being served.
         unsafe rocksdb_readoptions_set_verify_checksums(options, 1)
         return unsafe options
     }

@@ -32,7 +32,8 @@ internal import KeyValue
             unsafe rocksdb_options_set_prefix_extractor(
                 handle, rocksdb_slicetransform_create_fixed_prefix(byteCount))
         case .capped(let byteCount):
-            // The C API has no constructor for this extractor, but an options string can create it.
+            // The C API has no constructor for a capped prefix extractor, but an options string can
+            // create it.
             let base = unsafe rocksdb_options_create()
             defer { unsafe rocksdb_options_destroy(base) }
             do throws(StoreError) {
@@ -65,7 +66,8 @@ internal import KeyValue
         unsafe rocksdb_options_set_max_open_files(handle, Int32(options.openFileCountMax))
         // Use `fdatasync` for files; RocksDB syncs folders itself.
         unsafe rocksdb_options_set_use_fsync(handle, 0)
-        // Write back incrementally, so that one large sync at the end doesn't delay the journal.
+        // Sync table files incrementally, so that one large sync at the end doesn't delay the Raft
+        // journal.
         unsafe rocksdb_options_set_bytes_per_sync(handle, 1 << 20)
         unsafe rocksdb_options_set_wal_bytes_per_sync(handle, 1 << 20)
         // Compaction reads whole files in order.
@@ -101,17 +103,18 @@ internal import KeyValue
         // Keep nine tenths of the data in the last level, which limits the space overhead to a
         // tenth.
         unsafe rocksdb_options_set_level_compaction_dynamic_level_bytes(handle, 1)
-        // A lookup searches each file of the newest level. In a store of ten million files, the
-        // default of four takes 12 µs for an existing row and 11 for a missing one; without such
-        // files it takes 9 and 3. The additional compactions write little in comparison.
+        // A lookup searches each level-0 file, so compact them early. In a store of ten million
+        // user files, with the default of four level-0 files, a lookup takes 12 µs for an existing
+        // row and 11 µs for a missing one; with none it takes 9 and 3 µs. The additional
+        // compactions write little in comparison.
         unsafe rocksdb_options_set_level0_file_num_compaction_trigger(handle, 2)
         unsafe rocksdb_options_set_max_bytes_for_level_base(handle, 256 << 20)
         unsafe rocksdb_options_set_target_file_size_base(handle, 64 << 20)
         unsafe rocksdb_options_set_compression(handle, native(family.compression))
         unsafe rocksdb_options_set_bottommost_compression(
             handle, native(family.bottomCompression))
-        // Contents of small files go to blob files once, instead of being rewritten by each
-        // compaction. A compaction frees deleted contents in the oldest twentieth of the blob
+        // The contents of users' small files go to blob files once, instead of being rewritten by
+        // each compaction. A compaction frees deleted contents in the oldest twentieth of the blob
         // files. With a quarter, it mostly copied live contents.
         unsafe rocksdb_options_set_enable_blob_files(handle, 1)
         unsafe rocksdb_options_set_min_blob_size(handle, 2 << 10)

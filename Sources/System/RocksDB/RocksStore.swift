@@ -15,7 +15,7 @@ package final class RocksStore: Store {
         package var bytesPerSecond = 200 << 20
         /// Threads for flushes and compactions.
         package var backgroundJobCount = 2
-        /// Collects statistics for `figures`, which costs a few percent.
+        /// Collects RocksDB's internal statistics for metrics, which costs a few percent of speed.
         package var collectsStatistics = false
 
         package init() {}
@@ -48,7 +48,8 @@ package final class RocksStore: Store {
         throws(StoreError) -> Database
     {
         let names = self.names(in: folder)
-        // Without CURRENT, RocksDB would treat the folder as a new store and delete its files.
+        // Without its CURRENT file, RocksDB would treat the folder as a new store and delete its
+        // files.
         guard names.contains("CURRENT") || !names.contains(where: { $0.hasSuffix(".sst") }) else {
             throw StoreError(
                 .corrupt, "\(folder) holds data, but RocksDB's CURRENT file is missing")
@@ -63,7 +64,7 @@ package final class RocksStore: Store {
         }
     }
 
-    /// Returns no names if the folder can't be read.
+    /// Lists a folder. Returns an empty list if the folder can't be read.
     private static func names(in folder: String) -> [String] {
         guard let stream = unsafe opendir(folder) else { return [] }
         defer { unsafe closedir(stream) }
@@ -129,8 +130,8 @@ package final class RocksStore: Store {
     ) throws(StoreError) {
         try requireFreeSpace()
         let file = database.path + "/loading.sst"
-        // An incomplete file would waste space. A complete file has been moved into the store by
-        // then.
+        // Remove the bulk load's temporary file, which would waste space if it is incomplete. A
+        // complete file has been moved into the store by then.
         defer { _ = unsafe unlink(file) }
         let native = RocksLoader(
             try SortedFileWriter(path: file, family: familyOptions, cache: cache))
@@ -152,7 +153,8 @@ package final class RocksStore: Store {
     }
 
     package func approximateByteCount(of range: KeyRange) throws(StoreError) -> Int {
-        // RocksDB needs an upper bound. Only a longer key can sort above this one.
+        // RocksDB needs an upper bound, so use a long key of 0xff bytes. Only a longer key can sort
+        // above it.
         let upper = range.upper ?? [UInt8](repeating: 0xff, count: 2 * Self.prefixByteCount)
         return try unsafe database.approximateByteCount(
             in: family, from: range.lower.span.bytes, to: upper.span.bytes)

@@ -26,7 +26,8 @@ package struct ValidityPeriod: Hashable, Sendable {
     package let issuer: String
     /// The serial number, in lower-case hexadecimal.
     package let serial: String
-    /// Dates are clamped to the range of 64-bit nanoseconds (1677 to 2262).
+    /// The validity period. Its dates are clamped to the range of 64-bit nanoseconds (1677 to
+    /// 2262).
     package let validity: ValidityPeriod
     package let names: [SubjectName]
     package let isAuthority: Bool
@@ -178,7 +179,7 @@ package struct ValidityPeriod: Hashable, Sendable {
             return unsafe String(decoding: bytes, as: UTF8.self)
         }
         return try unsafe MemoryBIO.write("write a name") { stream in
-            // An empty name writes nothing, which is not an error.
+            // Printing an empty X.509 name writes 0 bytes, which is not an error.
             max(1, unsafe X509_NAME_print_ex(stream, name, 0, Certificate.nameForm))
         } _: {
             String(copying: $0)

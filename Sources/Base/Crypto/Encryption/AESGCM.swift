@@ -10,7 +10,8 @@ internal import COpenSSL
 @safe package struct AESGCM: ~Copyable, @unchecked Sendable {
     package static let keyByteCount = 32
 
-    /// One context per direction, since changing direction would set the key up again.
+    /// One OpenSSL context encrypts and another decrypts, since switching would set the key up
+    /// again.
     private let sealing: OpaquePointer
     private let opening: OpaquePointer
 
@@ -109,8 +110,8 @@ internal import COpenSSL
         return isAuthentic
     }
 
-    /// Does everything except handle the tag. OpenSSL fails here only on misuse, so a failure
-    /// traps.
+    /// Encrypts or decrypts a message, but leaves the authentication tag to the caller. OpenSSL
+    /// fails here only on misuse, so a failure traps.
     private static func run(
         _ context: OpaquePointer, _ input: UnsafeRawBufferPointer,
         _ output: UnsafeMutableRawBufferPointer, _ nonce: Nonce, _ header: RawSpan
@@ -160,7 +161,7 @@ internal import COpenSSL
         return unsafe context
     }
 
-    /// The cipher is fetched only once: see `SHA256.method`.
+    /// The cipher is fetched from OpenSSL only once, because a fetch by name is slow.
     private nonisolated(unsafe) static let method: OpaquePointer = {
         guard let method = unsafe EVP_CIPHER_fetch(nil, "AES-256-GCM", nil) else {
             preconditionFailure("this OpenSSL has no AES-256-GCM: \(OpenSSLErrorQueue.drain())")

@@ -34,7 +34,7 @@ internal import COpenSSL
         precondition(isDone == 1, "HMAC-SHA-256 cannot process its input")
     }
 
-    /// Returns the code of the current message, and starts the next message.
+    /// Returns the authentication code of the current message, and starts the next message.
     package mutating func finish() -> Digest {
         var bytes = [32 of UInt8](repeating: 0)
         var byteCount = 0
@@ -53,13 +53,13 @@ internal import COpenSSL
         return finish()
     }
 
-    /// A parameter keeps pointers to its strings, so they must be static. A `String` passed to C is
-    /// temporary.
+    /// An OpenSSL parameter keeps pointers to its strings, so they must be static. A `String`
+    /// passed to C is temporary.
     private static func chars(_ text: StaticString) -> UnsafePointer<CChar> {
         unsafe UnsafeRawPointer(text.utf8Start).assumingMemoryBound(to: CChar.self)
     }
 
-    /// The algorithm is fetched only once: see `SHA256.method`.
+    /// The algorithm is fetched from OpenSSL only once, because a fetch by name is slow.
     private nonisolated(unsafe) static let method: OpaquePointer = {
         guard let method = unsafe EVP_MAC_fetch(nil, "HMAC", nil) else {
             preconditionFailure("this OpenSSL has no HMAC: \(OpenSSLErrorQueue.drain())")

@@ -60,7 +60,7 @@ internal import Glibc
         return unsafe context
     }
 
-    // These three functions fail only on misuse or exhausted memory, so a failure traps.
+    // The OpenSSL digest calls below fail only on misuse or exhausted memory, so a failure traps.
 
     private static func start(_ context: OpaquePointer) {
         let isDone = unsafe EVP_DigestInit_ex2(context, method, nil)

@@ -1,6 +1,6 @@
 /// The error with which a state machine refuses a command or a query.
 package protocol CommandRefusal: Error, Equatable {
-    /// This version doesn't know the command or the query.
+    /// The refusal of a command or query that this software version doesn't know.
     static var malformed: Self { get }
 }
 
@@ -27,8 +27,8 @@ package enum CommandFailure<Refusal: CommandRefusal>: Error, Equatable {
         }
     }
 
-    /// Returns the message that an auditor reports. Store errors that don't concern the rows are
-    /// rethrown.
+    /// Describes the failure for a consistency check of the rows. Store errors that don't concern
+    /// the rows are rethrown.
     package func finding() throws(StoreError) -> String {
         switch self {
         case .refused(let refusal): return "\(refusal)"

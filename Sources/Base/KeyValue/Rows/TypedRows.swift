@@ -9,7 +9,8 @@ package protocol TypedRows<Refusal>: AnyObject {
     /// The changes that the command has made so far.
     var changes: ChangedRows { get }
     var coder: RowCoder { get }
-    /// Called before each row is read. Throws if the command or query has spent its budget.
+    /// Called before each row is read. Throws if the command or query has spent its budget of row
+    /// reads.
     func countRead() throws(CommandFailure<Refusal>)
 }
 

@@ -50,7 +50,8 @@ struct BatchDirectory {
         self.bytes = Array(bytes[Self.fixedByteCount..<Int(span.uint32(at: 0))])
     }
 
-    /// Creates the directory of a batch that is still in memory, whose predecessor isn't known yet.
+    /// Creates the directory (list of records) of a batch that is still in memory, whose
+    /// predecessor isn't known yet.
     init(records: [UInt8], recordCount: Int, payloadByteCount: Int) {
         self.payloadByteCount = payloadByteCount
         self.recordCount = recordCount
@@ -59,8 +60,8 @@ struct BatchDirectory {
         bytes = records
     }
 
-    /// Encodes the fixed-size header. The predecessor and segment are filled in when the batch is
-    /// written.
+    /// Encodes the directory's fixed-size header. The previous batch's sequence number and the
+    /// segment are filled in when the batch is written.
     static func fixedPart(recordByteCount: Int, recordCount: Int, payloadByteCount: Int) -> [UInt8]
     {
         var bytes: [UInt8] = []
@@ -74,7 +75,8 @@ struct BatchDirectory {
         return bytes
     }
 
-    /// Whether the directory has no records, which marks the batch as a seal.
+    /// Whether the batch has no records. Such a batch is a seal: it proves that all earlier batches
+    /// are complete.
     var isEmpty: Bool { recordCount == 0 }
 
     func forEach<Failure: Error>(
@@ -91,7 +93,7 @@ struct BatchDirectory {
     }
 }
 
-/// The sectors are intact, but their contents don't follow this format.
+/// The error for a batch whose sectors pass their checksums, but whose directory can't be parsed.
 struct CorruptBatchDirectory: Error, Equatable {}
 
 enum Record: Equatable {
@@ -152,7 +154,7 @@ struct GroupCheckpoint: Equatable {
 private struct RecordReader {
     let bytes: [UInt8]
     private var offset = 0
-    /// The run that a `more` record continues.
+    /// The previous run of log entries, whose group and term a `more` record reuses.
     private var last: EntryRun?
 
     init(bytes: [UInt8]) {
@@ -232,7 +234,7 @@ private struct RecordReader {
         throw CorruptBatchDirectory()
     }
 
-    /// Reads a number that is used as a count in memory.
+    /// Reads a number from the directory, and converts it to an `Int` count.
     private mutating func count() throws(CorruptBatchDirectory) -> Int {
         let value = try number()
         guard value <= UInt32.max else { throw CorruptBatchDirectory() }

@@ -20,10 +20,10 @@ struct SectorHeader: Equatable {
     var position: Int
     /// The number of sectors in the batch, which always fills whole blocks.
     var sectorCount: Int
-    /// How many sectors one copy of the batch's directory takes.
+    /// How many sectors one copy of the batch's directory (its list of records) takes.
     var directorySectorCount: Int
 
-    /// Parses a header. Returns nil if it violates the bounds that hold for every batch.
+    /// Parses a sector's header. Returns nil if its fields are out of range for any valid batch.
     init?(_ sector: RawSpan) {
         sequence = UInt64(sector.uint32(at: 4)) | UInt64(sector.uint16(at: 8)) << 32
         position = Int(sector.uint16(at: 10))
@@ -63,7 +63,7 @@ enum Sector: Equatable {
     static let countInBlock = 8
     /// The most sectors that a 16-bit position can address, rounded down to whole blocks.
     static let countInBatchMax = 65_528
-    /// The first block of a segment is its header.
+    /// The index of a segment's first data sector. The block before it is the segment's header.
     static let first = countInBlock
 
     case zero

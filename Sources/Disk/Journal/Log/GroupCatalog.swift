@@ -1,8 +1,9 @@
 /// The in-memory state of all groups. A batch is applied to it once it is durable, and again, by
 /// the same code, when the journal is opened.
 struct GroupCatalog {
-    /// The longest run of lost entries that is tracked. After a longer gap, the log restarts after
-    /// the gap. This happens only if whole batches were lost, and then the groups are not trusted.
+    /// The maximum number of consecutive lost entries that a group's log tracks. After a longer
+    /// gap, the log restarts after the gap. This happens only if whole batches were lost, and then
+    /// the groups are already marked as having lost data.
     private static let gapMax: UInt64 = 1 << 20
 
     private(set) var groups: [UInt64: GroupLog] = [:]
@@ -82,7 +83,7 @@ struct GroupCatalog {
     private mutating func append(_ run: EntryRun, at offset: Int, _ placement: BatchPlacement) {
         update(run.group) { log, live in
             if run.index <= log.lastIndex { log.truncate(from: run.index, &live) }
-            // A gap occurs only after a whole batch was lost.
+            // A gap in a group's log occurs only after a whole batch was lost.
             if run.index > log.lastIndex + 1 {
                 if run.index - log.lastIndex > Self.gapMax {
                     log.reset(index: run.index - 1, term: 0, &live)
@@ -164,7 +165,7 @@ struct BatchValidator {
     }
 
     private var bounds: [UInt64: Bounds] = [:]
-    /// An upper bound on the checkpoint's growth.
+    /// An upper bound on how much the batch grows the checkpoint of all groups.
     private(set) var checkpointByteCount = 0
     /// Whether the batch creates groups that the catalog doesn't know yet.
     private(set) var createsGroups = false

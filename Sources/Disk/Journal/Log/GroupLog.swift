@@ -1,10 +1,12 @@
-/// Where an entry's payload is. Sixteen bytes, because there is one for each entry.
+/// The location of a log entry's payload on disk. It takes only 16 bytes, because one is kept in
+/// memory for each entry.
 struct EntryLocation: Equatable {
     /// The segment's number, or 0 for an entry whose payload is lost.
     var segment: UInt32
     /// The offset in the segment, not counting sector headers.
     var offset: UInt32
-    /// The low half of the batch's sequence. A sector with another sequence missed its write.
+    /// The low 32 bits of the sequence number of the entry's batch. A sector with another sequence
+    /// number is stale: the disk lost the write.
     var sequence: UInt32
     private var kindAndByteCount: UInt32
 
@@ -70,8 +72,8 @@ struct GroupLog {
     private(set) var runs: [TermRun] = []
     private(set) var lostCount = 0
     private var locations: [EntryLocation] = []
-    /// The number of dropped locations at the start of the array. They are removed once there are
-    /// many.
+    /// The number of locations at the start of the array whose entries were dropped from the log.
+    /// They are removed once there are many.
     private var droppedCount = 0
 
     init(group: UInt64) {
@@ -115,7 +117,7 @@ struct GroupLog {
         live.add(location)
     }
 
-    /// Changes an entry's location. Its index and term stay.
+    /// Changes a log entry's location on disk. Its index and term stay the same.
     mutating func relocate(_ index: UInt64, to location: EntryLocation, _ live: inout SegmentUsage)
     {
         let position = droppedCount + Int(index - baseIndex - 1)
@@ -170,10 +172,10 @@ struct GroupLog {
             runs: zip(runs, ends).map { (count: Int($1 - $0.index), term: $0.term) })
     }
 
-    /// Bytes reserved for each group from the start, enough for three members and some terms. So
-    /// the groups that a journal has accepted can't outgrow it later.
+    /// The checkpoint space reserved for each group from its creation, enough for three members and
+    /// some terms. So the groups that a journal has accepted can't outgrow the checkpoint later.
     static let checkpointByteCountMin = 384
-    /// The most that one more term adds to a checkpoint.
+    /// The most bytes that one more term in a group's log adds to a checkpoint.
     static let termByteCountMax = 20
 
     /// An upper bound on this group's size in a checkpoint.

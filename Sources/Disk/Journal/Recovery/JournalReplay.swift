@@ -24,27 +24,30 @@ struct JournalReplay {
     var findings: [RecoveryFinding] = []
     /// The sequence of the last accepted batch. Nil before the first batch.
     private(set) var sequenceLast: UInt64?
-    /// The highest sequence in any sector that could be mistaken for a new one.
+    /// The highest batch sequence number in any sector that could be mistaken for newly written
+    /// data.
     private(set) var sequenceSeen: UInt64 = 0
-    /// Whether the state is trusted. It is false after a whole batch was lost, until a checkpoint
-    /// restates all groups.
+    /// Whether the replayed state is known to be complete. It is false after a whole batch was
+    /// lost, until a checkpoint lists the state of all groups again.
     private(set) var isTrusted = false
 
-    /// Where a batch may have been lost. A later batch can prove that there was none.
+    /// The damaged place where a batch may have been lost. A later batch can prove that none was.
     private var doubt: (file: String, sector: Int)?
 
     /// The sector for the next batch, in the segment that was read last.
     private(set) var tail = Sector.first
     private(set) var hasCheckpoint = false
     private var hasBatch = false
-    /// The tail holds damaged sectors or the remains of a torn batch.
+    /// Whether the space after the last good batch holds damaged sectors or the remains of a torn
+    /// batch.
     private(set) var isTailDirty = false
-    /// Damaged blocks after the tail. They hold no data. But if a batch ended right before one, the
-    /// next `open` would mistake it for a damaged batch.
+    /// Damaged blocks after the last good batch. They hold no data. But if a batch ended right
+    /// before one, the next `open` would mistake it for a damaged batch.
     private(set) var blocksToClear: Set<Int> = []
     /// Data was permanently lost in this file, so nothing more is written to it.
     private(set) var isDamaged = false
-    /// The last batch, if it is complete: its position, and whether it is a seal.
+    /// The last batch, if it is complete: its position, and whether it is a seal (an empty batch
+    /// that confirms the earlier ones).
     private(set) var lastBatch: (sector: Int, sectorCount: Int, isSeal: Bool)?
 
     init(folder: String, window: AlignedBuffer) {
@@ -82,7 +85,7 @@ struct JournalReplay {
 
     private struct RecoveredBatch {
         var header: SectorHeader
-        /// The batch's directory. Nil if both copies are damaged.
+        /// The batch's list of records. Nil if both of its copies on disk are damaged.
         var directory: BatchDirectory?
     }
 
@@ -162,19 +165,20 @@ struct JournalReplay {
 
     // MARK: Torn tails and damage
 
-    /// The result of scanning from the tail to the end of the segment.
+    /// The result of scanning a segment from the end of its last good batch to the end of the file.
     private struct TailScan {
-        /// The latest batch that was begun at the tail.
+        /// The sector header of the latest batch whose write began right after the last good batch.
         var begun: SectorHeader?
         /// The sector at which a later batch begins.
         var laterStart: Int?
-        /// How many sectors of the first block are old.
+        /// How many sectors in the first block after the last good batch are zeros or left from
+        /// earlier writes.
         var oldCountInBlock = 0
         var damagedBlocks: Set<Int> = []
     }
 
-    /// Skips damage where no complete batch follows. Returns false at the end of the segment's
-    /// batches.
+    /// Skips the damaged sectors after the last good batch. Returns false at the end of the
+    /// segment's batches.
     private mutating func skipDamage(
         _ segment: Segment, isNewest: Bool, _ reader: inout SectorReader
     ) throws(FileError) -> Bool {
@@ -234,7 +238,8 @@ struct JournalReplay {
         return survey
     }
 
-    /// The missing sectors of a batch at the tail, and whether any of them is old.
+    /// The missing sectors of the batch after the last good one, and whether any of them still
+    /// holds older data, which shows a torn write.
     private mutating func missing(of batch: SectorHeader, _ reader: inout SectorReader)
         throws(FileError) -> (positions: [Int], hasOld: Bool)
     {
@@ -249,7 +254,8 @@ struct JournalReplay {
         return (positions, hasOld)
     }
 
-    /// Assembles the directory from both copies, which are identical sector by sector.
+    /// Assembles a batch's directory (its list of records) from the intact sectors of its two
+    /// identical copies.
     private mutating func directory(
         of batch: SectorHeader, _ segment: Segment, _ reader: inout SectorReader
     ) throws(FileError) -> BatchDirectory? {

@@ -4,8 +4,8 @@ package enum RecoveryFinding: Equatable, Sendable, CustomStringConvertible {
     /// The end of a batch that a crash interrupted. It was never acknowledged.
     case tornTail(file: String, sector: Int)
     case damagedSectors(file: String, sector: Int, count: Int)
-    /// A batch's directory is unreadable. No group's state is trusted, unless a later checkpoint
-    /// restates all groups.
+    /// A batch's list of records is unreadable. Any group may have lost data, unless a later
+    /// checkpoint lists the state of all groups again.
     case lostBatch(file: String, sector: Int)
     /// A later batch shows that batches were written here, but they are missing.
     case missingBatches(file: String, sector: Int)
@@ -52,8 +52,8 @@ package enum RecoveryFinding: Equatable, Sendable, CustomStringConvertible {
 package struct LostEntries: Equatable, Sendable {
     package var index: UInt64
     package var count: UInt64
-    /// The entries' term, or 0 if it is unknown too. That happens only in groups whose state isn't
-    /// trusted.
+    /// The entries' term, or 0 if it is unknown too. That happens only in groups that may have lost
+    /// whole records.
     package var term: UInt64
 }
 

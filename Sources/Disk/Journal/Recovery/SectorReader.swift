@@ -1,6 +1,7 @@
 internal import World
 
-/// Reads a segment's sectors through a window. Blocks that the disk can't read count as damaged.
+/// Reads a segment's sectors through a read buffer. Blocks that the disk can't read count as
+/// damaged.
 struct SectorReader {
     private let file: any File
     private let seeds: SectorChecksumSeeds
@@ -25,8 +26,8 @@ struct SectorReader {
         }
     }
 
-    /// Adds part of a sector's payload to `bytes`. The sector was checked and is still in the
-    /// window.
+    /// Adds part of a sector's payload to `bytes`. The sector must have been verified, and still be
+    /// in the read buffer.
     func appendPayload(of index: Int, _ range: Range<Int>, to bytes: inout [UInt8]) {
         let start = (index - sectorFirst) * Sector.byteCount + SectorHeader.byteCount
         window.withBytes { window in
@@ -35,7 +36,7 @@ struct SectorReader {
         }
     }
 
-    /// Moves the window to the sector and returns the sector's offset in it; nil if it is
+    /// Loads the sector into the read buffer, and returns its offset there; nil if it is
     /// unreadable.
     private mutating func offset(of index: Int) throws(FileError) -> Int? {
         if index < sectorFirst

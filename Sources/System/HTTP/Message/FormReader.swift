@@ -13,7 +13,7 @@ package final class FormReader: @unchecked Sendable {
 
     private let request: Request
     private let received = AlignedBuffer(capacity: 64 << 10)
-    /// Bytes that were received but not read yet. A part ends at `delimiter`.
+    /// Bytes of the body that were received but not parsed yet.
     private var window: [UInt8] = [13, 10]
     private var start = 0
     private let delimiter: [UInt8]
@@ -82,7 +82,7 @@ package final class FormReader: @unchecked Sendable {
     nonisolated(nonsending) package func read(into buffer: AlignedBuffer) async throws {
         while buffer.byteCountFree > 0 {
             let end = find(delimiter, from: start)
-            // The last bytes may be the beginning of the delimiter.
+            // Hold back the last bytes, which may be the beginning of the multipart boundary.
             let safe = end ?? window.count - delimiter.count + 1
             if safe > start {
                 start += unsafe buffer.append(window.span.extracting(start..<safe).bytes)

@@ -28,7 +28,8 @@ package struct HTTPError: Error, Equatable, Sendable, CustomStringConvertible {
         return response
     }
 
-    /// Details are sorted by name, so that equal errors have equal bytes.
+    /// The JSON body of the response. Details are sorted by name, so that equal errors have equal
+    /// bytes.
     var body: [UInt8] {
         let details = details.sorted { $0.key < $1.key }
             .map { "\(quoted($0.key)): \(quoted($0.value))" }.joined(separator: ", ")

@@ -18,7 +18,7 @@ package import World
     package let isSecure: Bool
 
     let loop: EventLoop
-    /// The server's settings at the time when the request arrived.
+    /// The server's reverse proxy settings at the time when the request arrived.
     let proxy: ProxySettings
     let expectsContinue: Bool
     let byteCountBodyMax: Int
@@ -53,7 +53,7 @@ package import World
     private var reader: PendingBodyRead?
     /// Why the body can't be read any more.
     private var failure: (any Error)?
-    /// A copy of the fields, made if the request is still referenced when it ends.
+    /// A copy of the header fields, made if the request is still referenced when it ends.
     private var fieldsKept: [HeaderField] = []
     private var remoteKept: Endpoint?
     private var observers: [(Request) -> Void] = []
@@ -95,7 +95,7 @@ package import World
         return connection?.remote ?? remoteKept ?? Endpoint(host: "", port: 0)
     }
 
-    /// All fields in the order of their arrival. Several may have the same name.
+    /// All header fields in the order of their arrival. Several may have the same name.
     package var headers: [HeaderField] {
         loop.checkIsolated()
         return connection?.fields() ?? fieldsKept
@@ -123,8 +123,8 @@ package import World
         }
     }
 
-    /// Reads the rest of the body. If more than `byteCountFirst` bytes may come, it calls `pause`
-    /// once that many have arrived.
+    /// Reads the rest of the body. If it may be longer than `byteCountFirst`, calls `pause` once
+    /// that many bytes have arrived.
     nonisolated(nonsending) package func readAll(
         byteCountMax: Int, pausingAfter byteCountFirst: Int = 256 << 10,
         _ pause: () async throws -> Void = {}
@@ -168,7 +168,8 @@ package import World
         return byteCountDeclared - byteCountReceived <= 64 << 10
     }
 
-    /// Offers the next part of the body. Returns how many bytes were consumed.
+    /// Passes the next received part of the body to the request. Returns how many bytes were
+    /// consumed.
     func receive(_ bytes: RawSpan) -> Int {
         if phase == .draining {
             byteCountReceived += bytes.byteCount
@@ -203,13 +204,15 @@ package import World
 
     // MARK: Response
 
-    /// The task may outlive the connection, and is counted by the server for as long as it runs.
+    /// Registers the handler's task. It may outlive the connection, and counts towards the server's
+    /// request limit for as long as it runs.
     func run(_ task: Task<Void, Never>, countedBy server: Server) {
         self.task = task
         self.server = server
     }
 
-    /// Called by the task. Returns a writer if there is a body to stream and the client wants it.
+    /// Sends the response; called by the handler's task. Returns a writer if there is a body to
+    /// stream and the client wants it.
     func send(_ response: Response) -> ResponseWriter? {
         guard let connection else { return nil }
         if let problem = response.problem {

@@ -23,8 +23,8 @@ package struct RequestOrigin: Equatable, Sendable {
     package init(peer: String, isTLS: Bool, _ proxy: ProxySettings, header: (String) -> String?) {
         let isTrusted = proxy.trusts(peer: peer)
         var client = ProxyHop()
-        // A client can send these headers too, and each proxy appends to them. So the client is the
-        // last hop that isn't a trusted proxy.
+        // A client can send forwarding headers too, and each proxy appends to them. So the client
+        // is the last hop that isn't a trusted proxy.
         for hop in isTrusted ? ProxyHop.all(header).reversed() : [] {
             client = ProxyHop(
                 address: hop.address ?? client.address, scheme: hop.scheme ?? client.scheme,
@@ -42,16 +42,17 @@ package struct RequestOrigin: Equatable, Sendable {
         publicURL = proxy.publicURL
     }
 
-    /// The URL of the web page for links, without a trailing slash.
+    /// The base URL of the web interface, for building links. It has no trailing slash.
     package var url: String { (publicURL ?? site)?.description ?? "" }
 
-    /// Whether the request was made for the public address, and that is an HTTPS address.
+    /// Whether the request was made for the configured public URL, and that URL uses HTTPS.
     var isAtSecurePublicURL: Bool { isSecure && publicURL != nil && site == publicURL }
 
     /// Whether the value of an `Origin` header names this service's own page.
     package func isOwnPage(_ origin: String) -> Bool {
         guard let page = WebOrigin(origin) else { return false }
-        // A proxy that isn't trusted may have ended TLS. An HTTP page never counts for HTTPS.
+        // Accept the HTTPS form of this site too, because an untrusted proxy may have terminated
+        // TLS. An HTTP origin never matches an HTTPS site.
         return page == site || page == publicURL || page.isSecure && page.host == site?.host
     }
 }
@@ -62,8 +63,9 @@ private struct ProxyHop: Equatable {
     var scheme: String?
     var host: String?
 
-    /// Returns the hops from the client to the nearest proxy. Most proxies set `X-Forwarded-For` and
-    /// pass on a client's `Forwarded` unchanged, so that header counts only without the former.
+    /// Returns the hops from the client to the nearest proxy. Most proxies set `X-Forwarded-For`
+    /// and pass on a client's `Forwarded` unchanged, so `Forwarded` is used only if
+    /// `X-Forwarded-For` is absent.
     static func all(_ header: (String) -> String?) -> [ProxyHop] {
         let addresses = items(header("X-Forwarded-For"))
         if addresses.isEmpty, let forwarded = header("Forwarded") {
@@ -76,7 +78,8 @@ private struct ProxyHop: Equatable {
         return hops
     }
 
-    /// Splits by bytes and ignores quotes, so that nothing a client sends can swallow a separator.
+    /// Splits a header's list value by bytes and ignores quotes, so that nothing a client sends can
+    /// swallow a separator.
     fileprivate static func items(_ list: String?, separator: Unicode.Scalar = ",") -> [String] {
         (list ?? "").utf8.split(separator: UInt8(ascii: separator)).map { item in
             String(decoding: item.filter { !" \t\"".utf8.contains($0) }, as: UTF8.self)

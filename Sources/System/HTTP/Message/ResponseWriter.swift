@@ -94,8 +94,8 @@ package import World
         request?.connection?.bodyToSendIsReady()
     }
 
-    /// The client notices the failure because the connection ends before the declared length or the
-    /// last chunk.
+    /// Aborts the response. The client notices because the connection ends before the declared
+    /// length or the last chunk.
     func fail(_ error: any Error) {
         end = .failed
         guard let request, let connection = request.connection else { return }
@@ -112,7 +112,8 @@ package import World
         pending.continuation?.resume(throwing: reason)
     }
 
-    /// Called when the connection can send. Fills `room`, or returns why there are no bytes.
+    /// Called when the connection can send. Fills `room` with body bytes and returns their count,
+    /// or a code for why there are none.
     func fill(_ room: UnsafeMutableRawBufferPointer) -> Int {
         guard let connection = request?.connection, !connection.isEnding else {
             return content_failed

@@ -19,7 +19,7 @@ internal import World
 /// `@unchecked Sendable`: used on the server's loop only.
 @safe final class Connection: @unchecked Sendable {
     unowned let server: Server
-    /// The client that this connection counts for.
+    /// The client address whose connection limit this connection counts towards.
     var address: ClientAddressKey
     /// The connection's index in the server's list.
     var position = 0
@@ -29,7 +29,8 @@ internal import World
     /// Whether the connection will close at libmicrohttpd's next callback.
     private(set) var isEnding = false
     private(set) var request: Request?
-    /// After the upgrade, the WebSocket is counted as open instead of the connection.
+    /// Whether the connection has become a WebSocket. The server then counts the WebSocket as open,
+    /// instead of the connection.
     private(set) var isUpgraded = false
     private weak var webSocket: WebSocket?
     private var upgrade: WebSocketUpgrade?
@@ -274,7 +275,8 @@ internal import World
         case .bytes(let bytes):
             return unsafe makeResponse(request.stream(bytes), byteCount: bytes.count)
         case .stream(let byteCount, _):
-            // The task has created the writer, except for HEAD, which has nothing to write.
+            // The handler's task has already created the body's writer, except for a HEAD request,
+            // which has no body to write.
             let writer = request.writer ?? request.stream(byteCount: byteCount)
             return unsafe makeResponse(writer, byteCount: byteCount)
         case .webSocket(let upgrade):

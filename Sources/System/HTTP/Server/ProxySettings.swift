@@ -2,7 +2,7 @@ package import Platform
 
 /// How clients reach a server, if not directly. It can change while the server runs.
 package struct ProxySettings: Equatable, Sendable {
-    /// The address that users know. Links are made with it.
+    /// The public URL at which users reach the service. Generated links start with it.
     package var publicURL: WebOrigin?
     /// The reverse proxies whose forwarding headers are believed.
     package var trustedProxies: [IPNetwork]

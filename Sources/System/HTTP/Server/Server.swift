@@ -25,7 +25,7 @@ package import World
     /// The listening address, with the port that was actually bound.
     package let endpoint: Endpoint
 
-    /// The loop's clock at the start of the current round, in nanoseconds (invariant 2).
+    /// The loop's clock at the start of libmicrohttpd's current run, in nanoseconds (invariant 2).
     private(set) var now: UInt64
     let limits: Limits
     private(set) var isStopping = false
@@ -41,8 +41,8 @@ package import World
     private var connections: [Connection] = []
     private var webSockets: [WebSocket] = []
     private var lingering: [LingeringSocket] = []
-    /// Open connections and WebSockets. An upgraded connection counts once, although with TLS it is
-    /// both.
+    /// The number of open connections and WebSockets. An upgraded connection counts once, although
+    /// with TLS both its connection and its WebSocket exist.
     private var openCount = 0
     private var openCountOfAddress: [ClientAddressKey: Int] = [:]
     private var requestCount = 0
@@ -54,7 +54,7 @@ package import World
     /// A read buffer that all sockets share.
     let scratch: UnsafeMutableRawBufferPointer
 
-    /// The settings' durations, in nanoseconds.
+    /// The timeouts of the server's settings, in nanoseconds.
     struct Limits {
         let header, idle, grace: UInt64
         let byteRateMin: UInt64
@@ -123,7 +123,8 @@ package import World
 
     private func startDaemon() -> NetworkError? {
         let settings = settings
-        // Allow a few more than the limit, so that excess clients can get an error response.
+        // Let libmicrohttpd accept a few more connections than our limit, so that excess clients
+        // can get an error response.
         let countMax = UInt32(settings.connectionCountMax + 64)
         unsafe Self.tlsPriorities.withCString { priorities in
             unsafe log.initialize(
@@ -136,7 +137,8 @@ package import World
             unsafe arguments.request_line = Self.requestLine
             unsafe arguments.completed = Self.completed
             unsafe arguments.connection = Self.connectionChanged
-            // We decode targets ourselves, one segment at a time.
+            // Turn off libmicrohttpd's percent-decoding: we decode URL paths ourselves, one segment
+            // at a time.
             unsafe arguments.unescape = { _, _, text in unsafe strlen(text!) }
             unsafe arguments.log = log
             if settings.certificate != nil {
@@ -160,12 +162,12 @@ package import World
         watch.watch(for: .readable)
         sweepTimer = loop.makeTimer { [unowned self] in sweep() }
         sweepTimer?.arm(after: settings.sweepInterval)
-        // The daemon starts listening in its first round.
+        // libmicrohttpd starts listening when it first runs.
         runDaemon()
         return nil
     }
 
-    /// Runs one round, or more while libmicrohttpd has pending work that no descriptor will signal.
+    /// Runs libmicrohttpd once, and again while it has pending work that no descriptor will signal.
     private func runDaemon() {
         now = loop.clock.now().nanoseconds
         for _ in 0..<8 {
@@ -178,8 +180,8 @@ package import World
         runSoon()
     }
 
-    /// Schedules a round for work that no descriptor signals. Without its own threads,
-    /// libmicrohttpd can't wake itself when a connection is resumed. One round serves all resumed
+    /// Schedules a run of libmicrohttpd, for work that no descriptor signals. Without its own
+    /// threads, it can't wake itself when a connection is resumed. One run serves all resumed
     /// connections.
     func runSoon() {
         guard !isRoundDue else { return }
@@ -221,7 +223,8 @@ package import World
         ) -> UnsafeMutableRawPointer? = { _, line, handle in
             guard let connection = unsafe connection(handle) else { return nil }
             unsafe connection.receive(line: line!)
-            // The result becomes the request's context, which saves `step` a lookup.
+            // libmicrohttpd passes the returned pointer to the request's later callbacks, which
+            // saves them looking up the connection.
             return unsafe Unmanaged.passUnretained(connection).toOpaque()
         }
 
@@ -326,13 +329,13 @@ package import World
 
     // MARK: Proxies
 
-    /// New requests get these settings.
+    /// Replaces the reverse proxy settings for new requests.
     package func replace(proxy: ProxySettings) {
         loop.run { [self] in self.proxy = proxy }
     }
 
-    /// Counts a trusted proxy's connection for the client of this request. Throws if that client
-    /// has too many.
+    /// Counts a trusted proxy's connection towards the connection limit of the client that sent
+    /// this request. Throws if that client has too many connections.
     func countForClient(of request: Request, connection: Connection) throws(HTTPError) {
         guard proxy.trusts(peer: connection.remote.host),
             let client = IPAddress(RequestOrigin(of: request).address)

@@ -4,7 +4,7 @@ package struct ServerSettings: Sendable {
     /// The limit on concurrent connections. Further connections get status 503 and are closed.
     package var connectionCountMax = 16_384
     /// The limit on connections from one IPv4 address or IPv6 /64 network. A trusted proxy's
-    /// connection counts for the client of its latest request.
+    /// connection counts towards the limit of the client of its latest request.
     package var connectionCountPerAddressMax = 4_096
     /// The limit on requests in asynchronous handlers. Further requests get status 503.
     package var requestCountMax = 4_096

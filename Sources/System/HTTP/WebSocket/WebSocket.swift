@@ -233,8 +233,8 @@ package import World
         }
     }
 
-    /// Called at each sweep after the peer has hung up. By the second call, its earlier bytes have
-    /// been read.
+    /// Called at each periodic deadline check after the peer has hung up. By the second call, the
+    /// bytes that the peer sent before hanging up have been read.
     func peerHasGone() {
         guard isPeerGone else {
             isPeerGone = true

@@ -50,7 +50,8 @@ package protocol WebSocketSessionDelegate: AnyObject {
     /// Our close frame, held back until earlier messages are in `output`. wslay would send it ahead
     /// of them.
     private var closeToSend: (code: WebSocketCloseCode, reason: [UInt8])?
-    /// wslay rejected a frame's header, and queued a close frame without that reason.
+    /// Whether wslay rejected a frame's header. The close frame that wslay then queues doesn't
+    /// state that reason.
     private var isGarbled = false
 
     package init(byteCountMessageMax: Int) {
@@ -267,7 +268,8 @@ package protocol WebSocketSessionDelegate: AnyObject {
         send_callback: { wslay, bytes, count, _, context in
             let session = unsafe session(context)
             let room = max(byteCountOutputMax - session.output.count, 0)
-            // Headers and the bodies of control frames are never split.
+            // Frame headers and the bodies of control frames are never split when they are added to
+            // the output.
             let taken = count <= 125 && room > 0 ? count : min(count, room)
             guard taken > 0 else {
                 unsafe wslay_event_set_error(wslay, WSLAY_ERR_WOULDBLOCK.rawValue)

@@ -32,8 +32,8 @@ internal import Platform
         guard !isClosed else { return }
         isClosed = true
         if let handle = unsafe handle {
-            // Closes the descriptor as well, after the remaining output was sent. libmicrohttpd
-            // notices in the next rounds.
+            // Ending the upgrade also closes the descriptor, after the remaining output was sent.
+            // libmicrohttpd notices in its next runs.
             unsafe end_upgrade(handle)
             server.runSoon()
             server.loop.run { [server] in server.runSoon() }

@@ -25,7 +25,8 @@ package struct FrameDecoder: Sendable {
     package static let byteCountHeader = 4
 
     package let byteCountMessageMax: Int
-    /// Whether the peer's preface has arrived, with our protocol and version.
+    /// Whether the peer's preface (the first eight bytes of the connection) has arrived, with our
+    /// protocol and version.
     package private(set) var hasPreface = false
     private var failure: FrameError?
     /// The start of an incomplete preface or frame.
@@ -113,7 +114,8 @@ package struct FrameDecoder: Sendable {
         return Self.byteCountHeader + byteCount
     }
 
-    /// Checks a partial preface too, so that even short garbage is detected.
+    /// Validates the connection's opening bytes, even if only some have arrived, so that short
+    /// garbage is detected too.
     private func checkPreface(_ bytes: RawSpan) throws(FrameError) {
         let count = min(bytes.byteCount, Self.preface.count)
         for index in 0..<min(count, 4) where byte(bytes, index) != Self.preface[index] {

@@ -59,8 +59,8 @@ final class FramedConnection: MessageConnection, StreamHandler, @unchecked Senda
         guard isOpen, let stream, byteCount <= settings.byteCountMessageMax,
             stream.hasSpace(for: FrameDecoder.byteCountHeader + byteCount)
         else { return .refused }
-        // There is space for all three parts. A write can only fail if the stream has closed, and
-        // then the remaining writes fail too.
+        // The stream has space for all three parts of the frame. A write can only fail if the
+        // stream has closed, and then the remaining writes fail too.
         var outcome = unsafe stream.write(FrameDecoder.header(byteCount: byteCount).span.bytes)
         if head.byteCount > 0 { outcome = stream.write(head) }
         if body.byteCount > 0 { outcome = stream.write(body) }

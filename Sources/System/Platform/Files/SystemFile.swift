@@ -20,7 +20,7 @@ final class SystemFile: File {
         self.descriptor = descriptor
         self.path = path
         self.isDirect = isDirect
-        // A folder can be opened for reading as if it were a file.
+        // Check the file's type, because a folder can be opened for reading as if it were a file.
         let status = try status("open")
         guard status.st_mode & S_IFMT != S_IFDIR else {
             throw FileError("open", path, code: EISDIR)
@@ -31,7 +31,7 @@ final class SystemFile: File {
 
     func preallocate(byteCount: Int) throws(FileError) {
         checkMayBlock()
-        // Keep existing holes: their data was deleted.
+        // Preallocate only past the file's end, to keep existing holes: their data was deleted.
         let start = try min(self.byteCount(), byteCount)
         guard start < byteCount else { return }
         let (result, code) = retryingOnEINTR {
@@ -44,7 +44,8 @@ final class SystemFile: File {
         try extendWithZeros(to: byteCount)
     }
 
-    /// Rounds the start down and the end up to whole pages, as direct access requires.
+    /// Extends the file with zeros. Rounds the write's start down and its end up to whole pages, as
+    /// direct access requires.
     private func extendWithZeros(to target: Int) throws(FileError) {
         let size = try byteCount()
         guard size < target else { return }
@@ -156,7 +157,7 @@ private struct VectoredWriteCursor {
 
     var isAtEnd: Bool { index == buffers.count }
 
-    /// Describes the remaining bytes in `parts`, as far as they fit. Returns the number of parts
+    /// Fills `parts` with `iovec`s for the unwritten bytes, as many as fit. Returns the number
     /// used.
     func fill(_ parts: UnsafeMutableBufferPointer<iovec>) -> Int {
         var count = 0
@@ -164,7 +165,7 @@ private struct VectoredWriteCursor {
         for buffer in buffers[index...] {
             guard count < parts.count else { break }
             let bytes = unsafe buffer.storage
-            // The buffers outlive the call that reads them: the array holds them.
+            // The pointer stays valid during the write call, because the array retains the buffers.
             unsafe parts[count] = iovec(
                 iov_base: UnsafeMutableRawPointer(mutating: bytes.baseAddress! + skipped),
                 iov_len: bytes.count - skipped)

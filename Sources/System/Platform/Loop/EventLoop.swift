@@ -57,7 +57,7 @@ package import World
     private var wakeEvent: OpaquePointer?
     /// Connections and listeners, which only the loop keeps alive.
     private var retainedObjects: [ObjectIdentifier: any EventLoopRetained] = [:]
-    /// The jobs of the current round. The array is kept for its capacity.
+    /// The jobs of the loop's current iteration. The array is reused to avoid allocations.
     private var jobs: [Job] = []
     /// Streams that wait to send or read, and streams that are being served now.
     private var waiting: [SocketStream] = []
@@ -76,7 +76,8 @@ package import World
         _ = brokenPipesAreIgnored
         wakeDescriptor = eventfd(0, Int32(EFD_NONBLOCK | EFD_CLOEXEC))
         guard wakeDescriptor >= 0 else { throw NetworkError.system(errno) }
-        // The precise timer costs a descriptor and gives microseconds instead of milliseconds.
+        // libevent's precise timer costs a descriptor and gives microseconds instead of
+        // milliseconds.
         let config = unsafe event_config_new()
         defer { unsafe event_config_free(config) }
         unsafe event_config_set_flag(config, Int32(EVENT_BASE_FLAG_PRECISE_TIMER.rawValue))
@@ -158,7 +159,7 @@ package import World
     }
 
     private func startThread() throws(NetworkError) {
-        // The event is edge-triggered, so the descriptor is never read. Its counter would only
+        // The wake-up event is edge-triggered, so its eventfd is never read. Its counter would only
         // overflow after 2^64 wake-ups.
         unsafe wakeEvent = event_new(
             base, wakeDescriptor, Int16(EV_READ | EV_PERSIST | EV_ET), { _, _, _ in }, nil)
@@ -190,8 +191,8 @@ package import World
         while !isStopping {
             isStopping = runJobs()
             serve()
-            // Release the jobs only now, when no job is waiting: freeing their captures may take
-            // long.
+            // Release the finished jobs only now, when no job is waiting: freeing their captures
+            // may take long.
             jobs.removeAll(keepingCapacity: true)
             // Invariant 3: from here on, the thread that adds a job has to wake the loop.
             let mustWait = inbox.withLock { inbox in
@@ -234,7 +235,8 @@ package import World
         return isStopping
     }
 
-    /// Schedules the stream to be served at the end of the round (invariant 5).
+    /// Schedules the stream's pending reads and writes for the end of this loop iteration
+    /// (invariant 5).
     func serveSoon(_ stream: SocketStream) {
         guard !stream.isWaiting else { return }
         stream.isWaiting = true
@@ -260,7 +262,7 @@ package import World
 
     // MARK: Retained objects
 
-    /// Retains `resident` until it is dismissed or the loop stops.
+    /// Retains `resident` until `dismiss` is called for it, or the loop stops.
     func adopt(_ resident: any EventLoopRetained) {
         retainedObjects[ObjectIdentifier(resident)] = resident
     }

@@ -5,7 +5,7 @@
     static let byteCountInput = 128 << 10
     /// The maximum payload of a TLS record.
     static let byteCountBlock = 16 << 10
-    /// The number of blocks kept after a burst: 4 MiB.
+    /// The number of free output blocks that are kept for reuse after a burst: 4 MiB.
     private static let spareCountMax = 256
 
     /// The read buffer of all connections. Its content is valid only during the handler's callback.
@@ -13,7 +13,8 @@
     private var spare: [UnsafeMutableRawPointer] = unsafe []
 
     init() {
-        // Untouched pages cost nothing, so a loop without connections doesn't pay for this.
+        // Untouched pages cost nothing, so a loop without connections uses no memory for this
+        // buffer.
         unsafe input = .allocate(byteCount: Self.byteCountInput, alignment: 64)
     }
 

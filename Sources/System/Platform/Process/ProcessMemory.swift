@@ -12,11 +12,12 @@ package struct ProcessMemory: Sendable {
     /// `text` returns the content of the file at a path, or nil if there is no such file.
     package init(reading text: (String) -> String?) {
         var bounds: [Int] = []
-        // The line looks like "MemTotal: 24684096 kB".
+        // The line of /proc/meminfo looks like "MemTotal: 24684096 kB".
         let total = text("/proc/meminfo")?.split(separator: "\n")
             .first { $0.hasPrefix("MemTotal:") }?.split(separator: " ").dropFirst().first
         if let total, let count = Int(total) { bounds.append(count << 10) }
-        // A line is "0::/path" in cgroup v2, and "4:cpu,memory:/path" in cgroup v1.
+        // A line of /proc/self/cgroup is "0::/path" in cgroup v2, and "4:cpu,memory:/path" in
+        // cgroup v1.
         for line in text("/proc/self/cgroup")?.split(separator: "\n") ?? [] {
             let parts = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
             guard parts.count == 3 else { continue }
@@ -30,15 +31,15 @@ package struct ProcessMemory: Sendable {
         byteCountMax = bounds.min()
     }
 
-    /// The limits of a cgroup and its ancestors. Inside a container the path may be the host's.
-    /// Only its root exists then, and that is the container's own cgroup.
+    /// The memory limits of a cgroup and its ancestors. Inside a container, the cgroup's path may
+    /// be the host's. Then only the root of that path exists, and it is the container's own cgroup.
     private static func bounds(
         _ root: String, _ path: Substring, _ file: String, _ text: (String) -> String?
     ) -> [Int] {
         let names = path.split(separator: "/")
         return (0...names.count).compactMap { depth in
             let group = ([root] + names.prefix(depth).map(String.init)).joined(separator: "/")
-            // "max" means no limit. Version 1 uses a huge number instead.
+            // In cgroup v2, "max" means no limit. cgroup v1 uses a huge number instead.
             return text("\(group)/\(file)").flatMap { text in
                 text.split(separator: "\n").first.flatMap { Int($0) }
             }

@@ -13,7 +13,8 @@ package struct ProcessStatistics: Sendable {
 
     /// Reads the statistics from `/proc`. This call blocks briefly.
     package init() {
-        // The name in parentheses may contain any character, so parse from its end.
+        // The process name in /proc/self/stat is in parentheses and may contain any character, so
+        // parse the fields from the end of the name.
         let stat = Self.text("/proc/self/stat")
         let fields = stat.flatMap { text in
             text.lastIndex(of: ")").map { text[$0...].dropFirst(2).split(separator: " ") }

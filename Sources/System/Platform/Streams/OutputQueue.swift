@@ -47,7 +47,8 @@ internal import Glibc
         unsafe part(sentCount)
     }
 
-    /// Describes the first blocks for one gathered write. Returns the number of parts used.
+    /// Fills `parts` with `iovec`s for the first blocks, for one gathered write. Returns the number
+    /// used.
     func fill(_ parts: UnsafeMutableBufferPointer<iovec>) -> Int {
         let count = unsafe min(parts.count, blocks.count - sentCount)
         for index in 0..<count {

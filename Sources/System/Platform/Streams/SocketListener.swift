@@ -9,7 +9,7 @@ internal import World
 /// The loop retains the listener until it is closed. `@unchecked Sendable` because everything
 /// except `close` happens on the loop.
 @safe final class SocketListener: Listener, EventLoopRetained, @unchecked Sendable {
-    /// The largest number of connections accepted per round.
+    /// The largest number of connections accepted per iteration of the event loop.
     private static let turnCountMax = 64
     /// How long to pause when descriptors have run out. Without a pause, the socket's event would
     /// fire continuously.
@@ -67,7 +67,8 @@ internal import World
         guard !isClosed else { return }
         isClosed = true
         loopWillStop()
-        // Clients that are connecting learn at once that the listener is closed.
+        // Shut the socket down, so that connecting clients learn at once that the listener is
+        // closed.
         shutdown(descriptor, Int32(SHUT_RDWR))
         loop.dismiss(self)
     }

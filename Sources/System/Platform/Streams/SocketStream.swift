@@ -32,7 +32,7 @@ internal import World
         /// All output is sent. Input is discarded until the peer hangs up too. Closing with unread
         /// bytes would reset the connection and could destroy our last output.
         case lingering
-        /// The handler will be notified in the next turn.
+        /// The stream has closed. Its handler will be notified in the next turn of the event loop.
         case ended
         case gone
     }
@@ -70,10 +70,11 @@ internal import World
     private var isBlocked = false
     /// A write failed. The peer may have sent the reason before it hung up.
     private var hasWriteFailed = false
-    /// The stream is scheduled for the end of the round. It is served once, however often that was
-    /// requested.
+    /// Whether the stream's reads and writes are scheduled for the end of the loop's iteration.
+    /// They run once, however often they were requested.
     var isWaiting = false
-    /// The next `serve` delivers the unread bytes, and reads the bytes that TLS has buffered.
+    /// Whether the next `serve` call must deliver unconsumed input to the handler, and read the
+    /// bytes that TLS has buffered.
     private var wantsToRead = false
 
     /// Starts connecting.
@@ -107,7 +108,8 @@ internal import World
         connector.start()
     }
 
-    /// Takes over an accepted connection. This runs in a callback, so the stream may open at once.
+    /// Takes over an accepted connection. This already runs in an event loop callback, so the
+    /// stream may open synchronously.
     init(
         accepted descriptor: Int32, from remote: Endpoint, settings: StreamSettings,
         tls: TLSContext?, loop: EventLoop, listener: SocketListener
@@ -188,7 +190,8 @@ internal import World
         let context = unsafe Unmanaged.passUnretained(self).toOpaque()
         readable = unsafe LoopEvent(.reading, in: descriptor, on: loop, context: context) {
             _, _, context in
-            // Hold a strong reference during the call, since the stream may become `gone` in it.
+            // Hold a strong reference during the call, since the stream may close and be released
+            // by the loop during it.
             let stream = unsafe Unmanaged<SocketStream>.fromOpaque(context!).takeUnretainedValue()
             stream.becameReadable()
         }
@@ -227,7 +230,7 @@ internal import World
         }
     }
 
-    /// Performs pending reads and writes. The loop also calls this at the end of a round.
+    /// Performs pending reads and writes. The loop also calls this at the end of an iteration.
     func serve() {
         guard case .open = state else { return }
         if wantsToRead {
@@ -279,7 +282,7 @@ internal import World
         case .wantsWrite: turn?.add()
         case .ended: end(.closedByPeer)
         case .failed(let error):
-            // Linger, so that the peer receives the TLS alert with the reason.
+            // Delay closing, so that the peer receives the TLS alert with the reason.
             linger(error)
         }
     }
@@ -304,7 +307,8 @@ internal import World
 
     // MARK: Reading
 
-    /// Continues to read in the next round, so that a fast peer doesn't delay other streams.
+    /// Continues to read in the loop's next iteration, so that a fast peer doesn't delay other
+    /// streams.
     private func readSoon() {
         wantsToRead = true
         loop.serveSoon(self)
@@ -351,13 +355,14 @@ internal import World
 
     private func deliverUnread() {
         guard case .open = state, !isPaused, !unread.isEmpty else { return }
-        // Move the array out during the callback, so that removing bytes needs no copy.
+        // Move the unread bytes into a local variable during the handler's callback, so that
+        // removing bytes needs no copy.
         var bytes = unread
         unread = []
         let used = unsafe handler?.stream(self, received: bytes.span.bytes) ?? bytes.count
         precondition(0 <= used && used <= bytes.count, "a handler consumed more than it got")
         bytes.removeFirst(used)
-        // Free the memory of a burst.
+        // Free the input buffer once it is empty, since a burst may have made it large.
         unread = bytes.isEmpty ? [] : bytes
     }
 
@@ -433,7 +438,7 @@ internal import World
         turn?.activate()
     }
 
-    /// Called when all output was sent or abandoned.
+    /// Starts waiting for the peer to hang up. Called when all output was sent or abandoned.
     private func linger(_ reason: NetworkError) {
         self.reason = reason
         if case .wantsWrite = transfer?.end() {

@@ -37,10 +37,11 @@ enum IOResult {
     var peer: PeerName { tls?.peer ?? PeerName("") }
     var peerKey: [UInt8] { tls?.peerKey ?? [] }
 
-    /// Whether more can be read without the socket signalling it.
+    /// Whether TLS may have buffered input, which can be read although the socket doesn't signal
+    /// it.
     var hasMoreToRead: Bool { tls?.hasMoreToRead ?? false }
 
-    /// Returns `moved(0)` when the handshake is complete.
+    /// Advances the TLS handshake. Returns `moved(0)` when it is complete.
     func handshake() -> IOResult {
         tls?.handshake() ?? .moved(0)
     }

@@ -57,7 +57,8 @@ internal import World
         // SSL_OP_NO_RENEGOTIATION is a macro that Swift can't import.
         let noRenegotiation = UInt64(1) << 30
         unsafe SSL_CTX_set_options(context, noTicket | noRenegotiation)
-        // Writes are retried from a queue that grows and moves; idle connections keep no buffers.
+        // Let OpenSSL retry writes from a buffer that has grown or moved, and free the buffers of
+        // idle connections.
         control(
             SSL_CTRL_MODE,
             Int(SSL_MODE_ENABLE_PARTIAL_WRITE) | Int(SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER)
@@ -89,7 +90,7 @@ internal import World
         try unsafe eachCertificate(pem, of: "chain") { certificate in
             defer { isFirst = false }
             if isFirst { return unsafe SSL_CTX_use_certificate(context, certificate) == 1 }
-            // The argument 1 makes the context take its own reference.
+            // The argument 1 makes the OpenSSL context take its own reference to the certificate.
             return unsafe SSL_CTX_ctrl(
                 context, SSL_CTRL_CHAIN_CERT, 1, UnsafeMutableRawPointer(certificate)) == 1
         }

@@ -29,7 +29,8 @@ func withPEM<Result>(
 }
 
 extension TrustFailure {
-    /// Converts OpenSSL's verification result. `certificate` is nil if its name doesn't matter.
+    /// Converts OpenSSL's result of verifying a certificate. `certificate` is nil if its name
+    /// doesn't matter.
     init(code: Int32, of certificate: OpaquePointer? = nil) {
         let words = unsafe String(cString: X509_verify_cert_error_string(Int(code)))
         let subject = unsafe commonName(of: certificate).map { "\(words) (\($0))" } ?? words

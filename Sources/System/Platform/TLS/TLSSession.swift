@@ -27,7 +27,8 @@ internal import World
     /// The reason why the peer's certificate was rejected, if that aborted the handshake.
     private var trustFailure: TrustFailure?
     private var isEstablished = false
-    /// How reading ended. It is reported after the earlier bytes have been delivered.
+    /// The result that ended the last read: end of stream, or an error. It is reported after the
+    /// earlier bytes have been delivered.
     private var last: IOResult?
     /// Whether the socket has to become readable before there is anything more to read.
     private var isDrained = false
@@ -41,8 +42,8 @@ internal import World
         self.expected = expected
         self.pin = pin
         self.isServer = isServer
-        // `peerVerified` finds this object through the pointer. Unretained is safe, because
-        // callbacks only happen within our own calls.
+        // The certificate verification callback finds this object through this pointer. Unretained
+        // is safe, because callbacks only happen within our own calls to OpenSSL.
         unsafe SSL_set_ex_data(session, 0, Unmanaged.passUnretained(self).toOpaque())
         unsafe SSL_set_fd(session, descriptor)
         if isServer {
@@ -67,7 +68,8 @@ internal import World
 
     deinit { unsafe SSL_free(session) }
 
-    /// Whether more can be read without the socket signalling it.
+    /// Whether OpenSSL may have buffered input, which can be read although the socket doesn't
+    /// signal it.
     var hasMoreToRead: Bool { last != nil || !isDrained }
 
     /// Keeps this session's buffers while it is idle, overriding the context's setting.
@@ -136,7 +138,7 @@ internal import World
     private func refusal(_ result: Int32) -> IOResult {
         let systemCode = errno
         let kind = unsafe SSL_get_error(session, result)
-        // An error left in the queue would be blamed on the next call.
+        // An error left in OpenSSL's error queue would be blamed on the next call.
         defer { ERR_clear_error() }
         switch kind {
         case SSL_ERROR_WANT_READ: return .wantsRead

@@ -19,7 +19,7 @@ package final class Log: Sendable {
     package struct Options: Sendable {
         package var node: UInt64?
         package var level = LogSeverity.info
-        /// The levels of individual components, which need not exist yet.
+        /// The log levels of individual components, by name. The components need not exist yet.
         package var levels: [String: LogSeverity] = [:]
         /// The limit on queued bytes. The same amount again may be in the process of being written.
         package var queueByteCountMax = 1 << 20
@@ -42,7 +42,7 @@ package final class Log: Sendable {
         /// The lines dropped since the log last reported drops.
         var droppedCount = 0
         var repeats: LogRateLimiter
-        /// Whether the writer has been woken for `lines`.
+        /// Whether the writer thread has already been woken to write the queued lines.
         var isWriterAwake = false
     }
 
@@ -59,7 +59,8 @@ package final class Log: Sendable {
     private let writer: DispatchQueue?
     private let queue: Mutex<Queue>
     private let components: Mutex<ComponentLevels>
-    /// Locked while writing to the sink. The buffer is swapped with the queue's.
+    /// The lines being written to the sink, locked during the write. This buffer is swapped with
+    /// the queue's.
     private let writing = Mutex<[UInt8]>([])
     private let writtenTotal: Counter
     private let suppressedTotal: Counter
@@ -129,8 +130,8 @@ package final class Log: Sendable {
 
     // MARK: - Writing
 
-    /// Writes the summaries that are due. Each written line does the same. Call this every few
-    /// seconds, so that a message that no longer repeats gets its summary too.
+    /// Writes the summaries of suppressed repeats that are due, as writing any line does too. Call
+    /// this every few seconds, so that a message that no longer repeats gets its summary too.
     package func sweep() {
         deliver { queue in
             finishRepeats(&queue) { $0.nextFinished(at: clock.now()) }

@@ -141,7 +141,8 @@ extension [UInt8] {
         switch value {
         case .text(let text): append(json: text.utf8)
         case .bytes(let bytes):
-            // The extra byte triggers truncation.
+            // Keep one byte more than the limit, so that an overlong text is detected and
+            // truncated.
             let cut = bytes.prefix(LogLine.textByteCountMax + 1)
             append(json: String(decoding: cut, as: UTF8.self).utf8)
         case .signed(let number): append(utf8: String(number))

@@ -34,8 +34,8 @@ struct LogRateLimiter {
         self.window = window
     }
 
-    /// Decides whether a line is written. `evicted` is the summary of a window that had to be
-    /// closed for this line.
+    /// Decides whether a line is written. `evicted` reports the suppressed repeats of another
+    /// message, if its rate limit window was closed to make space for this one.
     mutating func admit(_ line: LogLine, at now: Instant) -> (isAdmitted: Bool, evicted: LogLine?) {
         for index in windows.indices where windows[index].line.isRepeat(of: line) {
             if windows[index].admittedCount == admittedMax {
@@ -53,7 +53,8 @@ struct LogRateLimiter {
         return (true, evicted)
     }
 
-    /// Closes expired windows until one yields a summary, and returns that summary.
+    /// Closes expired rate limit windows until one has suppressed lines, and returns the line that
+    /// summarises those.
     mutating func nextFinished(at now: Instant) -> LogLine? {
         while let first = windows.first, now - first.opened >= window {
             windows.removeFirst()
@@ -62,7 +63,8 @@ struct LogRateLimiter {
         return nil
     }
 
-    /// Closes windows early until one yields a summary, and returns that summary.
+    /// Closes unexpired rate limit windows until one has suppressed lines, and returns the line
+    /// that summarises those.
     mutating func nextUnfinished() -> LogLine? {
         while !windows.isEmpty {
             if let summary = windows.removeFirst().summary { return summary }

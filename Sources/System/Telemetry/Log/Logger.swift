@@ -19,7 +19,8 @@ package struct TraceID: Hashable, Sendable {
     }
 }
 
-/// A component's handle to the log. Cheap to copy, also with a group or a trace bound to it.
+/// A component's handle to the log. Cheap to copy, even with a Raft group or trace ID attached to
+/// its lines.
 package struct Logger: Sendable {
     private let log: Log
     private let component: LogComponent

@@ -174,8 +174,8 @@ package final class MetricFamily<M: Metric>: AnyMetricFamily {
         }
     }
 
-    /// Replaces all children, so that a series that has gone stops reporting its last value.
-    /// Children beyond the limit are dropped from the end, and count as overflow.
+    /// Replaces all time series of this metric, so that a series that has gone stops reporting its
+    /// last value. Series beyond the limit are dropped from the end, and count as overflow.
     package func show(_ shown: [(values: [String], set: (M) -> Void)]) {
         children.withLock { children in
             var kept: [[String]: M] = [:]
