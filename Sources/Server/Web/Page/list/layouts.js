@@ -39,7 +39,7 @@ export class UniformLayout {
 export class MonthLayout {
     // These hold each line's first item and top offset, plus one entry for the end of the list.
     #starts = [];
-    #topLevelNames = [];
+    #lineOffsets = [];
     #titles = new Map();
     // This holds { year, line } for the first line of each year.
     years = [];
@@ -49,7 +49,7 @@ export class MonthLayout {
         let top = 0;
         const add = (start, height) => {
             this.#starts.push(start);
-            this.#topLevelNames.push(top);
+            this.#lineOffsets.push(top);
             top += height;
         };
         for (const { start, end, title, year } of monthsOf(items, time)) {
@@ -65,10 +65,10 @@ export class MonthLayout {
     }
 
     topOf(line) {
-        return this.#topLevelNames[line];
+        return this.#lineOffsets[line];
     }
     lineAt(top) {
-        return lastAtMost(this.#topLevelNames, top, this.lineCount);
+        return lastAtMost(this.#lineOffsets, top, this.lineCount);
     }
     // Returns the grid line that shows an item. A month heading has the same first item as the line
     // below it.
