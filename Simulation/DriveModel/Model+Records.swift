@@ -37,10 +37,11 @@ extension Model {
                 $0.isUploadOnly == true ? nil : $0.role
             }
             audit(.linkRemoved, result) { ($0.link, $0.role) = (remove.token, role) }
-        case .countDownload:
+        case .countDownload(let download):
             guard let token = actor.link?.token else { return }
             let role = links[token]?.role
-            audit(.linkUsed, result) { ($0.link, $0.role) = (token, role) }
+            let file = download.item.flatMap { (items[$0] ?? deleted[$0]) == nil ? nil : $0 }
+            audit(.linkUsed, DriveResult(item: file ?? result.item)) { ($0.link, $0.role) = (token, role) }
         case .deleteItem: audit(.deleted, result)
         case .emptyTrash:
             for number in before.oldestInTrash() where items[number] == nil {

@@ -164,6 +164,12 @@ import World
         #expect(try fixture.anna.cairn("audit").output.contains("bob, write (editor)"))
         let log = try fixture.anna.cairn("audit", "--link", links[1].share.id).output
         #expect(log.ranges(of: "link downloaded").count == 1, "\(log)")
+
+        let folderLink = try owner.call(API.CreateLink { $0.item = "root" })
+        _ = try fixture.guest.send("GET", "files/\(id)/download?link=\(folderLink.code)")
+        let folderLog = try fixture.anna.cairn("audit", "--link", folderLink.share.id).output
+        #expect(folderLog.contains("logged"), "\(folderLog)")
+        _ = try owner.send("DELETE", "shares/\(folderLink.share.id)")
     }
 
     /// Bob already has the shared item `logged`. Another item is shared with him through a group,

@@ -410,7 +410,7 @@ extension Transaction {
         case .removeLink(let remove): try self.remove(remove)
         case .updateGrant(let update): try self.update(update)
         case .updateLink(let update): try self.update(update)
-        case .countDownload: try countDownload()
+        case .countDownload(let download): try count(download)
         case .putComment(let put): try putComment(put)
         case .removeComment(let remove): try self.remove(remove)
         case .putDevice(let put): try putDevice(put)

@@ -327,7 +327,7 @@ extension Transaction {
         return try changeAccess(of: walk, grants: 0)
     }
 
-    func countDownload() throws(Failure) -> DriveResult {
+    func count(_ download: CountDownload) throws(Failure) -> DriveResult {
         guard let token = actor.link?.token, var link = try usableLink(token) else {
             throw refusal(.noLink)
         }
@@ -338,7 +338,12 @@ extension Transaction {
         }
         link.downloadCount += 1
         try put(link, at: keys.link(token))
-        try audit(of: walk, .linkUsed, token, link.role)
+        var event = audit(.linkUsed, walk.number, walk.item)
+        (event.link, event.role) = (token, link.role)
+        if let number = download.item, let file = try row(ItemRow.self, at: keys.item(number)) {
+            (event.item, event.name) = (number, file.name)
+        }
+        try put(event)
         return DriveResult(item: link.item, count: link.downloadCount)
     }
 

@@ -23,7 +23,7 @@ extension Files {
         try await download.start()
         // Media players request many ranges of a file. Each counts only if the link has a limit.
         if download.range.lowerBound == 0 || caller.link?.hasDownloadLimit == true {
-            try await countDownload(in: content.id.drive, caller)
+            try await countDownload(of: content.id.number, in: content.id.drive, caller)
         }
         return download
     }
@@ -46,11 +46,11 @@ extension Files {
     }
 
     /// Counts a download through a link. A read-only token doesn't prevent that.
-    func countDownload(in drive: DriveID, _ caller: Caller) async throws {
+    func countDownload(of item: UInt64? = nil, in drive: DriveID, _ caller: Caller) async throws {
         guard caller.link != nil else { return }
         let transaction = DriveTransaction(
             drive: drive.rawValue, actor: caller.actor,
-            operations: [DriveOperation(action: .countDownload(CountDownload()))])
+            operations: [DriveOperation(action: .countDownload(CountDownload(item: item)))])
         _ = try await changeOnce(transaction)
     }
 
