@@ -6,11 +6,11 @@ package enum CasesCommand {
     /// then the count.
     package static func run(
         _ paths: [String], print: (String) -> Void
-    ) throws(TextFileError) -> Summary {
+    ) throws(TextFileError) -> CaseResultCounts {
         // Finds all files before the first run, because a mistyped path has to fail at once.
         var files: [String] = []
         for path in paths { files += try Script.files(at: path) }
-        var summary = Summary()
+        var summary = CaseResultCounts()
         for file in files { try run(file: file, into: &summary, print: print) }
         print("\(summary)")
         return summary
@@ -42,7 +42,7 @@ package enum CasesCommand {
     }
 
     private static func run(
-        file: String, into summary: inout Summary, print: (String) -> Void
+        file: String, into summary: inout CaseResultCounts, print: (String) -> Void
     ) throws(TextFileError) {
         let text = try TextFile.text(of: file)
         do throws(ScriptError) {

@@ -7,10 +7,10 @@ package enum HistoriesCommand {
     /// verdict differs from its name, and then the count.
     package static func run(
         _ paths: [String], print: (String) -> Void
-    ) throws(TextFileError) -> Summary {
+    ) throws(TextFileError) -> CaseResultCounts {
         var files: [String] = []
         for path in paths { files += try TextFile.paths(at: path, endings: [".log", ".txt"]) }
-        var summary = Summary()
+        var summary = CaseResultCounts()
         for file in files {
             if let difference = difference(of: try TextFile.text(of: file), named: file) {
                 print("\(file): \(difference)")

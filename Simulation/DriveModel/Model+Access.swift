@@ -427,7 +427,7 @@ extension Model {
     }
 }
 
-extension Model.UncreatedDrive {
+extension Model.PreCreationDeliveries {
     package mutating func deliver(_ delivery: DeliverToDrive) -> DriveErrorCode? {
         let result = heard.hear(delivery)
         if result.isNew {

@@ -30,9 +30,9 @@ extension Model {
 
     /// `earlier` holds the existing versions of the file that receives the content.
     mutating func take(
-        _ content: Content, modified: UInt64, after earlier: [ModelVersion] = []
-    ) throws(Refusal) -> ModelVersion {
-        var version = ModelVersion(
+        _ content: Content, modified: UInt64, after earlier: [ModelFileVersion] = []
+    ) throws(Refusal) -> ModelFileVersion {
+        var version = ModelFileVersion(
             number: 0, byteCount: 0, chunks: [], created: time, modified: modified,
             checksum: content.checksum)
         switch content.source {
@@ -72,7 +72,7 @@ extension Model {
         return version
     }
 
-    func append(_ version: ModelVersion, to item: inout Item) {
+    func append(_ version: ModelFileVersion, to item: inout Item) {
         var version = version
         item.versionLast += 1
         version.number = item.versionLast
@@ -145,13 +145,13 @@ extension Model {
     }
 
     private mutating func set(
-        _ number: UInt64, _ item: Item, _ version: ModelVersion
+        _ number: UInt64, _ item: Item, _ version: ModelFileVersion
     ) throws(Refusal) -> DriveResult {
         var item = item
         append(version, to: &item)
         item.user = actor.user
         item.revision = record(.content, number, item)
-        var removed: [ModelVersion] = []
+        var removed: [ModelFileVersion] = []
         let current = item
         item.versions.removeAll { version in
             guard isOld(version, of: current), !version.isKept,
@@ -298,12 +298,12 @@ extension Model {
         abandonChunks(of: removed)
     }
 
-    private func isOld(_ version: ModelVersion, of item: Item) -> Bool {
+    private func isOld(_ version: ModelFileVersion, of item: Item) -> Bool {
         end(of: version, of: item).map { time > $0 } ?? false
     }
 
     /// When an old version expires; nil for the current one.
-    private func end(of version: ModelVersion, of item: Item) -> UInt64? {
+    private func end(of version: ModelFileVersion, of item: Item) -> UInt64? {
         let later = item.versions.filter { $0.number > version.number }
         guard let replaced = later.map(\.created).min() else { return nil }
         let isOneOfMany = item.versionLast - version.number >= limits.versionCount

@@ -37,13 +37,14 @@ extension Model {
         return UInt64(sum)
     }
 
-    func charge(of version: ModelVersion, after earlier: ArraySlice<ModelVersion>) -> UInt64 {
+    func charge(of version: ModelFileVersion, after earlier: ArraySlice<ModelFileVersion>) -> UInt64
+    {
         let held = earlier.suffix(limits.comparedVersionCount).flatMap(\.pieces)
         return version.pieces.filter { !held.contains($0) }.reduce(0) { $0 + $1.byteCount }
     }
 
     /// Sets what the quota needs to know about a version's content.
-    func describe(_ version: inout ModelVersion, pages: [[UInt8]], manifest: UInt64) {
+    func describe(_ version: inout ModelFileVersion, pages: [[UInt8]], manifest: UInt64) {
         let bytes = Array(pages.prefix(Int(limits.comparedPageCount)).joined())
         let chunks = stride(from: 0, to: bytes.count, by: 36).map { Array(bytes[$0..<($0 + 36)]) }
         version.pieces = chunks.enumerated().map { place, chunk in
@@ -72,14 +73,14 @@ extension Model {
 
     /// Counts the chunks of just-removed versions as abandoned bytes, which await garbage
     /// collection. Versions with a manifest are counted by the next sweep instead.
-    mutating func abandon(_ removed: [ModelVersion]) {
+    mutating func abandon(_ removed: [ModelFileVersion]) {
         unswept += removed.filter(\.hasManifest)
         abandonChunks(of: removed.filter { !$0.hasManifest })
     }
 
     /// Counts removed versions' chunks as awaiting garbage collection. A chunk counts once, for the
     /// last removed version that has it, and only if no remaining version has it.
-    mutating func abandonChunks(of removed: [ModelVersion]) {
+    mutating func abandonChunks(of removed: [ModelFileVersion]) {
         guard !removed.isEmpty else { return }
         var held = Set((storedItems.flatMap(\.versions) + unswept).flatMap(\.chunks))
         for version in removed.reversed() {

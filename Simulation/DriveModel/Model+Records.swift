@@ -41,7 +41,9 @@ extension Model {
             guard let token = actor.link?.token else { return }
             let role = links[token]?.role
             let file = download.item.flatMap { (items[$0] ?? deleted[$0]) == nil ? nil : $0 }
-            audit(.linkUsed, DriveResult(item: file ?? result.item)) { ($0.link, $0.role) = (token, role) }
+            audit(.linkUsed, DriveResult(item: file ?? result.item)) {
+                ($0.link, $0.role) = (token, role)
+            }
         case .deleteItem: audit(.deleted, result)
         case .emptyTrash:
             for number in before.oldestInTrash() where items[number] == nil {

@@ -21,7 +21,7 @@ package struct Model {
         package var details = DetailsRow()
         package var stars: Set<UInt64> = []
         /// The file's versions. The last one is the current version.
-        package var versions: [ModelVersion] = []
+        package var versions: [ModelFileVersion] = []
         package var versionLast: UInt64 = 0
         package var trashed: TrashMark?
         package var grants: [GrantRow] = []
@@ -34,7 +34,7 @@ package struct Model {
         package var byteCount: UInt64 { versions.last?.byteCount ?? 0 }
     }
 
-    package struct ModelVersion: Equatable {
+    package struct ModelFileVersion: Equatable {
         package var number: UInt64
         package var byteCount: UInt64
         package var chunks: [[UInt8]]
@@ -53,7 +53,7 @@ package struct Model {
     }
 
     /// The messages that a drive received from other drives before it was created.
-    package struct UncreatedDrive {
+    package struct PreCreationDeliveries {
         package var heard: [UInt64: DeliveryPlace] = [:]
         package var told: [ForeignItemID: DeliveryRow] = [:]
 
@@ -112,7 +112,7 @@ package struct Model {
     /// (key false).
     var abandoned: [Bool: AbandonedBytes] = [:]
     /// Removed versions with a manifest, whose chunks the next sweep counts as abandoned.
-    var unswept: [ModelVersion] = []
+    var unswept: [ModelFileVersion] = []
     /// Whether the next cleanup checks that the users with unfinished uploads still have access.
     var isUploadCheckDue = false
     /// The answers stored to deduplicate retried requests, oldest first.
@@ -145,7 +145,7 @@ package struct Model {
 
     package init(
         limits: Limits, owner: UInt64, time: UInt64, byteCountMax: UInt64 = 1 << 30,
-        _ unmade: UncreatedDrive = UncreatedDrive(),
+        _ unmade: PreCreationDeliveries = PreCreationDeliveries(),
         normalised: @escaping @Sendable (String) -> String = Workload.composed
     ) {
         self.normalised = normalised

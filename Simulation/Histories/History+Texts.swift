@@ -4,7 +4,7 @@ extension History {
     ///
     /// A returned string shows the order of its appends. If a piece was appended only once, that
     /// append requires the prefix before the piece.
-    init(_ observations: [ObservedOperation<TextOperation>]) {
+    init(_ observations: [ObservedOperation<StringRegisterOperation>]) {
         let texts = ObservedReadValues(observations)
         let operations = observations.enumerated().map { index, observation in
             var operation = Operation(observation, index: index)
@@ -44,7 +44,7 @@ private struct ObservedReadValues {
     /// The value number that stands for all strings that no get returned.
     var unseen: Int { numbers.count }
 
-    init(_ observations: [ObservedOperation<TextOperation>]) {
+    init(_ observations: [ObservedOperation<StringRegisterOperation>]) {
         var seen: Set<Bytes> = []
         for observation in observations {
             switch observation.operation {

@@ -10,7 +10,7 @@ package struct HistoryFile {
     /// The operations by key; a single register has the empty key. Operations on different keys are
     /// independent.
     package private(set) var registers: [String: [ObservedOperation<RegisterOperation>]] = [:]
-    package private(set) var texts: [String: [ObservedOperation<TextOperation>]] = [:]
+    package private(set) var texts: [String: [ObservedOperation<StringRegisterOperation>]] = [:]
 
     package struct ParseError: Error, Equatable, CustomStringConvertible {
         package let line: Int
@@ -71,7 +71,7 @@ package struct HistoryFile {
             registers[call.key, default: []].append(
                 ObservedOperation(operation, calledAt: UInt64(line), answeredAt: time))
         }
-        func addText(_ operation: TextOperation) {
+        func addText(_ operation: StringRegisterOperation) {
             texts[call.key, default: []].append(
                 ObservedOperation(operation, calledAt: UInt64(line), answeredAt: time))
         }

@@ -25,7 +25,8 @@ package struct LinearizabilityChecker {
         check(History(observations))
     }
 
-    package func check(_ observations: [ObservedOperation<TextOperation>]) -> LinearizabilityResult
+    package func check(_ observations: [ObservedOperation<StringRegisterOperation>])
+        -> LinearizabilityResult
     {
         check(History(observations))
     }

@@ -16,7 +16,7 @@
 ///    operations therefore depend on each other alone. The order stays valid when all other
 ///    operations move before these.
 struct LinearizationSearch {
-    private struct Attempt: Hashable {
+    private struct VisitedSearchState: Hashable {
         let ordered: UInt128
         let value: Int
     }
@@ -24,14 +24,14 @@ struct LinearizationSearch {
     private let operations: [History.Operation]
     private let isRelaxed: Bool
     /// Calls and answers of pending operations.
-    private var events: EventList
+    private var events: CallReturnEventList
     private var order: [(call: Int, valueBefore: Int)] = []
     private var value = 0
     /// The set of operations in the order: a random number for each, combined by XOR. Two sets have
     /// the same number with a probability of 2^-128.
     private var ordered: UInt128 = 0
     private var orderedCount = 0
-    private var tried: Set<Attempt> = []
+    private var tried: Set<VisitedSearchState> = []
     private var pendingAnswerCount = 0
     /// For each register value, the number of operations that require it, certainly took effect,
     /// and aren't ordered yet.
@@ -46,7 +46,7 @@ struct LinearizationSearch {
     init(_ history: History) {
         operations = history.operations
         isRelaxed = history.isRelaxed
-        var events: [EventList.Event] = []
+        var events: [CallReturnEventList.Event] = []
         lastReaders = Array(repeating: 0, count: history.valueCount)
         for (number, operation) in operations.enumerated() {
             events.append(.init(time: operation.calledAt, operation: number, isCall: true))
@@ -55,7 +55,7 @@ struct LinearizationSearch {
             }
             if let value = operation.required { lastReaders[value] = number }
         }
-        self.events = EventList(events)
+        self.events = CallReturnEventList(events)
         pendingReaderCounts = Array(repeating: 0, count: history.valueCount)
         pendingWriterCounts = pendingReaderCounts
         for operation in operations { count(operation, 1) }
@@ -132,7 +132,7 @@ struct LinearizationSearch {
             if orderedCount > farthest.orderedCount {
                 farthest = (orderedCount, lastReaders[lost])
             }
-        } else if tried.insert(Attempt(ordered: ordered, value: value)).inserted {
+        } else if tried.insert(VisitedSearchState(ordered: ordered, value: value)).inserted {
             return true
         }
         _ = takeBackWriter()

@@ -23,7 +23,7 @@ package enum RegisterOperation: Equatable, Sendable {
 }
 
 /// An operation on one text. The text is empty at first.
-package enum TextOperation: Equatable, Sendable {
+package enum StringRegisterOperation: Equatable, Sendable {
     /// A get that returned `seen`.
     case get(seen: String)
     case put(String)

@@ -4,13 +4,13 @@ package import Raft
 /// itself: each method is one possible event. So a script, a random run and an exhaustive search
 /// can drive the same cluster. It is a value, so that a search can backtrack.
 ///
-/// A `Checker` checks every step. The first broken rule is `failure`.
+/// A `RaftInvariantChecker` checks every step. The first broken rule is `failure`.
 package struct Cluster: Sendable {
     package private(set) var members: [ClusterMember] = []
     /// The packets in flight, in the order in which they were sent. They may be delivered in any
     /// order.
     package internal(set) var packets: [Packet] = []
-    package private(set) var checker = Checker()
+    package private(set) var checker = RaftInvariantChecker()
     /// The first rule that was broken.
     package private(set) var failure: String?
     /// A log with a line for each event; nil disables it. Recording costs more than the run itself.
@@ -47,7 +47,8 @@ package struct Cluster: Sendable {
         if membership != .empty { checker.founded(membership) }
         members.append(
             ClusterMember(
-                id: id, store: Store(incarnation: incarnation, membership: membership)))
+                id: id,
+                store: SimulatedRaftStorage(incarnation: incarnation, membership: membership)))
         members.sort { $0.id < $1.id }
     }
 
@@ -96,7 +97,7 @@ package struct Cluster: Sendable {
     package mutating func wipe(_ id: NodeID, incarnation: Incarnation) {
         guard let place = place(of: id), members[place].replica == nil else { return }
         note("wipe \(id)")
-        members[place].store = Store(incarnation: incarnation)
+        members[place].store = SimulatedRaftStorage(incarnation: incarnation)
         members[place].lose()
     }
 
@@ -169,7 +170,7 @@ package struct Cluster: Sendable {
         let byteCountStored = incoming?.id == piece.id ? incoming?.byteCount ?? 0 : 0
         guard piece.offset == byteCountStored else { return }
         let byteCount = byteCountStored + piece.byteCount
-        members[place].store.incoming = Store.IncomingSnapshotPart(
+        members[place].store.incoming = SimulatedRaftStorage.IncomingSnapshotPart(
             id: piece.id, byteCount: byteCount, content: piece.content)
         step(piece.to, .snapshotStored(piece.id, byteCount: byteCount))
     }

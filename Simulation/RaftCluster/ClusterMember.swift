@@ -5,11 +5,11 @@ package struct ClusterMember: Sendable {
     package let id: NodeID
     /// The Raft core; nil while the member is down.
     package internal(set) var replica: Replica?
-    package internal(set) var store: Store
+    package internal(set) var store: SimulatedRaftStorage
     /// The writes that are not yet durable, in order.
     package internal(set) var writes: [Write] = []
     /// The work that waits to be applied, in order.
-    package internal(set) var applies: [Apply] = []
+    package internal(set) var applies: [PendingApplyWork] = []
     package internal(set) var state: AppliedState
     package internal(set) var logReads: [LogRead] = []
     /// The snapshots to build, each given by the lowest log index that it must cover.
@@ -18,11 +18,11 @@ package struct ClusterMember: Sendable {
     /// The snapshot that the member is fetching.
     var pulling: SnapshotID?
     /// An older copy of the store, to roll back to.
-    package internal(set) var copy: Store?
+    package internal(set) var copy: SimulatedRaftStorage?
     /// How often the member has started.
     package internal(set) var life: UInt64 = 0
 
-    package enum Apply: Hashable, Sendable {
+    package enum PendingApplyWork: Hashable, Sendable {
         case entries(Entries)
         case install(SnapshotDescription)
     }
@@ -32,7 +32,7 @@ package struct ClusterMember: Sendable {
         let content: AppliedState
     }
 
-    init(id: NodeID, store: Store) {
+    init(id: NodeID, store: SimulatedRaftStorage) {
         self.id = id
         self.store = store
         state = store.state

@@ -9,12 +9,12 @@ package enum RaftCommand {
     ) -> Bool {
         let clock = ContinuousClock()
         let start = clock.now
-        var coverage = Coverage()
+        var coverage = CoverageCounters()
         var stepCount = 0
         var failedCount = 0
         for seed in seeds {
-            do throws(RandomRun.Failure) {
-                let run = try RandomRun.check(
+            do throws(RandomizedRaftRun.Failure) {
+                let run = try RandomizedRaftRun.check(
                     seed: seed, memberCount: memberCount ?? [3, 5, 7][Int(seed % 3)])
                 coverage.add(run.cluster.checker.coverage)
                 stepCount += run.stepCount

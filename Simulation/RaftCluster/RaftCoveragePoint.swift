@@ -36,4 +36,4 @@ package enum RaftCoveragePoint: Int, CaseIterable, Sendable {
     case woke
 }
 
-package typealias Coverage = VirtualWorld.Coverage<RaftCoveragePoint>
+package typealias CoverageCounters = VirtualWorld.CoverageCounters<RaftCoveragePoint>

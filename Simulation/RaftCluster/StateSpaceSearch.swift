@@ -8,7 +8,7 @@ package import Raft
 /// part of a state, so the search ends, and a complete search without a violation is a proof within
 /// the scope.
 package struct StateSpaceSearch {
-    package struct Scope: Sendable {
+    package struct SearchBounds: Sendable {
         package var memberCount = 3
         package var campaignCount = 2
         package var silenceCount = 2
@@ -17,12 +17,12 @@ package struct StateSpaceSearch {
         package var copyCount = 0
         /// The limit on packets in flight. Beyond it the oldest is lost.
         package var packetCountMax = 6
-        package var start = Start.fresh
+        package var start = StartingState.fresh
 
         package init() {}
     }
 
-    package enum Start: String, CaseIterable, Sendable {
+    package enum StartingState: String, CaseIterable, Sendable {
         /// A new group, before its first election.
         case fresh
         /// The start of figure 8 in the Raft paper. Member 1 has led and holds an entry that no
@@ -82,7 +82,7 @@ package struct StateSpaceSearch {
         }
     }
 
-    package let scope: Scope
+    package let scope: SearchBounds
     package private(set) var transitionCount = 0
     private var seen: Set<Int> = []
     package private(set) var isComplete = true
@@ -91,7 +91,7 @@ package struct StateSpaceSearch {
 
     package var stateCount: Int { seen.count }
 
-    package init(_ scope: Scope) { self.scope = scope }
+    package init(_ scope: SearchBounds) { self.scope = scope }
 
     /// Searches until all states were seen, `stateCountMax` is reached, or a rule is broken.
     package mutating func run(stateCountMax: Int = .max) -> Counterexample? {
@@ -196,7 +196,7 @@ package struct StateSpaceSearch {
 
     private static let commandByteCount = 256
 
-    private static func cluster(_ scope: Scope) -> Cluster {
+    private static func cluster(_ scope: SearchBounds) -> Cluster {
         var settings = Settings()
         settings.electionTicks = 3
         settings.commandByteCountMax = commandByteCount
@@ -266,7 +266,7 @@ package struct StateSpaceSearch {
 package enum ExploreCommand {
     /// Returns whether every rule held.
     package static func run(
-        _ scope: StateSpaceSearch.Scope, stateCountMax: Int, print: (String) -> Void
+        _ scope: StateSpaceSearch.SearchBounds, stateCountMax: Int, print: (String) -> Void
     ) -> Bool {
         let clock = ContinuousClock()
         let start = clock.now

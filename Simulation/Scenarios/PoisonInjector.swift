@@ -11,14 +11,14 @@ internal import World
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class PoisonInjector: @unchecked Sendable {
-    private struct Poison {
+    private struct PoisonedLogEntry {
         let group: UInt64
         let index: UInt64
         let operation: ArraySlice<UInt8>
     }
 
     private unowned let cluster: SimulatedCluster
-    private var poisons: [Poison] = []
+    private var poisons: [PoisonedLogEntry] = []
     /// How many of the next operations are poisoned, so that they crash the state machine.
     private var armedCount = 0
     /// The highest index that reached any state machine, by group. Only later entries are poisoned.
@@ -29,7 +29,7 @@ final class PoisonInjector: @unchecked Sendable {
     private var absence: Duration?
     /// The node that stayed down after crashing on a poisoned entry. It restarts without the bug if
     /// the entry was skipped by then.
-    private var absentee: (node: NodeID, poison: Poison)?
+    private var absentee: (node: NodeID, poison: PoisonedLogEntry)?
     private(set) var immune: NodeID?
     /// The poisoned log entries that some replica has got past, by group.
     private var resumed: [UInt64: Set<UInt64>] = [:]
@@ -60,10 +60,10 @@ final class PoisonInjector: @unchecked Sendable {
             immune = id
             cluster.record.ledger.excuse(id)
         }
-        return PoisonedMachine(machine: cluster.machine, traps: self, node: node)
+        return PoisonedStateMachine(machine: cluster.machine, traps: self, node: node)
     }
 
-    private struct PoisonedMachine: StateMachine {
+    private struct PoisonedStateMachine: StateMachine {
         let machine: any StateMachine
         let traps: PoisonInjector
         let node: SimulatedCluster.Node
@@ -91,7 +91,7 @@ final class PoisonInjector: @unchecked Sendable {
             reached[group] = index
             if armedCount > 0, cluster.healedAt == nil, immune == nil {
                 armedCount -= 1
-                poisons.append(Poison(group: group, index: index, operation: operation))
+                poisons.append(PoisonedLogEntry(group: group, index: index, operation: operation))
             }
         }
         guard let poison = poisons.first(where: { $0.group == group && $0.operation == operation }),

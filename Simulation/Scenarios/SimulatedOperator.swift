@@ -103,7 +103,7 @@ final class SimulatedOperator: @unchecked Sendable {
         let newcomers = wanted.filter { node in !present.contains { $0 === node } }
         let leavers = present.filter { node in !wanted.contains { $0 === node } }
         cluster.serve(group, from: present + newcomers)
-        let goal = Goal(group, wanted, among: present + newcomers) { [self] in
+        let goal = MembershipGoal(group, wanted, among: present + newcomers) { [self] in
             cluster.serve(group, from: wanted)
             insistOfAll("leave group \(group)", at: leavers) {
                 $0.removeGroup(group, evenIfMember: true, whenDone: $1)
@@ -123,7 +123,7 @@ final class SimulatedOperator: @unchecked Sendable {
     }
 
     /// Asks the current leader until the membership is the wanted one and no change is pending.
-    private func reach(_ goal: Goal) {
+    private func reach(_ goal: MembershipGoal) {
         pending.insert(goal.name)
         let node = goal.nodes[Int.random(in: goal.nodes.indices, using: &random)]
         let delay = random.duration(in: .milliseconds(50)...(.milliseconds(400)))
@@ -141,7 +141,7 @@ final class SimulatedOperator: @unchecked Sendable {
         }
     }
 
-    private func look(at goal: Goal, in host: isolated ReplicaHost, _ process: Process) {
+    private func look(at goal: MembershipGoal, in host: isolated ReplicaHost, _ process: Process) {
         guard let status = host.status(of: goal.group), status.role == .leader, status.isSettled
         else { return }
         let voters = NodeSet(goal.wanted.map(\.id))
@@ -161,7 +161,7 @@ final class SimulatedOperator: @unchecked Sendable {
     }
 
     /// `@unchecked Sendable`: the whole simulation runs on one thread.
-    private final class Goal: @unchecked Sendable {
+    private final class MembershipGoal: @unchecked Sendable {
         let group: UInt64
         let wanted: [SimulatedCluster.Node]
         /// The nodes that may lead during the change.
@@ -247,7 +247,7 @@ final class SimulatedOperator: @unchecked Sendable {
         _ name: String, at node: SimulatedCluster.Node, _ call: @escaping Call,
         _ take: @escaping (GroupError?) -> Bool
     ) {
-        let attempt = Attempt(take)
+        let attempt = MembershipChangeAttempt(take)
         let again = { [self] in
             guard !attempt.isOver else { return }
             attempt.isOver = true
@@ -271,7 +271,7 @@ final class SimulatedOperator: @unchecked Sendable {
     }
 
     /// `@unchecked Sendable`: the whole simulation runs on one thread.
-    private final class Attempt: @unchecked Sendable {
+    private final class MembershipChangeAttempt: @unchecked Sendable {
         var isOver = false
         let take: (GroupError?) -> Bool
 

@@ -33,10 +33,10 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
         var saved: Instant?
     }
 
-    package typealias Coverage = VirtualWorld.Coverage<ChunkCoveragePoint>
+    package typealias CoverageCounters = VirtualWorld.CoverageCounters<ChunkCoveragePoint>
 
     package private(set) var flaw: String?
-    package private(set) var coverage = Coverage()
+    package private(set) var coverage = CoverageCounters()
     private let machines: StorageMachines
     private let faults: StorageFaults
     private let isCalm: Bool

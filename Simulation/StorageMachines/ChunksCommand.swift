@@ -6,7 +6,7 @@ package enum ChunksCommand {
     package static func run(seeds: ClosedRange<UInt64>, print: (String) -> Void) -> Bool {
         let clock = ContinuousClock()
         let start = clock.now
-        var coverage = ChunkStorageSimulation.Coverage()
+        var coverage = ChunkStorageSimulation.CoverageCounters()
         var faults: [String: Int] = [:]
         var failedCount = 0
         for seed in seeds {

@@ -13,12 +13,12 @@ final class FileContent {
         let bytes: [UInt8]
     }
 
-    private struct Size {
+    private struct FileSizeChange {
         let setAt: Instant
         let byteCount: Int
     }
 
-    private struct Sync {
+    private struct FileSyncInterval {
         let beganAt: Instant
         let endedAt: Instant
     }
@@ -31,8 +31,8 @@ final class FileContent {
     /// the kernel won't retry.
     private var unwritten: [Int: [UInt8]] = [:]
     /// The file's sizes since it was last durable, starting with the durable size.
-    private var sizes = [Size(setAt: Instant(nanoseconds: 0), byteCount: 0)]
-    private var syncs: [Sync] = []
+    private var sizes = [FileSizeChange(setAt: Instant(nanoseconds: 0), byteCount: 0)]
+    private var syncs: [FileSyncInterval] = []
     /// The punched holes. Nothing writes into a hole again, and holes don't overlap.
     private var holes: Set<Range<Int>> = []
     private var holeByteCount = 0
@@ -49,7 +49,7 @@ final class FileContent {
     /// Creates a file whose content is already durable.
     init(_ bytes: [UInt8], time: Instant) {
         self.bytes = bytes
-        sizes = [Size(setAt: time, byteCount: bytes.count)]
+        sizes = [FileSizeChange(setAt: time, byteCount: bytes.count)]
     }
 
     func write(_ source: [UInt8], at offset: Int, time: Instant) {
@@ -73,11 +73,11 @@ final class FileContent {
             // minutes in a debug build.
             bytes.append(contentsOf: [UInt8](repeating: 0, count: byteCount - bytes.count))
         }
-        sizes.append(Size(setAt: time, byteCount: byteCount))
+        sizes.append(FileSizeChange(setAt: time, byteCount: byteCount))
     }
 
     func sync(from beganAt: Instant, to endedAt: Instant) {
-        syncs.append(Sync(beganAt: beganAt, endedAt: endedAt))
+        syncs.append(FileSyncInterval(beganAt: beganAt, endedAt: endedAt))
     }
 
     /// A sync that reports an error. The kernel marks the pages clean anyway, and the disk keeps
@@ -123,7 +123,7 @@ final class FileContent {
             replace(sector: sector, with: versions[choose(versions.count)].bytes)
         }
         dirty = [:]
-        sizes = [Size(setAt: time, byteCount: bytes.count)]
+        sizes = [FileSizeChange(setAt: time, byteCount: bytes.count)]
     }
 
     /// The process ends at `time`, and the kernel keeps running. Programs see all writes, but a

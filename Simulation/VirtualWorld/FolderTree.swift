@@ -14,13 +14,13 @@ struct FolderTree {
         case rename(String, to: String)
     }
 
-    private struct Pending {
+    private struct UnsyncedFolderChange {
         let madeAt: Instant
         let folder: String
         let change: Change
     }
 
-    private struct Sync {
+    private struct FolderSyncInterval {
         let folder: String
         let beganAt: Instant
         let endedAt: Instant
@@ -30,8 +30,8 @@ struct FolderTree {
 
     private(set) var nodes: [String: Node] = [root: .folder]
     private var durable: [String: Node] = [root: .folder]
-    private var pending: [Pending] = []
-    private var syncs: [Sync] = []
+    private var pending: [UnsyncedFolderChange] = []
+    private var syncs: [FolderSyncInterval] = []
 
     var files: [(path: String, content: FileContent)] {
         nodes.keys.sorted().compactMap { path in
@@ -66,7 +66,7 @@ struct FolderTree {
     }
 
     mutating func sync(_ folder: String, from beganAt: Instant, to endedAt: Instant) {
-        syncs.append(Sync(folder: folder, beganAt: beganAt, endedAt: endedAt))
+        syncs.append(FolderSyncInterval(folder: folder, beganAt: beganAt, endedAt: endedAt))
     }
 
     mutating func losePower(at time: Instant, keeps choose: (_ count: Int) -> Int) {
@@ -129,7 +129,7 @@ struct FolderTree {
 
     private mutating func change(_ change: Change, in folder: String, time: Instant) {
         Self.apply(change, to: &nodes)
-        pending.append(Pending(madeAt: time, folder: folder, change: change))
+        pending.append(UnsyncedFolderChange(madeAt: time, folder: folder, change: change))
     }
 
     private static func apply(_ change: Change, to nodes: inout [String: Node]) {

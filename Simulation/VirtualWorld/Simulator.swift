@@ -17,7 +17,7 @@ package final class Simulator: @unchecked Sendable {
     /// The time of the current or last event.
     package private(set) var now = Instant(nanoseconds: 0)
     package private(set) var eventCount = 0
-    package private(set) var trace: Trace
+    package private(set) var trace: SimulationTrace
     /// Counts escapes from the simulation: reads of the system's clocks or random source, and jobs
     /// for a real thread. Such jobs, for example from a task without a lane, aren't run. A run with
     /// any escape can't be trusted.
@@ -30,7 +30,7 @@ package final class Simulator: @unchecked Sendable {
 
     package init(seed: UInt64, keepsTimeline: Bool = false) {
         self.seed = seed
-        trace = Trace(keepsLines: keepsTimeline)
+        trace = SimulationTrace(keepsLines: keepsTimeline)
     }
 
     /// Drops all pending events. This breaks a reference cycle: actions hold the world, which holds

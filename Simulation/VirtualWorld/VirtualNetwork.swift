@@ -10,12 +10,12 @@ package final class VirtualNetwork: @unchecked Sendable {
     /// The number of message faults of each kind. A run's report adds them up.
     package private(set) var faults: [String: Int] = [:]
 
-    private struct Direction: Hashable {
+    private struct DirectedMachinePair: Hashable {
         let source: String
         let target: String
     }
 
-    private var cuts: Set<Direction> = []
+    private var cuts: Set<DirectedMachinePair> = []
     private var listeners: [Endpoint: VirtualListener] = [:]
     private var random: SeededGenerator
     private var lastPort: UInt16 = 49_151
@@ -34,13 +34,17 @@ package final class VirtualNetwork: @unchecked Sendable {
     // MARK: Cuts
 
     package func cut(from source: String, to target: String) {
-        guard cuts.insert(Direction(source: source, target: target)).inserted else { return }
+        guard cuts.insert(DirectedMachinePair(source: source, target: target)).inserted else {
+            return
+        }
         count("cut")
         simulator.note("network: \(source) no longer reaches \(target)")
     }
 
     package func mend(from source: String, to target: String) {
-        guard cuts.remove(Direction(source: source, target: target)) != nil else { return }
+        guard cuts.remove(DirectedMachinePair(source: source, target: target)) != nil else {
+            return
+        }
         simulator.note("network: \(source) reaches \(target) again")
     }
 
@@ -50,7 +54,7 @@ package final class VirtualNetwork: @unchecked Sendable {
     }
 
     package func isCut(from source: Machine, to target: Machine) -> Bool {
-        cuts.contains(Direction(source: source.name, target: target.name))
+        cuts.contains(DirectedMachinePair(source: source.name, target: target.name))
     }
 
     // MARK: Listening and connecting

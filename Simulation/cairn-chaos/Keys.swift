@@ -1,7 +1,7 @@
 internal import Chaos
 internal import CommandLine
 
-enum Job: Sendable {
+enum ChaosSubcommand: Sendable {
     case run
     case story(ChaosScenario.Title)
 
@@ -54,7 +54,7 @@ enum ChaosFlags {
     static let common = HelpSection("Run", [seed, folder, cairn, gapMax])
 }
 
-let program = Program<Job>(
+let program = Program<ChaosSubcommand>(
     "cairn-chaos",
     summary: "Injects faults into clusters of real processes, and checks their guarantees.",
     variablePrefix: nil,
@@ -84,7 +84,7 @@ let program = Program<Job>(
         story(.strangers, "Open ten thousand unauthenticated connections to every port."),
     ])
 
-private func story(_ title: ChaosScenario.Title, _ summary: String) -> Command<Job> {
+private func story(_ title: ChaosScenario.Title, _ summary: String) -> Command<ChaosSubcommand> {
     Command(
         title.rawValue, summary: summary, sections: [ChaosFlags.common], action: .story(title))
 }

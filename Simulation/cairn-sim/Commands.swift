@@ -4,7 +4,7 @@ internal import RaftCluster
 internal import Scenarios
 
 /// The commands of `cairn-sim`. `main.swift` runs them.
-enum Job: Sendable {
+enum SimulatorSubcommand: Sendable {
     case cases
     case histories
     case raft
@@ -57,7 +57,7 @@ enum SimulatorFlags {
         reach: .flag)
 
     static let start = Key(
-        "start", .choice("START"), default: StateSpaceSearch.Start.fresh,
+        "start", .choice("START"), default: StateSpaceSearch.StartingState.fresh,
         help: "An empty group, or two members with rival logs.", reach: .flag)
     static let campaigns = bound("campaigns", 1, "Times that a member campaigns.")
     static let silences = bound("silences", 0, "Times that a member's election timeout passes.")
@@ -73,8 +73,8 @@ enum SimulatorFlags {
         Key(name, .integer(0...100), default: standard, help: help, reach: .flag)
     }
 
-    static func scope(_ settings: Settings) -> StateSpaceSearch.Scope {
-        var scope = StateSpaceSearch.Scope()
+    static func scope(_ settings: Settings) -> StateSpaceSearch.SearchBounds {
+        var scope = StateSpaceSearch.SearchBounds()
         scope.start = settings[start]
         scope.campaignCount = settings[campaigns]
         scope.silenceCount = settings[silences]
@@ -124,7 +124,7 @@ extension Kind<ClosedRange<UInt64>> {
     }
 }
 
-let program = Program<Job>(
+let program = Program<SimulatorSubcommand>(
     "cairn-sim",
     summary: "Simulates Cairn's components, and checks recorded histories.",
     variablePrefix: nil,

@@ -82,20 +82,20 @@ func list() -> Bool {
 }
 
 /// The run that the command line selects.
-func subject() -> NamedPlan {
+func subject() -> NamedSimulationPlan {
     do throws(ScenarioCatalogError) {
         switch settings[SimulatorFlags.subject] {
         case .seed(let seed):
             let plan = try catalog().plan(seed, of: settings[SimulatorFlags.scenario])
             return settings[SimulatorFlags.isBrief] ? plan.brief : plan
-        case .file(let path): return NamedPlan(try ScenarioCatalog.file(at: path))
+        case .file(let path): return NamedSimulationPlan(try ScenarioCatalog.file(at: path))
         }
     } catch { refuse(error) }
 }
 
 func replay() -> Bool {
     let run = subject()
-    let report = Run.report(of: run.plan, keepsTimeline: true)
+    let report = SimulationRun.report(of: run.plan, keepsTimeline: true)
     put("# seed \(run.plan.seed) of \(run.scenario)")
     for line in report.lines { put(line) }
     put(report.flaw?.description ?? "clean")
@@ -115,11 +115,11 @@ func shrink() -> Bool {
 }
 
 func digest() -> Bool {
-    put(Run.report(of: subject().plan).digestText)
+    put(SimulationRun.report(of: subject().plan).digestText)
     return true
 }
 
 func speed() -> Bool {
-    SpeedCommand.run(print: put)
+    SimulatorBenchmarkCommand.run(print: put)
     return true
 }

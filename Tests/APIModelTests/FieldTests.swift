@@ -34,7 +34,8 @@ private struct Example: APIOperation {
             parsing: Array(text.utf8), limits: JSONLimits(byteCountMax: 1 << 16, depthMax: 16))
     }
 
-    private func read(_ body: String, query: [(name: String, value: String)] = []) throws -> Example {
+    private func read(_ body: String, query: [(name: String, value: String)] = []) throws -> Example
+    {
         var input = try Example(path: ["thing_id": "7"], query: query) { _ in nil }
         try input.read(body: json(body), .reject)
         return input

@@ -14,7 +14,7 @@ import Testing
     }()
 
     @Test func `exports are spread evenly, and no node exports a group that it leads`() {
-        let members = BackupSourceOrder(Self.groups, attempt: 0)
+        let members = BackupReplicaPreference(Self.groups, attempt: 0)
         var counts: [UInt64: Int] = [:]
         for group in Self.groups.keys {
             let first = members.first(of: group) ?? 0
@@ -28,14 +28,14 @@ import Testing
     @Test func `each attempt starts with a different member`() {
         for group in Self.groups.keys {
             let firsts = (0..<3).map {
-                BackupSourceOrder(Self.groups, attempt: $0).first(of: group)
+                BackupReplicaPreference(Self.groups, attempt: $0).first(of: group)
             }
             #expect(Set(firsts).count == 3)
         }
     }
 
     @Test func `a log that one member no longer has is read from the next`() async throws {
-        let members = BackupSourceOrder(Self.groups, attempt: 0)
+        let members = BackupReplicaPreference(Self.groups, attempt: 0)
         let first = members.first(of: 7)
         var asked: [UInt64] = []
         let log = try await members.log(of: 7) { member in

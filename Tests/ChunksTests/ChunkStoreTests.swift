@@ -170,14 +170,16 @@ import World
     @Test func `a removal that is forged inside a torn chunk destroys nothing`() throws {
         let store = try open { $0.sliceByteCount = 4 << 10 }
         try store.write([chunk([7, 7, 7])], at: 0)
-        let victim = RemovalRecord.Removal(
+        let victim = ChunkRemovalRecord.Removal(
             id: id(of: [7, 7, 7]), place: ChunkLocation(volume: 1, block: 0, byteCount: 3))
         // Embed forged record headers in the content, which are valid if the chunk begins at block
         // 1 or 2.
         var content = [UInt8](repeating: 0, count: 4_096 - RecordHeader.byteCount)
         for block: UInt32 in [2, 4] {
             let place = ChunkLocation(volume: 1, block: block, byteCount: 0)
-            content += RemovalRecord.make(of: [victim], at: place).withBytes { .init(copying: $0) }
+            content += ChunkRemovalRecord.make(of: [victim], at: place).withBytes {
+                .init(copying: $0)
+            }
         }
         #expect(try !store.beginSlices(of: chunk(content)))
         try store.write([chunk(content)], at: 0)

@@ -112,7 +112,7 @@ import Testing
         }
     }
 
-    static func next(_ operation: TextOperation, _ text: String) -> String? {
+    static func next(_ operation: StringRegisterOperation, _ text: String) -> String? {
         switch operation {
         case .get(let seen): seen == text ? text : nil
         case .put(let new): new
@@ -159,7 +159,7 @@ import Testing
         for seed in 0..<1500 as Range<UInt64> {
             var texts = [""]
             let history = histories(ofKeys: 1, callers: 4, operationsEach: 2, seed: seed) {
-                _, name, draws -> TextOperation in
+                _, name, draws -> StringRegisterOperation in
                 let text = texts[texts.count - 1]
                 let piece = pieces[(name.caller * 2 + name.number) % pieces.count]
                 switch draws.below(5) {

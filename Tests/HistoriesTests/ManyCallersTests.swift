@@ -41,7 +41,7 @@ func histories<Operation>(
     ) {
         var texts = Array(repeating: "", count: 10)
         var histories = histories(ofKeys: 10, callers: 50, operationsEach: 40, seed: seed) {
-            key, name, draws -> TextOperation in
+            key, name, draws -> StringRegisterOperation in
             let text = "x \(name.caller) \(name.number % textCount) y"
             switch draws.below(100) {
             case 0..<5:

@@ -63,7 +63,7 @@ import World
             try await ticket.beginWork()
             await compute(for: .microseconds(10))
             try await ticket.confirm(client)
-            try await RequestTicket.$current.withValue(ticket) { try await work() }
+            try await AdmissionTicket.$current.withValue(ticket) { try await work() }
         }
     }
 

@@ -8,8 +8,8 @@ import World
         func next() -> UInt64 { .random(in: 0 ... .max) }
     }
 
-    private func sealer() throws -> Sealer {
-        Sealer(key: try .random(byteCount: 32), random: Randomness())
+    private func sealer() throws -> TokenEncryptor {
+        TokenEncryptor(key: try .random(byteCount: 32), random: Randomness())
     }
 
     @Test func `a value opens only unchanged, with its key and in its context`() throws {

@@ -5,16 +5,18 @@ import Testing
 @Suite struct ExplorationSlowTests {
     struct Story: CustomTestStringConvertible, Sendable {
         let testDescription: String
-        let scope: StateSpaceSearch.Scope
+        let scope: StateSpaceSearch.SearchBounds
         /// The minimum number of states. With fewer, the scope misses the cases that it is meant to
         /// cover.
         let stateCountMin: Int
 
-        init(_ text: String, _ stateCountMin: Int, _ change: (inout StateSpaceSearch.Scope) -> Void)
-        {
+        init(
+            _ text: String, _ stateCountMin: Int,
+            _ change: (inout StateSpaceSearch.SearchBounds) -> Void
+        ) {
             testDescription = text
             self.stateCountMin = stateCountMin
-            var scope = StateSpaceSearch.Scope()
+            var scope = StateSpaceSearch.SearchBounds()
             scope.silenceCount = 0
             scope.proposalCount = 0
             change(&scope)

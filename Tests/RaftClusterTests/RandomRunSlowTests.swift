@@ -7,17 +7,17 @@ import Testing
     func `three members keep every rule under faults, and recover after them`(
         seed: UInt64
     ) throws {
-        _ = try RandomRun.check(seed: seed, memberCount: 3)
+        _ = try RandomizedRaftRun.check(seed: seed, memberCount: 3)
     }
 
     @Test(arguments: 1...25 as ClosedRange<UInt64>)
     func `five members keep every rule under faults`(seed: UInt64) throws {
-        _ = try RandomRun.check(seed: seed, memberCount: 5)
+        _ = try RandomizedRaftRun.check(seed: seed, memberCount: 5)
     }
 
     @Test(arguments: 1...12 as ClosedRange<UInt64>)
     func `seven members keep every rule under faults`(seed: UInt64) throws {
-        _ = try RandomRun.check(seed: seed, memberCount: 7)
+        _ = try RandomizedRaftRun.check(seed: seed, memberCount: 7)
     }
 
     /// Each of these seeds has found a bug in the core or in the model.
@@ -27,12 +27,12 @@ import Testing
             (10_573, 5),
         ] as [(UInt64, Int)])
     func `seeds that once failed pass`(seed: UInt64, memberCount: Int) throws {
-        _ = try RandomRun.check(seed: seed, memberCount: memberCount)
+        _ = try RandomizedRaftRun.check(seed: seed, memberCount: memberCount)
     }
 
     @Test func `a seed determines the whole run`() {
         func timeline() -> [String]? {
-            var run = RandomRun(seed: 7, memberCount: 3)
+            var run = RandomizedRaftRun(seed: 7, memberCount: 3)
             run.record()
             run.run(stepCount: 300)
             return run.cluster.journal

@@ -11,7 +11,7 @@ extension ApplierTests {
     @Test(arguments: [true, false])
     func `a scrub of the state finds a silently flipped bit`(isLast: Bool) throws {
         let subject = filled("a")
-        func check() -> SnapshotReport? {
+        func check() -> SnapshotJobResult? {
             guard
                 case .captured(let source, _)? = subject.carryOut(.capture(Self.group, .check))
                     .first

@@ -75,7 +75,7 @@ extension ApplierTests {
 
         /// Reports come back through here, because a closure that runs on a lane can't return them.
         private(set) var outcome = Applier.Outcome()
-        private var snapshotReports: [SnapshotReport] = []
+        private var snapshotReports: [SnapshotJobResult] = []
 
         func carryOut(_ jobs: ApplierJob...) -> [ApplierJobResult] {
             enter { applier in
@@ -90,7 +90,7 @@ extension ApplierTests {
         }
 
         /// Runs snapshot jobs, including long ones, to completion.
-        func keep(_ jobs: SnapshotJob...) -> [SnapshotReport] {
+        func keep(_ jobs: SnapshotJob...) -> [SnapshotJobResult] {
             guard let lane, let keeper else { return [] }
             snapshotReports = []
             lane.run {
@@ -168,9 +168,9 @@ extension ApplierTests {
             return decoded(MapPairs.self, bytes)
         }
 
-        func audit() throws -> StateAudit? {
+        func audit() throws -> StateDigestAudit? {
             _ = carryOut(.writeOut)
-            return try StateAudit(of: ApplierTests.group, in: MemoryStore(on: device))
+            return try StateDigestAudit(of: ApplierTests.group, in: MemoryStore(on: device))
         }
     }
 

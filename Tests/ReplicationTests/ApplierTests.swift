@@ -105,7 +105,7 @@ import VirtualWorld
         _ = subject.carryOut(.writeOut)
         subject.flush()
         let before = try #require(
-            try StateAudit(of: Self.group, in: MemoryStore(on: subject.device)))
+            try StateDigestAudit(of: Self.group, in: MemoryStore(on: subject.device)))
         #expect(subject.request(session, 1, Self.put([1], [9]), Self.put([2], [9])) == Self.isDone)
         guard case .setAside(let places, isAll: true)? = subject.carryOut(.setAside).first,
             let through = places.first?.through
@@ -123,7 +123,7 @@ import VirtualWorld
             Issue.record("later changes should wait for the ones that are set aside")
             return
         }
-        let stored = { try StateAudit(of: Self.group, in: MemoryStore(on: subject.device)) }
+        let stored = { try StateDigestAudit(of: Self.group, in: MemoryStore(on: subject.device)) }
         #expect(try stored() == before)
         subject.flush()
         subject.device.losePower { _ in 0 }

@@ -91,7 +91,7 @@ import World
                     Raft.Entry(index: LogIndex($0), term: term, payload: .command([1, 2, 3]))
                 }[...])
             write.hardState = Raft.HardState(term: term, vote: nil, commit: commit)
-            let groupWrite = GroupWrite(
+            let groupWrite = GroupLogWrite(
                 group: LogWriterTests.group, incarnation: 1, loss: LostLogEntries(), write: write)
             enter { log in
                 let unwritten = try log.write([groupWrite])
@@ -127,7 +127,7 @@ import World
     /// A write of one entry, or of none.
     private static func write(
         _ number: UInt64, _ index: UInt64?, _ state: Raft.HardState
-    ) -> GroupWrite {
+    ) -> GroupLogWrite {
         var write = Write(number: WriteSequenceNumber(number))
         if let index {
             let bytes = [UInt8](repeating: 1, count: 40 << 10)
@@ -136,7 +136,7 @@ import World
             write = Write(number: WriteSequenceNumber(number), entries: [entry])
         }
         write.hardState = state
-        return GroupWrite(group: group, incarnation: 1, loss: LostLogEntries(), write: write)
+        return GroupLogWrite(group: group, incarnation: 1, loss: LostLogEntries(), write: write)
     }
 
     @Test func `a start finds a decision to skip behind more entries than one read returns`() throws
@@ -152,7 +152,8 @@ import World
             let entry = Raft.Entry(index: 31, term: 1, payload: .command(skip))
             let write = Write(number: WriteSequenceNumber(31), entries: [entry])
             _ = try log.write([
-                GroupWrite(group: Self.group, incarnation: 1, loss: LostLogEntries(), write: write)
+                GroupLogWrite(
+                    group: Self.group, incarnation: 1, loss: LostLogEntries(), write: write)
             ])
         }
         let restart = try #require(subject.restart())

@@ -21,7 +21,7 @@ import World
     }()
 
     private func checker(after spoil: (SimulatedCluster) -> Void) -> CheckFailure.Checker? {
-        Run.report(of: plan, after: spoil).flaw?.checker
+        SimulationRun.report(of: plan, after: spoil).flaw?.checker
     }
 
     /// Silently corrupts every value that clients read, in the stores of these nodes.
@@ -50,7 +50,7 @@ import World
         plan.clients = [1000]
         var latePlan = plan
         latePlan.clients = Array(repeating: 1000, count: 9)
-        let report = Run.report(of: plan) { cluster in
+        let report = SimulationRun.report(of: plan) { cluster in
             let users = (2...9).map { DriveWorkload($0, of: latePlan, cluster: cluster) }
             cluster.simulator.schedule(after: .milliseconds(9500)) {
                 for user in users { user.begin() }

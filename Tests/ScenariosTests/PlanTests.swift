@@ -59,7 +59,7 @@ import Testing
     ]) func `what is not a plan is refused with the line and what would be right`(
         text: String, start: String
     ) {
-        let error = #expect(throws: PlanError.self) { try Plan(text) }
+        let error = #expect(throws: PlanParseError.self) { try Plan(text) }
         #expect(error?.description.hasPrefix(start) == true, "\(error?.description ?? "")")
     }
 }

@@ -9,26 +9,26 @@ import Testing
     func `a brief run is clean, and the same again`(scenario: Scenario) {
         var plan = scenario.plan(seed: 2).brief
         plan.clients = [20, 20]
-        let report = Run.report(of: plan)
+        let report = SimulationRun.report(of: plan)
         #expect(report.flaw == nil, "\(plan.text)")
         #expect(report.operationCount > 10)
-        #expect(report.digest == Run.report(of: plan).digest)
+        #expect(report.digest == SimulationRun.report(of: plan).digest)
         plan.seed += 1
-        #expect(report.digest != Run.report(of: plan).digest)
+        #expect(report.digest != SimulationRun.report(of: plan).digest)
     }
 
     @Test func `revoked credentials are refused by all gateways, in every run alike`() {
         let plan = Scenario.accounts.plan(seed: 2).brief
-        let report = Run.report(of: plan)
+        let report = SimulationRun.report(of: plan)
         #expect(report.flaw == nil, "\(plan.text)")
         #expect(report.faults["login"] != nil && report.faults["revoked token refused"] != nil)
-        #expect(report.digest == Run.report(of: plan).digest)
+        #expect(report.digest == SimulationRun.report(of: plan).digest)
     }
 
     @Test func `an entry that crashes all replicas is skipped, and all checks hold`() throws {
         let plan = try Plan(
             "client 60\nclient 60\nat 1s poison for 2s by 0\nheal 3s\nstop 8s\nend 20s\n")
-        let report = Run.report(of: plan)
+        let report = SimulationRun.report(of: plan)
         #expect(report.flaw == nil)
         #expect(report.faults["entry skipped"] == 1)
     }

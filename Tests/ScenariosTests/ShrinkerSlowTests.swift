@@ -8,8 +8,8 @@ import VirtualWorld
 @Suite struct ShrinkerSlowTests {
     @Test func `what a crash brings about becomes a plan with one crash and one caller`() throws {
         // After a restart, gets find nothing.
-        func failure(_ plan: Plan) -> Run.Report? {
-            let report = Run.report(of: plan) { cluster in
+        func failure(_ plan: Plan) -> SimulationRun.Report? {
+            let report = SimulationRun.report(of: plan) { cluster in
                 cluster.distort = { [unowned cluster] answer in
                     guard cluster.restartCount > 0, case .done(let bytes) = answer,
                         bytes.first == 10
@@ -42,8 +42,8 @@ import VirtualWorld
 
     @Test func `a run that a checker finds fault with becomes a few lines`() throws {
         // A checker that reports a failure when a node crashes for the second time.
-        func failure(_ plan: Plan) -> Run.Report? {
-            let report = Run.report(of: plan, keepsTimeline: true)
+        func failure(_ plan: Plan) -> SimulationRun.Report? {
+            let report = SimulationRun.report(of: plan, keepsTimeline: true)
             let crashes = report.lines.count { $0.hasSuffix("n2 crashes") }
             return crashes >= 2 ? report : nil
         }

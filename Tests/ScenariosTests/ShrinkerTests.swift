@@ -5,7 +5,7 @@ import VirtualWorld
 /// Tests the shrinker with failures that depend only on the plan, so that no simulation has to run.
 @Suite struct ShrinkerTests {
     private func shrunk(_ plan: Plan, _ fails: @escaping (Plan) -> Bool) -> Plan? {
-        var shrinker = PlanShrinker(plan) { fails($0) ? Run.Report(plan: $0) : nil }
+        var shrinker = PlanShrinker(plan) { fails($0) ? SimulationRun.Report(plan: $0) : nil }
         shrinker?.shrink()
         return shrinker?.plan
     }

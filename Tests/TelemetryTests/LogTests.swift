@@ -16,7 +16,7 @@ private struct LogFixture {
 
     init(
         _ options: Log.Options = Log.Options(), sink: TestSink = TestSink(),
-        delivery: Log.Delivery = .immediate
+        delivery: Log.DeliveryMode = .immediate
     ) {
         self.sink = sink
         log = Log(options, clock: clock, metrics: metrics, to: sink, delivery: delivery)

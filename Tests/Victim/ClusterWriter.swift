@@ -43,7 +43,7 @@ enum ClusterWriter {
         for number in 1...nodeCount {
             let path = "\(folder)/n\(number)/state"
             guard unsafe access(path, F_OK) == 0 else { continue }
-            guard let audit = try StateAudit(of: RealCluster.group, in: RocksStore(in: path)),
+            guard let audit = try StateDigestAudit(of: RealCluster.group, in: RocksStore(in: path)),
                 audit.kept != audit.counted
             else { continue }
             say("wrong: the digest of node \(number) at \(audit.index)")

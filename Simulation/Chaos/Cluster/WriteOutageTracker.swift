@@ -6,7 +6,7 @@ internal import World
 ///
 /// The load updates it with each acknowledged write, and the fault injector with each fault.
 final class WriteOutageTracker: Sendable {
-    struct Gap: Equatable, Sendable {
+    struct WriteOutage: Equatable, Sendable {
         let end: Instant
         let time: Duration
     }
@@ -15,13 +15,13 @@ final class WriteOutageTracker: Sendable {
         var isCounting = false
         var last = Instant(nanoseconds: 0)
         /// The longest gaps, longest first; at most `gapCountMax`.
-        var gaps: [Gap] = []
+        var gaps: [WriteOutage] = []
         var writeCount = 0
 
         /// The gaps, including the current one since `last` if gaps are being counted.
-        func gaps(at now: Instant) -> [Gap] {
+        func gaps(at now: Instant) -> [WriteOutage] {
             guard isCounting, now > last else { return gaps }
-            let all = gaps + [Gap(end: now, time: now - last)]
+            let all = gaps + [WriteOutage(end: now, time: now - last)]
             return Array(all.sorted { $0.time > $1.time }.prefix(WriteOutageTracker.gapCountMax))
         }
     }
@@ -57,7 +57,7 @@ final class WriteOutageTracker: Sendable {
     }
 
     /// The longest gaps so far, longest first.
-    var gaps: [Gap] {
+    var gaps: [WriteOutage] {
         let now = clock.now()
         return state.withLock { $0.gaps(at: now) }
     }

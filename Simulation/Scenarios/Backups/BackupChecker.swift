@@ -29,7 +29,7 @@ final class BackupChecker: @unchecked Sendable {
     private let vault: VirtualWorld.Machine
     private var lane: VirtualLane?
     private var random: SeededGenerator
-    private var attempt: Attempt?
+    private var attempt: RunningBackup?
     private var made: [CompletedBackup] = []
     private(set) var counts: [String: Int] = [:]
     private(set) var flaw: String?
@@ -49,7 +49,7 @@ final class BackupChecker: @unchecked Sendable {
     }
 
     /// A backup in progress. `@unchecked Sendable`: the whole simulation runs on one thread.
-    private final class Attempt: @unchecked Sendable {
+    private final class RunningBackup: @unchecked Sendable {
         var run: BackupRun
         var indexes: [UInt64: UInt64] = [:]
         /// The Raft groups that existed when the backup's point in time was chosen.
@@ -114,7 +114,7 @@ final class BackupChecker: @unchecked Sendable {
         } catch let failure as BackupRun.Failure {
             return giveUp("\(failure)")
         }
-        let attempt = Attempt(run, archive, isLogOnly: isLogOnly)
+        let attempt = RunningBackup(run, archive, isLogOnly: isLogOnly)
         self.attempt = attempt
         simulator.note("a backup begins\(attempt.isLogOnly ? ", of the log alone" : "")")
         simulator.schedule(after: Self.patience) { [self] in
@@ -131,7 +131,7 @@ final class BackupChecker: @unchecked Sendable {
         attempt = nil
     }
 
-    private func carryOut(_ effects: BackupRun.Effects, _ attempt: Attempt) throws {
+    private func carryOut(_ effects: BackupRun.Effects, _ attempt: RunningBackup) throws {
         for blob in effects.blobs { _ = try attempt.archive.put(blob) }
         if let failure = effects.failure { return giveUp("\(failure)") }
         if let manifest = effects.manifest { return try copyChunks(for: manifest, attempt) }
@@ -143,7 +143,7 @@ final class BackupChecker: @unchecked Sendable {
         }
     }
 
-    private func copyChunks(for manifest: BackupManifest, _ attempt: Attempt) throws {
+    private func copyChunks(for manifest: BackupManifest, _ attempt: RunningBackup) throws {
         guard let files = cluster.files else {
             // This run stores no file contents, so record all chunks as absent.
             var manifest = manifest
@@ -171,7 +171,7 @@ final class BackupChecker: @unchecked Sendable {
         }
     }
 
-    private func finish(_ manifest: BackupManifest, _ attempt: Attempt) throws {
+    private func finish(_ manifest: BackupManifest, _ attempt: RunningBackup) throws {
         // Publishing is the critical moment for invariant 1 (a completed backup stays intact), so
         // crash more often.
         vault.disk.settings.crashProbability = 0.1
@@ -195,7 +195,7 @@ final class BackupChecker: @unchecked Sendable {
 
     /// Sends a backup request to random members until one answers. A page of a snapshot is
     /// requested only from the node that has that snapshot open.
-    private func ask(_ ask: BackupRun.BackupRequest, _ attempt: Attempt) {
+    private func ask(_ ask: BackupRun.BackupRequest, _ attempt: RunningBackup) {
         guard let group = ask.group else {
             // Take the current groups from the simulation, which has no control group to ask.
             let groups = cluster.groupNumbers
@@ -240,12 +240,12 @@ final class BackupChecker: @unchecked Sendable {
     private final class BackupResponseReceiver: ResponseReceiver, @unchecked Sendable {
         private let backups: BackupChecker
         private let ask: BackupRun.BackupRequest
-        private let attempt: Attempt
+        private let attempt: RunningBackup
         var node: SimulatedCluster.Node?
         var process: Process?
         var isOver = false
 
-        init(_ backups: BackupChecker, _ ask: BackupRun.BackupRequest, _ attempt: Attempt) {
+        init(_ backups: BackupChecker, _ ask: BackupRun.BackupRequest, _ attempt: RunningBackup) {
             self.backups = backups
             self.ask = ask
             self.attempt = attempt
@@ -277,7 +277,7 @@ final class BackupChecker: @unchecked Sendable {
     private func take(
         _ answer: BackupRun.Answer, to ask: BackupRun.BackupRequest,
         from node: SimulatedCluster.Node?,
-        _ attempt: Attempt
+        _ attempt: RunningBackup
     ) {
         switch (answer, ask.group) {
         case (.opened, let group?): attempt.homes[group] = node

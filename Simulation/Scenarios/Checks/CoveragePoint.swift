@@ -86,4 +86,4 @@ package enum CoveragePoint: Int, CaseIterable, Sendable {
     case formatVersionRose
 }
 
-package typealias Coverage = VirtualWorld.Coverage<CoveragePoint>
+package typealias CoverageCounters = VirtualWorld.CoverageCounters<CoveragePoint>

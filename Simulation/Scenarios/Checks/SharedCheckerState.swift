@@ -10,7 +10,7 @@ internal import World
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class SharedCheckerState: @unchecked Sendable {
     var ledger = ConsensusChecker()
-    var coverage = Coverage()
+    var coverage = CoverageCounters()
     let shards: ShardChecker
     let control = ControlChecker()
     /// The first failed check of the run.

@@ -20,13 +20,13 @@ package enum RunCommand {
     /// Runs seeds in order until one fails, none is left, or the time is up.
     package static func run(
         _ order: RunOptions, from catalog: ScenarioCatalog, print: (String) -> Void
-    ) throws(ScenarioCatalogError) -> Summary {
+    ) throws(ScenarioCatalogError) -> SimulationRunsSummary {
         let clock = ContinuousClock()
         let start = clock.now
-        var summary = Summary()
+        var summary = SimulationRunsSummary()
         /// Runs a plan, and returns whether to continue.
-        func run(_ plan: NamedPlan) -> Bool {
-            let report = Run.report(of: plan.plan)
+        func run(_ plan: NamedSimulationPlan) -> Bool {
+            let report = SimulationRun.report(of: plan.plan)
             summary.duration = clock.now - start
             if order.printsDigests {
                 print("\(plan.plan.seed) \(plan.scenario) \(report.digestText)\n")
@@ -39,7 +39,7 @@ package enum RunCommand {
         }
         if order.scenario == nil {
             for file in catalog.files {
-                guard run(NamedPlan(file)) else { return summary }
+                guard run(NamedSimulationPlan(file)) else { return summary }
             }
         }
         for seed in order.seeds {

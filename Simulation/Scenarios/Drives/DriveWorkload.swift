@@ -31,7 +31,7 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
         }
     }
 
-    private struct ReferenceCheckRun {
+    private struct ChunkReferenceCheckRun {
         var core: ChunkReferenceCheck
         /// The remaining queries, in reverse order.
         var questions: [Action] = []
@@ -59,7 +59,7 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
     /// answer must not be older.
     private var knownStep: UInt64 = 0
     private let hasMoves: Bool
-    private var survey: ReferenceCheckRun?
+    private var survey: ChunkReferenceCheckRun?
     /// Earlier paths by drive. They are requested again later, when they may resolve differently.
     private var pathsAsked: [UInt64: [String]] = [:]
     private var action: Action? {
@@ -206,7 +206,7 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
     /// Starts checking which chunks the drives refer to, one query at a time, as the garbage
     /// collector does.
     private func beginSurvey() -> Action {
-        survey = ReferenceCheckRun(
+        survey = ChunkReferenceCheckRun(
             core: ChunkReferenceCheck(chunks: shards.chunks), step: shards.step)
         goOn(.begin)
         return survey?.questions.popLast() ?? .table(SlotsQuery())

@@ -47,7 +47,7 @@ final class ShardChecker: @unchecked Sendable {
     private var executed: [UInt64: [[UInt8]: ExecutedCommand]] = [:]
     private var models: [UInt64: Model] = [:]
     /// Messages from other drives to drives that don't exist yet.
-    private var unmade: [UInt64: Model.UncreatedDrive] = [:]
+    private var unmade: [UInt64: Model.PreCreationDeliveries] = [:]
     /// The time at which a drive queued each message for another drive, on its group's clock.
     /// Indexed by source, target and sequence.
     private var saidAt: [UInt64: [UInt64: [UInt64]]] = [:]
@@ -296,7 +296,7 @@ final class ShardChecker: @unchecked Sendable {
         defer { models[drive] = model }
         if case .createDrive(let create) = command.body {
             guard model == nil else { return DriveAnswer(refused: DriveError(code: .driveExists)) }
-            let told = unmade.removeValue(forKey: drive) ?? Model.UncreatedDrive()
+            let told = unmade.removeValue(forKey: drive) ?? Model.PreCreationDeliveries()
             if !told.told.isEmpty { earlyCount += 1 }
             model = Model(
                 limits: limits, owner: create.owner, time: time, byteCountMax: create.byteCountMax,
@@ -304,7 +304,7 @@ final class ShardChecker: @unchecked Sendable {
             return DriveAnswer()
         }
         if case .deliver(let delivery) = command.body, model == nil {
-            let code = unmade[drive, default: Model.UncreatedDrive()].deliver(delivery)
+            let code = unmade[drive, default: Model.PreCreationDeliveries()].deliver(delivery)
             return DriveAnswer(refused: code.map { DriveError(code: $0) })
         }
         guard model != nil else { return DriveAnswer(refused: DriveError(code: .noDrive)) }

@@ -151,7 +151,7 @@ extension SimulatedStorageNodes: ChunkReferences {
         _ answer: @escaping @Sendable (Answer?) -> Void,
         _ ask: @escaping @Sendable (FileGateway, Instant) async -> Answer?
     ) {
-        let first = FirstAnswer(answer)
+        let first = OneShotCallback(answer)
         let gateway = gateways.sorted { $0.key < $1.key }.map(\.value)
             .randomElement(using: &random)
         gateway?.run { gateway in
@@ -161,7 +161,7 @@ extension SimulatedStorageNodes: ChunkReferences {
     }
 
     /// `@unchecked Sendable`: the whole simulation runs on one thread.
-    private final class FirstAnswer<Answer>: @unchecked Sendable {
+    private final class OneShotCallback<Answer>: @unchecked Sendable {
         private var answer: ((Answer?) -> Void)?
 
         init(_ answer: @escaping (Answer?) -> Void) { self.answer = answer }

@@ -339,7 +339,7 @@ final class MembershipChecker: @unchecked Sendable {
     func finalFlaw() -> String? {
         if let flaw = flaw ?? certificates.flaw ?? newcomer.flaw ?? member.flaw { return flaw }
         if let request = newcomer.request ?? member.request { return "\(request) got no answer" }
-        // Without a model of the control group, the run ended before the cluster was created. `Run`
+        // Without a model of the control group, the run ended before the cluster was created. `SimulationRun`
         // decides if that is a failure.
         guard let model else { return nil }
         let active = model.nodes.filter { $0.value.state == .active }.keys

@@ -63,41 +63,44 @@ extension Plan {
         [(name: String, path: any WritableKeyPath<Plan, Duration> & Sendable)] =
             [("heal", \.healAt), ("stop", \.stopAt), ("end", \.endAt)]
 
-    package init(_ text: String) throws(PlanError) {
+    package init(_ text: String) throws(PlanParseError) {
         self.init(seed: 0)
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
         for (place, line) in lines.enumerated() {
             let line = line.prefix { $0 != "#" }
-            do throws(PlanError) { try take(line.split(separator: " ").map(String.init)) } catch {
-                throw PlanError(line: place + 1, error.reason)
+            do throws(PlanParseError) {
+                try take(line.split(separator: " ").map(String.init))
+            } catch {
+                throw PlanParseError(line: place + 1, error.reason)
             }
         }
         sortFaults()
-        guard !clients.isEmpty else { throw PlanError("a plan needs a client") }
+        guard !clients.isEmpty else { throw PlanParseError("a plan needs a client") }
         guard healAt <= stopAt, stopAt <= endAt, endAt <= .seconds(86_400) else {
-            throw PlanError("heal, stop and end have to follow each other within a day")
+            throw PlanParseError("heal, stop and end have to follow each other within a day")
         }
         guard witnessCount < nodeCount else {
-            throw PlanError("one of \(nodeCount) nodes at least has to be no witness")
+            throw PlanParseError("one of \(nodeCount) nodes at least has to be no witness")
         }
         let count = nodeCount + spareCount
         for fault in faults where !fault.nodes.allSatisfy({ 1...count ~= $0 }) {
-            throw PlanError("there are \(count) nodes, and this names another: \(fault.text)")
+            throw PlanParseError("there are \(count) nodes, and this names another: \(fault.text)")
         }
     }
 
-    private mutating func take(_ words: [String]) throws(PlanError) {
+    private mutating func take(_ words: [String]) throws(PlanParseError) {
         guard let first = words.first else { return }
-        func argument<Value>(_ parse: (String) -> Value?) throws(PlanError) -> Value {
+        func argument<Value>(_ parse: (String) -> Value?) throws(PlanParseError) -> Value {
             guard words.count == 2, let value = parse(words[1]) else {
-                throw PlanError("`\(words.joined(separator: " "))` is not understood")
+                throw PlanParseError("`\(words.joined(separator: " "))` is not understood")
             }
             return value
         }
-        func count(_ range: ClosedRange<Int>) throws(PlanError) -> Int {
+        func count(_ range: ClosedRange<Int>) throws(PlanParseError) -> Int {
             let count = try argument { Int($0) }
             guard range ~= count else {
-                throw PlanError("\(first) has to be in \(range.lowerBound)...\(range.upperBound)")
+                throw PlanParseError(
+                    "\(first) has to be in \(range.lowerBound)...\(range.upperBound)")
             }
             return count
         }
@@ -122,13 +125,13 @@ extension Plan {
                 let probability = Double(words[2]), 0...1 ~= probability
             else {
                 let names = Self.dice.map(\.name).joined(separator: ", ")
-                throw PlanError("a die has a name and a probability; the names are \(names)")
+                throw PlanParseError("a die has a name and a probability; the names are \(names)")
             }
             self[keyPath: die.path] = probability
         case "at": faults.append(try Fault(words))
         default:
             guard let time = Self.times.first(where: { $0.name == first }) else {
-                throw PlanError("nothing is called `\(first)` in a plan")
+                throw PlanParseError("nothing is called `\(first)` in a plan")
             }
             self[keyPath: time.path] = try argument { Duration(unitText: $0) }
         }
@@ -144,13 +147,13 @@ extension Fault {
     }
 
     /// Parses a line such as `at 1.25s crash n2 for 800ms`.
-    fileprivate init(_ words: [String]) throws(PlanError) {
+    fileprivate init(_ words: [String]) throws(PlanParseError) {
         guard words.count >= 3, let at = Duration(unitText: words[1]) else {
-            throw PlanError("a fault is written as in `at 1.25s crash n2 for 800ms`")
+            throw PlanParseError("a fault is written as in `at 1.25s crash n2 for 800ms`")
         }
         guard let kind = Kind(rawValue: words[2]) else {
             let kinds = Kind.allCases.map(\.rawValue).joined(separator: ", ")
-            throw PlanError("no fault is called `\(words[2])`; there are \(kinds)")
+            throw PlanParseError("no fault is called `\(words[2])`; there are \(kinds)")
         }
         self.init(at: at, kind)
         var rest = words[3...]
@@ -164,7 +167,7 @@ extension Fault {
                 duration = Duration(unitText: text) ?? .zero
             case ("by", let text) where kind.shape.amounts != nil:
                 amount = Int(text) ?? .min
-            case (let word, _): throw PlanError("`\(word)` is not for \(kind.rawValue)")
+            case (let word, _): throw PlanParseError("`\(word)` is not for \(kind.rawValue)")
             }
         }
         let isWhole =
@@ -176,12 +179,12 @@ extension Fault {
             example.nodes = Array((1...).prefix(kind.shape.nodeCount))
             example.duration = kind.shape.durations?.upperBound ?? .zero
             example.amount = kind.shape.amounts?.upperBound ?? 0
-            throw PlanError("\(kind.rawValue) is written as in `\(example.text)`")
+            throw PlanParseError("\(kind.rawValue) is written as in `\(example.text)`")
         }
     }
 }
 
-package struct PlanError: Error, Equatable, Sendable, CustomStringConvertible {
+package struct PlanParseError: Error, Equatable, Sendable, CustomStringConvertible {
     /// The line number, from 1. Nil if the error isn't about a single line.
     package let line: Int?
     package let reason: String

@@ -9,10 +9,10 @@ package struct PlanShrinker {
     package private(set) var runCount = 0
 
     /// Runs a plan. Returns the report if it still fails in the same way.
-    private let failure: (Plan) -> Run.Report?
+    private let failure: (Plan) -> SimulationRun.Report?
     private let mayGoOn: () -> Bool
     /// The report of the current plan's run.
-    private var report: Run.Report
+    private var report: SimulationRun.Report
 
     /// Each shrunk plan keeps this much time without faults. With less, it would fail just because
     /// the cluster had no time to recover.
@@ -23,7 +23,7 @@ package struct PlanShrinker {
 
     /// Nil if the plan doesn't fail.
     package init?(
-        _ plan: Plan, failure: @escaping (Plan) -> Run.Report?,
+        _ plan: Plan, failure: @escaping (Plan) -> SimulationRun.Report?,
         mayGoOn: @escaping () -> Bool = { true }
     ) {
         guard let report = failure(plan) else { return nil }

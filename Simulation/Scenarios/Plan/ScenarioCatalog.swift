@@ -1,7 +1,7 @@
 package import Scripts
 
 /// A plan and the name that reproduces it.
-package struct NamedPlan: Sendable {
+package struct NamedSimulationPlan: Sendable {
     package let scenario: String
     /// The path of the plan's file. Nil if the plan was generated from a seed.
     package let path: String?
@@ -30,7 +30,7 @@ package struct NamedPlan: Sendable {
     }
 
     /// The same plan, shortened.
-    package var brief: NamedPlan {
+    package var brief: NamedSimulationPlan {
         var brief = self
         brief.plan = plan.brief
         brief.isBrief = true
@@ -72,7 +72,7 @@ package struct ScenarioCatalog: Sendable {
         let comment = text.split(separator: "\n").first { $0.hasPrefix("#") }?
             .drop { $0 == "#" || $0 == " " }
         guard let comment, !comment.isEmpty else { throw .noComment(path) }
-        do throws(PlanError) {
+        do throws(PlanParseError) {
             return File(
                 name: name.hasSuffix(Self.ending) ? String(name.dropLast(Self.ending.count)) : name,
                 path: path, summary: String(comment), plan: try Plan(text))
@@ -83,19 +83,21 @@ package struct ScenarioCatalog: Sendable {
 
     /// The plan for a seed in a scenario. If `scenario` is nil, the seed chooses it.
     package func plan(_ seed: UInt64, of scenario: String?) throws(ScenarioCatalogError)
-        -> NamedPlan
+        -> NamedSimulationPlan
     {
         guard let scenario else {
             let all = Scenario.allCases
-            return NamedPlan(all[Int(seed % UInt64(all.count))], seed: seed)
+            return NamedSimulationPlan(all[Int(seed % UInt64(all.count))], seed: seed)
         }
-        if let scenario = Scenario(rawValue: scenario) { return NamedPlan(scenario, seed: seed) }
+        if let scenario = Scenario(rawValue: scenario) {
+            return NamedSimulationPlan(scenario, seed: seed)
+        }
         guard let file = (files.first { $0.name == scenario }) else {
             throw .unknown(scenario)
         }
         var plan = file.plan
         plan.seed = seed
-        return NamedPlan(scenario: file.name, path: nil, plan: plan)
+        return NamedSimulationPlan(scenario: file.name, path: nil, plan: plan)
     }
 
     /// A line for each scenario.
@@ -113,7 +115,7 @@ package struct ScenarioCatalog: Sendable {
 
 package enum ScenarioCatalogError: Error, Equatable, Sendable, CustomStringConvertible {
     case file(TextFileError)
-    case plan(String, PlanError)
+    case plan(String, PlanParseError)
     case noComment(String)
     case unknown(String)
 

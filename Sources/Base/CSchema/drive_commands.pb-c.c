@@ -3953,18 +3953,35 @@ const ProtobufCMessageDescriptor cairn__remove_link__descriptor =
   (ProtobufCMessageInit) cairn__remove_link__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-#define cairn__count_download__field_descriptors NULL
-#define cairn__count_download__field_indices_by_name NULL
-#define cairn__count_download__number_ranges NULL
+static const ProtobufCFieldDescriptor cairn__count_download__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__CountDownload, has_item),
+    offsetof(Cairn__CountDownload, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__count_download__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
 const ProtobufCMessageDescriptor cairn__count_download__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CountDownload),
-  0,
+  1,
   cairn__count_download__field_descriptors,
   NULL, /* CODE_SIZE */
-  0,  cairn__count_download__number_ranges,
+  1,  cairn__count_download__number_ranges,
   (ProtobufCMessageInit) cairn__count_download__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

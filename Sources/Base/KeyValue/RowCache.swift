@@ -17,8 +17,8 @@ internal import Glibc
 
     /// The hash tables, sharded by the upper bits of the hash. Each table grows separately, in a
     /// fraction of a millisecond.
-    private var tables = [LocationTable](
-        repeating: LocationTable(), count: 1 << RowCache.tableBitCount)
+    private var tables = [RowLocationHashTable](
+        repeating: RowLocationHashTable(), count: 1 << RowCache.tableBitCount)
     /// A ring of blocks: block `n` is at index `n` modulo the count, which is a power of two.
     private var blocks: [CacheBlock?] = [nil, nil]
     /// The numbers of the allocated blocks. Rows are written into the last one.
@@ -279,7 +279,7 @@ internal import Glibc
 }
 
 /// A hash table of row locations, with linear probing.
-private struct LocationTable {
+private struct RowLocationHashTable {
     /// Each slot has a hash in its upper half and a location in its lower half; 0 means empty. The
     /// count is a power of two, and at most three quarters are in use.
     private var slots: [UInt64] = []

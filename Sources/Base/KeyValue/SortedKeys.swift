@@ -1,10 +1,10 @@
 /// The new values of changed rows, looked up by the key's index in insertion order.
-package protocol ChangedValues {
+package protocol ChangedRowValues {
     /// Calls `body` with the changed value. Returns nil if the row was removed.
     func withValue<Result>(_ number: Int, _ body: (RawSpan) -> Result) -> Result?
 }
 
-extension [[UInt8]?]: ChangedValues {
+extension [[UInt8]?]: ChangedRowValues {
     package func withValue<Result>(_ number: Int, _ body: (RawSpan) -> Result) -> Result? {
         self[number].map { unsafe body($0.span.bytes) }
     }
@@ -72,7 +72,7 @@ package struct SortedKeys: Sendable {
 
     /// Scans the store `base` as if the changes were applied to it. Call `sort` first.
     package func scan(
-        _ range: KeyRange, descending: Bool, of values: some ChangedValues,
+        _ range: KeyRange, descending: Bool, of values: some ChangedRowValues,
         over base: any StoreReader, _ body: (_ key: RawSpan, _ value: RawSpan) -> Bool
     ) throws(StoreError) {
         precondition(sorted.count == keys.count, "the keys must be sorted first")

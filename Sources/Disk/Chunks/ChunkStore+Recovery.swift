@@ -117,7 +117,7 @@ extension ChunkStore {
 private final class VolumeScan {
     enum Record {
         case chunk(Digest, ChunkLocation)
-        case removals([RemovalRecord.Removal])
+        case removals([ChunkRemovalRecord.Removal])
         case unfinished(ChunkLocation)
     }
 
@@ -179,7 +179,7 @@ private final class VolumeScan {
             guard header.matches(bytes) else { return nil }
             let content = bytes.extracting(header.contentRange)
             guard header.kind == .chunk else {
-                return .removals(RemovalRecord.removals(in: content))
+                return .removals(ChunkRemovalRecord.removals(in: content))
             }
             return SHA256.digest(of: content) == header.id ? .chunk(header.id, header.place) : nil
         }

@@ -90,7 +90,7 @@ package final class ChunkStore {
         _ chunks: [ChunkBuffer], at time: UInt64, areReplaced: Bool = false
     ) throws(ChunkError) {
         var changes = ChunkIndex.Changes()
-        var replaced: [RemovalRecord.Removal] = []
+        var replaced: [ChunkRemovalRecord.Removal] = []
         var records: [AlignedBuffer] = []
         var byteCount = 0
         for chunk in chunks {
@@ -101,7 +101,7 @@ package final class ChunkStore {
                 if !isCondemned, !areReplaced, try isReadable(chunk.id) { continue }
                 // Write the chunk again instead of clearing its deletion mark, which a power cut
                 // could bring back.
-                replaced.append(RemovalRecord.Removal(id: chunk.id, place: known.place))
+                replaced.append(ChunkRemovalRecord.Removal(id: chunk.id, place: known.place))
             }
             if let current, !records.isEmpty,
                 current.byteCount + byteCount + chunk.recordByteCount > settings.volumeByteCountMax
@@ -145,10 +145,10 @@ package final class ChunkStore {
 
     /// Removes the chunks and frees their space. Chunks that aren't stored are ignored.
     package func remove(_ ids: [Digest]) throws(ChunkError) {
-        var removals: [RemovalRecord.Removal] = []
+        var removals: [ChunkRemovalRecord.Removal] = []
         for id in Set(ids).sorted() {
             guard let place = try index.place(of: id) else { continue }
-            removals.append(RemovalRecord.Removal(id: id, place: place))
+            removals.append(ChunkRemovalRecord.Removal(id: id, place: place))
         }
         try freeRecords(removals) { $0.remove($1.id, before: $1.place) }
     }
@@ -156,12 +156,12 @@ package final class ChunkStore {
     /// Writes removal records, and punches holes where the removed chunks were. `note` updates the
     /// index for each removal.
     private func freeRecords(
-        _ removals: [RemovalRecord.Removal],
-        _ note: (inout ChunkIndex.Changes, RemovalRecord.Removal) -> Void
+        _ removals: [ChunkRemovalRecord.Removal],
+        _ note: (inout ChunkIndex.Changes, ChunkRemovalRecord.Removal) -> Void
     ) throws(ChunkError) {
         var removals = removals
         while !removals.isEmpty {
-            let part = removals.suffix(RemovalRecord.countMax)
+            let part = removals.suffix(ChunkRemovalRecord.countMax)
             removals.removeLast(part.count)
             let volume = try currentVolume(for: RecordHeader.blockByteCount, sparing: 0)
             let place = ChunkLocation(
@@ -172,7 +172,7 @@ package final class ChunkStore {
             changes.holes = part.map(\.place)
             // The removal is durable after this call. Locations are never reused (invariant 3), so
             // recovery can safely punch the same holes again.
-            try finish([RemovalRecord.make(of: part, at: place)], changes)
+            try finish([ChunkRemovalRecord.make(of: part, at: place)], changes)
             for removal in part { try punch(removal.place) }
         }
     }
@@ -218,10 +218,10 @@ package final class ChunkStore {
         }
         // If a chunk was deleted before and then stored again, free the record of the earlier
         // deletion.
-        var former: [RemovalRecord.Removal] = []
+        var former: [ChunkRemovalRecord.Removal] = []
         for (id, _) in deleted {
             guard let place = try index.deletedChunk(id)?.place else { continue }
-            former.append(RemovalRecord.Removal(id: id, place: place))
+            former.append(ChunkRemovalRecord.Removal(id: id, place: place))
         }
         try freeRecords(former) { $0.purge($1.id) }
         try index.delete(deleted, at: time)
@@ -250,10 +250,10 @@ package final class ChunkStore {
 
     /// Frees the space of deleted chunks.
     package func purge(_ ids: [Digest]) throws(ChunkError) {
-        var removals: [RemovalRecord.Removal] = []
+        var removals: [ChunkRemovalRecord.Removal] = []
         for id in ids {
             guard let place = try index.deletedChunk(id)?.place else { continue }
-            removals.append(RemovalRecord.Removal(id: id, place: place))
+            removals.append(ChunkRemovalRecord.Removal(id: id, place: place))
         }
         try freeRecords(removals) { $0.purge($1.id) }
     }
@@ -300,8 +300,8 @@ package final class ChunkStore {
             let volume = try currentVolume(for: RecordHeader.blockByteCount, sparing: 0)
             let place = ChunkLocation(
                 volume: volume.number, block: volume.position.blockCount, byteCount: 0)
-            let none: [RemovalRecord.Removal] = []
-            try finish([RemovalRecord.make(of: none, at: place)], ChunkIndex.Changes())
+            let none: [ChunkRemovalRecord.Removal] = []
+            try finish([ChunkRemovalRecord.make(of: none, at: place)], ChunkIndex.Changes())
             probeFailureCount = count > 1 ? count - 1 : nil
         } catch {
             guard error.isDiskFault else { return }

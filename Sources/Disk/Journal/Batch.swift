@@ -48,10 +48,10 @@ package final class Batch: @unchecked Sendable {
     private var recordCount = 0
     /// A run of similar log entries that isn't recorded in the batch's directory yet, because more
     /// entries may extend it.
-    private var pending: EntryRun?
+    private var pending: ConsecutiveEntries?
     /// The last run of log entries that was recorded in the batch's directory. An entry that
     /// continues it needn't repeat the group and term.
-    private var described: EntryRun?
+    private var described: ConsecutiveEntries?
     private var isFinished = false
 
     private(set) var payloadByteCount = 0
@@ -85,7 +85,7 @@ package final class Batch: @unchecked Sendable {
             pending = run
         } else {
             describePending()
-            pending = EntryRun(
+            pending = ConsecutiveEntries(
                 group: group, term: term, index: index, kind: kind, byteCount: payload.byteCount,
                 count: 1)
         }
@@ -100,7 +100,7 @@ package final class Batch: @unchecked Sendable {
         try makeSpace(payload: payload.byteCount, opaque: 0)
         describePending()
         records.append(
-            EntryRun(
+            ConsecutiveEntries(
                 group: group, term: term, index: index, kind: kind, byteCount: payload.byteCount,
                 count: 1), tag: Record.Tag.restated)
         closeRecord()

@@ -173,7 +173,7 @@ extension Journal {
         copying = progress
     }
 
-    private func hasSpace(for live: SegmentUsage.Count) -> Bool {
+    private func hasSpace(for live: SegmentUsage.EntryAndByteCount) -> Bool {
         let sectorCount = segments[segments.count - 1].sectorCountForBatches - tail
         return live.bytes + live.bytes / 8 + 128 * live.entries <= sectorCount * Sector.byteCount
     }

@@ -47,7 +47,7 @@ package struct Control: Sendable {
         _ command: ControlCommand, time: UInt64, to state: inout some StateMachineRows
     ) throws(StoreError) -> ControlAnswer {
         let (answer, changes) = try executed(command, time: time, on: state)
-        // The only place where rows change.
+        // This is the only place where a command's changes are written to the state.
         try changes?.add(to: &state)
         return answer
     }
@@ -103,7 +103,7 @@ package struct Control: Sendable {
         _ query: ControlQuery, from state: some StoreReader
     ) throws(StoreError) -> ControlQueryAnswerAnswer {
         do throws(Failure) {
-            // A query uses a transaction that is never finished.
+            // A query runs in a transaction that is never committed.
             var time: UInt64 = 0
             if case .trial(let trial) = query.question { time = trial.time }
             if case .request(let request) = query.question { time = request.time }

@@ -7,70 +7,84 @@
 package struct ControlLimits: Sendable {
     // MARK: Names
 
-    /// Bytes of the name of a node, a zone, an account or a group. `nameMalformed`.
+    /// The maximum length in bytes of the name of a node, a zone, an account or a group. Exceeding
+    /// the limit fails with `nameMalformed`.
     package static let nameByteCountMax = 63
-    /// Bytes of a domain, as DNS allows. `domainMalformed`.
+    /// The maximum length of a domain in bytes, as in DNS. Exceeding the limit fails with
+    /// `domainMalformed`.
     package static let domainByteCountMax = 253
-    /// Bytes of an email address, as SMTP allows. `emailMalformed`.
+    /// The maximum length of an email address in bytes, as in SMTP. Exceeding the limit fails with
+    /// `emailMalformed`.
     package static let emailByteCountMax = 254
 
     // MARK: Nodes
 
-    /// Nodes, including removed ones that aren't forgotten yet. `tooManyNodes`. A placement
-    /// supports this many.
+    /// The maximum number of nodes, including removed ones whose rows still exist. A chunk
+    /// placement supports this many. Exceeding the limit fails with `tooManyNodes`.
     package var nodeCountMax: UInt32 = 1_000
-    /// Nodes that are neither drained nor removed. `tooManyNodes`. Each is in the control group,
-    /// which has at most 64 members. Two places stay free for nodes that join before others have
-    /// left.
+    /// The maximum number of nodes that are neither drained nor removed. Each is in the control
+    /// group, which has at most 64 members. Two places stay free for nodes that join before others
+    /// have left. Exceeding the limit fails with `tooManyNodes`.
     package var presentNodeCountMax: UInt32 = 62
-    /// Weight of a node. `weightTooLarge`. The weights of all nodes add up within 64 bits.
+    /// The maximum placement weight of a node, chosen so that the sum over all nodes fits in 64
+    /// bits. Exceeding the limit fails with `weightTooLarge`.
     package static let weightMax: UInt32 = 1_000_000_000
-    /// Certificates of a node. `tooManyCertificates`.
+    /// The maximum number of certificates per node. Exceeding the limit fails with
+    /// `tooManyCertificates`.
     package static let certificateCountMax = 4
-    /// Join tokens. `tooManyTokens`.
+    /// The maximum number of join tokens. Exceeding the limit fails with `tooManyTokens`.
     package var tokenCountMax: UInt32 = 1_000
-    /// Nodes that may join by one token. `tokenUses`.
+    /// The maximum number of nodes that may join with one token. Exceeding the limit fails with
+    /// `tokenUses`.
     package static let tokenUseCountMax: UInt32 = 1_000
-    /// Nanoseconds for which a token is valid. `tokenTime`.
+    /// The maximum lifetime of a join token, in nanoseconds. Exceeding the limit fails with
+    /// `tokenTime`.
     package var tokenTimeMax: UInt64 = 30 * 24 * ControlLimits.hour
-    /// Zones. `tooManyZones`.
+    /// The maximum number of zones. Exceeding the limit fails with `tooManyZones`.
     package var zoneCountMax: UInt32 = 1_000
 
     // MARK: Shards and placement
 
-    /// The slots that drives hash to. Every slot always has a shard.
+    /// The number of hash slots that drives map to. Every slot is always assigned to a shard.
     package static let slotCount: UInt32 = 4_096
-    /// Shards, the control group included. `tooManyShards`.
+    /// The maximum number of shards, including the control group. Exceeding the limit fails with
+    /// `tooManyShards`.
     package var shardCountMax: UInt32 = 4_097
-    /// Members of a group. `membersMalformed`.
+    /// The maximum number of members of a Raft group. Exceeding the limit fails with
+    /// `membersMalformed`.
     package static let memberCountMax = 9
-    /// Changes of the slot table that are kept. A client that is further behind gets the whole
-    /// table.
+    /// The number of changes to the slot table that are kept. A client that is further behind gets
+    /// the whole table.
     package var slotChangeCountMax: UInt64 = 1_000
-    /// The partitions that chunks hash to.
+    /// The number of partitions that chunks hash to.
     package static let partitionCount: UInt32 = 4_096
 
     // MARK: People
 
-    /// Accounts, including deleted ones that aren't forgotten yet. `tooManyAccounts`.
+    /// The maximum number of accounts, including deleted ones whose rows still exist. Exceeding the
+    /// limit fails with `tooManyAccounts`.
     package var accountCountMax: UInt64 = 10_000_000
-    /// Sessions and other tokens of an account. At the limit, a new session replaces the oldest
-    /// one. Other tokens get `tooManyAccountTokens`.
+    /// The maximum number of sessions and other tokens per account. At the limit, a new session
+    /// replaces the oldest one, and other tokens fail with `tooManyAccountTokens`.
     package var accountTokenCountMax = 500
-    /// The networks that an account remembers with a successful login, and again with failures only.
-    /// The least recently used one is forgotten.
+    /// The number of client networks with a successful login that an account remembers. As many
+    /// with only failed logins are remembered. The least recently used network is evicted.
     package var loginNetworkCountMax = 16
-    /// All unknown networks together may fail this many times as often as one network.
+    /// Before an account is locked, all networks without a successful login may together have this
+    /// many times the failed logins of a single network.
     package var sharedFailureFactor: UInt64 = 10
-    /// Recovery codes of an account. `recoveryCodesMalformed`.
+    /// The maximum number of recovery codes per account. Exceeding the limit fails with
+    /// `recoveryCodesMalformed`.
     package static let recoveryCodeCountMax = 20
-    /// Groups of accounts. `tooManyGroups`.
+    /// The maximum number of user groups. Exceeding the limit fails with `tooManyGroups`.
     package var groupCountMax: UInt32 = 100_000
-    /// Accounts in a group. `groupFull`. One command removes a group with all of its members.
+    /// The maximum number of accounts in a user group. One command must be able to remove a group
+    /// with all of its members. Exceeding the limit fails with `groupFull`.
     package var memberCountOfGroupMax: UInt32 = 10_000
-    /// Groups that an account is in. `tooManyMemberships`. A drive accepts this many for an actor.
+    /// The maximum number of user groups per account. A drive accepts this many groups for the user
+    /// of a request. Exceeding the limit fails with `tooManyMemberships`.
     package var membershipCountMax = 256
-    /// Registered domains. `tooManyDomains`.
+    /// The maximum number of registered domains. Exceeding the limit fails with `tooManyDomains`.
     package var domainCountMax: UInt32 = 10_000
 
     // MARK: Commands and answers
@@ -81,11 +95,12 @@ package struct ControlLimits: Sendable {
     /// How many of the latest answers are kept for retries, and for how many nanoseconds.
     package var requestCountMax: UInt64 = 100_000
     package var requestTime: UInt64 = 24 * ControlLimits.hour
-    /// Rows that one command or query reads. `readLimit`. The other limits keep each far below it.
+    /// The maximum number of rows that one command or query reads. The other limits keep each far
+    /// below it. Exceeding the limit fails with `readLimit`.
     package var readRowCountMax = 100_000
-    /// Items of one page. Larger requests are capped.
+    /// The maximum number of items in one page. Larger requests are capped.
     package var pageCountMax = 1_000
-    /// The number of tokens and of audit rows that one sweep removes.
+    /// The number of expired tokens, and of old audit rows, that one cleanup sweep removes.
     package var sweptTokenCount = 100
     package var sweptAuditCount: UInt64 = 500
 

@@ -49,7 +49,7 @@ package struct Drive: Sendable {
         return answer
     }
 
-    /// Runs a command, and returns its answer and its changes.
+    /// Runs a command, and returns its answer and its changed rows.
     private func executed(
         _ command: DriveCommand, time: UInt64, on state: any StoreReader,
         _ ancestors: AncestorCache?
@@ -105,7 +105,8 @@ package struct Drive: Sendable {
         let results: [DriveResult]
         if command.isIndependent == true {
             results = try transaction.executeEach(command.operations)
-            // As with any refusal, nothing is stored: the actor may have no access to the drive.
+            // All operations were refused, so store nothing, as for any refused command: the actor
+            // may have no access to the drive.
             if results.allSatisfy({ $0.refused != nil }) {
                 return (DriveAnswer(results: results), nil)
             }
@@ -123,7 +124,7 @@ package struct Drive: Sendable {
     private func create(
         _ create: CreateDrive, time: UInt64, on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes) {
-        // User 0 stands for actors without an account.
+        // User 0 stands for guests without an account, so it can't own a drive.
         guard create.owner != 0 else { throw refusal(.principalMalformed) }
         let transaction = try Transaction(
             making: DriveRow(
@@ -139,7 +140,7 @@ package struct Drive: Sendable {
         return (DriveAnswer(), try transaction.finish())
     }
 
-    /// Changes a drive without an actor.
+    /// Runs a change to a drive on behalf of the system rather than a user.
     private func change(
         _ drive: UInt64, time: UInt64, on state: any StoreReader, _ ancestors: AncestorCache?,
         even others: Transaction.RestrictedDriveStates = [],
@@ -152,7 +153,7 @@ package struct Drive: Sendable {
         return (DriveAnswer(), try transaction.finish())
     }
 
-    /// Sweeps the drive that has waited longest.
+    /// Runs a cleanup sweep on the drive whose sweep has been due longest.
     private func sweep(
         time: UInt64, on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes?) {
@@ -171,8 +172,8 @@ package struct Drive: Sendable {
         return (DriveAnswer(), try transaction.finish())
     }
 
-    /// The next sweep of a drive that this shard serves, and that isn't waiting for its slot's copy
-    /// to catch up. Sweeps of other drives are skipped, up to a bound.
+    /// Finds the next scheduled cleanup sweep. Skips a bounded number of drives that this shard
+    /// doesn't serve, or that are paused until their copy to another shard catches up.
     private func nextSweep(
         in state: any StoreReader
     ) throws(Failure) -> (due: UInt64, drive: UInt64)? {
@@ -305,7 +306,7 @@ package struct Drive: Sendable {
     ) throws(Failure) -> DriveQueryAnswer {
         do throws(Failure) {
             let isAboutShares = if case .shared = query.question { true } else { false }
-            // A query uses a transaction that is never finished.
+            // A query runs in a transaction that is never committed.
             let transaction = try Transaction(
                 drive: query.drive, actor: query.actor, time: query.time, limits, on: state,
                 ancestors, even: isAboutShares ? .unmade : [])
@@ -334,9 +335,10 @@ extension Transaction {
         return results
     }
 
-    /// Applies operations that fail independently. Most refusals come before the first changed row.
-    /// After a later refusal, the transaction restarts without that operation. Discarded rows have
-    /// a budget too. Once it is spent, the remaining operations are refused without an attempt.
+    /// Applies operations that fail independently. Most refusals happen before the operation
+    /// changes a row. Otherwise the transaction restarts without that operation. The rows discarded
+    /// by restarts are limited: past the limit, the remaining operations are refused without an
+    /// attempt.
     fileprivate func executeEach(_ operations: [DriveOperation]) throws(Failure) -> [DriveResult] {
         var refusals: [Int: DriveError] = [:]
         var discardedRowCount = 0

@@ -6,125 +6,153 @@
 package struct Limits: Sendable {
     // MARK: Names
 
-    /// Bytes of a normalised name in UTF-8, as the file systems of clients allow. `nameTooLong`.
+    /// The maximum length of a normalised name in UTF-8 bytes, as in clients' file systems.
+    /// Exceeding the limit fails with `nameTooLong`.
     package static let nameByteCountMax = 255
-    /// Bytes of a name before it is normalised, as the schema allows in commands.
+    /// The maximum length in bytes of a name before it is normalised, as the command schema allows.
     static let rawNameByteCountMax = 1 << 10
-    /// Newer characters are refused, because replicas of different versions might normalise them
-    /// differently. `nameTooNew`.
+    /// Names with characters newer than this Unicode version are refused with `nameTooNew`, because
+    /// replicas that run different releases might normalise them differently.
     package static let unicodeVersionMax = (major: 16, minor: 0)
 
     // MARK: The tree
 
-    /// Folders between the root and an item, the item included. `tooDeep`.
+    /// The maximum depth of an item below the root, counting the item itself. Exceeding the limit
+    /// fails with `tooDeep`.
     package var depthMax: UInt32 = 100
-    /// Children of one folder. `folderFull`.
+    /// The maximum number of children of one folder. Exceeding the limit fails with `folderFull`.
     package var childCountMax: UInt32 = 4_000_000
-    /// Files and folders of one drive. `driveFull`.
+    /// The maximum number of files and folders in one drive. Exceeding the limit fails with
+    /// `driveFull`.
     package var itemCountMax: UInt64 = 1_000_000_000
     /// The maximum number of items that one operation copies, including items hidden from the
-    /// caller. `copyTooLarge`.
+    /// caller. Exceeding the limit fails with `copyTooLarge`.
     package var copiedCountMax = 1_000
-    /// A folder with up to this many children is sorted when it is listed. A larger one has order
-    /// rows.
+    /// A folder with up to this many children is sorted in memory when it is listed. A larger one
+    /// has a stored sort index.
     package var unorderedCountMax: UInt32 = 1_000
 
-    /// Changes that may accumulate before they are propagated to the folders above them.
+    /// The number of changes that may accumulate in the feed before they are propagated to the
+    /// ancestor folders of their items.
     package var raisedChangeCount: UInt64 = 64
 
     // MARK: Details
 
-    /// Properties of one item. `detailsTooLarge`.
+    /// The maximum number of properties of one item. Exceeding the limit fails with
+    /// `detailsTooLarge`.
     package var propertyCountMax = 64
-    /// Bytes of one item's properties, names and values. `detailsTooLarge`.
+    /// The maximum total bytes of one item's property names and values. Exceeding the limit fails
+    /// with `detailsTooLarge`.
     package var propertiesByteCountMax = 16 << 10
-    /// Tags of one item. `detailsTooLarge`.
+    /// The maximum number of tags on one item. Exceeding the limit fails with `detailsTooLarge`.
     package var tagCountMax = 32
 
     // MARK: Access
 
-    /// Grants on one item. `tooManyGrants`.
+    /// The maximum number of grants on one item. Exceeding the limit fails with `tooManyGrants`.
     package var grantCountMax = 1_000
-    /// Links of one item. `tooManyLinks`.
+    /// The maximum number of public links to one item. Exceeding the limit fails with
+    /// `tooManyLinks`.
     package var linkCountMax = 100
-    /// Principals that are listed with an item's metadata. Further ones are left out.
+    /// The maximum number of collaborators that are listed with an item's metadata. Further ones
+    /// are left out.
     package static let collaboratorCountMax = 100
 
-    /// Grants that the moves and copies of one transaction examine. `transactionTooLarge`.
+    /// The maximum number of grants that one transaction examines to move and copy items. Exceeding
+    /// the limit fails with `transactionTooLarge`.
     package var comparedGrantCountMax = 20_000
-    /// Deliveries that wait in one drive's outbox. `outboxFull`.
+    /// The maximum number of sharing messages to other drives that wait in one drive's outbox.
+    /// Exceeding the limit fails with `outboxFull`.
     package var deliveryCountMax: UInt64 = 10_000
-    /// Items that are listed as shared with a drive's owner. Further items are not listed.
+    /// The maximum number of items in a user's "shared with me" list. Further items are not listed.
     package var sharedCountMax: UInt64 = 100_000
-    /// Shared items that are listed for a drive that isn't created yet, which includes drives of
-    /// groups and domains. Further items are not listed.
+    /// The maximum number of "shared with me" items for a drive that isn't created yet, which
+    /// includes the drives of groups and domains. Further items are not listed.
     package var earlyCountMax = 1_000
 
     // MARK: Users and devices
 
-    /// Devices of one drive. `tooManyDevices`.
+    /// The maximum number of sync devices of one drive. Exceeding the limit fails with
+    /// `tooManyDevices`.
     package var deviceCountMax = 1_000
-    /// Comments on one item. `tooManyComments`.
+    /// The maximum number of comments on one item. Exceeding the limit fails with
+    /// `tooManyComments`.
     package var commentCountMax: UInt32 = 10_000
-    /// Comments of one page.
+    /// The maximum number of comments in one page of a listing.
     package var commentPageCountMax = 200
 
     // MARK: Search
 
-    /// Words of a name that are indexed for search.
+    /// The maximum number of words of a name that are indexed for search.
     package static let wordCountMax = 16
-    /// Bytes of a word that are indexed.
+    /// The maximum number of bytes of a word that are indexed for search.
     package static let wordByteCountMax = 48
-    /// Rows that are examined for one page of results, even if few of them match.
+    /// The maximum number of rows that a search examines for one page of results, even if few of
+    /// them match.
     package var searchedRowCountMax = 5_000
-    /// The grants that are read to decide whether an account may read the feed.
+    /// The maximum number of grants that are read to decide whether an account may read the change
+    /// feed.
     package var searchedGrantCountMax = 2_000
-    /// Rows that are counted for each word, to find the rarest.
+    /// The maximum number of index rows that a search counts for each word, to find the rarest
+    /// word.
     package var countedRowCountMax = 1_000
-    /// Pages of results that a sorted search collects. Further results are left out.
+    /// The maximum number of result pages that a sorted search collects. Further results are left
+    /// out.
     package var sortedPageCountMax = 5
 
     // MARK: Content
 
-    /// Bytes of one chunk. `chunksMalformed`. It can be raised later, and not lowered.
+    /// The maximum size of a chunk in bytes. Later releases may raise it, but never lower it.
+    /// Exceeding the limit fails with `chunksMalformed`.
     package static let chunkByteCountMax: UInt64 = 16 << 20
-    /// Bytes of a file whose content is in the command itself. `fileTooLarge`.
+    /// The maximum size in bytes of a file whose content is inline in the command. Exceeding the
+    /// limit fails with `fileTooLarge`.
     package static let dataByteCountMax = 64 << 10
-    /// Nanoseconds for which a gateway may rely on its check that chunks are stored. `checkTooOld`.
+    /// Nanoseconds for which a gateway may rely on its check that chunks are stored. Exceeding the
+    /// limit fails with `checkTooOld`.
     package var checkTimeMax: UInt64 = Limits.hour / 2
-    /// Nanoseconds by which a gateway's clock may be ahead of the shard's. `checkTooOld`.
+    /// Nanoseconds by which a gateway's clock may be ahead of the shard's. Exceeding the limit
+    /// fails with `checkTooOld`.
     package var clockSkewMax: UInt64 = Limits.hour / 4
-    /// Bytes of one file. `fileTooLarge`.
+    /// The maximum size of a file in bytes. Exceeding the limit fails with `fileTooLarge`.
     package static let fileByteCountMax: UInt64 = 16 << 40
-    /// Bytes of one drive, whatever its quota says. Sums of sizes then fit into a signed 64-bit
-    /// integer. `quotaExceeded`.
+    /// The maximum size of a drive in bytes, whatever its quota. It keeps sums of sizes within a
+    /// signed 64-bit integer. Exceeding the limit fails with `quotaExceeded`.
     package static let driveByteCountMax: UInt64 = 1 << 62
-    /// Pages, of up to 1,024 chunks, that a manifest has. `uploadPage`.
+    /// The maximum number of pages in a file's manifest, each of which lists up to 1,024 chunks.
+    /// Exceeding the limit fails with `uploadPage`.
     package var pageCountOfManifestMax: UInt32 = 65_536
-    /// Uploads in progress in one drive. `tooManyUploads`.
+    /// The maximum number of uploads in progress in one drive. Exceeding the limit fails with
+    /// `tooManyUploads`.
     package var uploadCountMax: UInt32 = 10_000
     /// Nanoseconds without new chunks after which an upload expires. It may expire up to a 24th
     /// earlier. A guest's upload lasts a 24th of this time.
     package var uploadTime: UInt64 = 24 * Limits.hour
-    /// Nanoseconds without progress after which an upload holds only the space of its stored bytes.
+    /// Nanoseconds without progress after which an upload loses the quota reserved for bytes that
+    /// it hasn't stored yet.
     package var reservationTime: UInt64 = Limits.hour / 12
-    /// Uploads that one query examines.
+    /// The maximum number of uploads that one query examines.
     static let examinedUploadCountMax = 1_000
-    /// Within `abandonedTime` nanoseconds, failed uploads and removed versions may leave behind this
-    /// many times the drive's quota, and at least `abandonedByteCountMin` bytes. `tooManyAbandoned`.
+    /// Within `abandonedTime` nanoseconds, failed uploads and removed versions may leave behind
+    /// this many times the drive's quota, and at least `abandonedByteCountMin` bytes. Exceeding the
+    /// limit fails with `tooManyAbandoned`.
     static let abandonedQuotaCount: UInt64 = 4
     package var abandonedByteCountMin: UInt64 = 32 << 20
     package var abandonedTime: UInt64 = 12 * Limits.hour
-    /// References that are examined to tell whether another version has a removed version's chunk.
+    /// The maximum number of reference rows that are read to tell whether another version has a
+    /// removed version's chunk.
     static let examinedReferenceCountMax = 8
-    /// The chunks of an upload that the upload's own fee covers. Each further one has a fee.
+    /// The number of chunks that an upload may list at no extra quota cost. Each further chunk
+    /// costs a metadata fee.
     package var freeChunkCount: UInt64 = 16
-    /// Uploads in progress through one link. `tooManyUploads`.
+    /// The maximum number of uploads in progress through one public link. Exceeding the limit fails
+    /// with `tooManyUploads`.
     package var linkUploadCountMax: UInt32 = 200
-    /// A link without a limit of its own takes half of the drive's quota, and at most this many
-    /// bytes. `linkByteLimit`.
+    /// By default, uploads through a public link may total half of the drive's quota, and at most
+    /// this many bytes. Exceeding the limit fails with `linkByteLimit`.
     package var linkByteCountDefault: UInt64 = 10_000_000_000
-    /// Files that a link without a limit of its own takes. `linkFileLimit`.
+    /// The default limit on the number of files uploaded through a public link. Exceeding the limit
+    /// fails with `linkFileLimit`.
     package var linkFileCountDefault: UInt64 = 10_000
     /// The number of a file's latest versions that are kept beyond `versionAge`, up to
     /// `versionAgeMax`.
@@ -133,51 +161,54 @@ package struct Limits: Sendable {
     package var versionAge: UInt64 = 30 * 24 * Limits.hour
     /// Nanoseconds after which a version is removed, unless it is current or kept forever.
     package var versionAgeMax: UInt64 = 365 * 24 * Limits.hour
-    /// Old versions that one save removes.
+    /// The maximum number of expired versions that one save of a file removes.
     package var prunedVersionCount = 4
-    /// Versions of one file that are kept forever. `tooManyKept`.
+    /// The maximum number of versions of one file that are marked to be kept forever. Exceeding the
+    /// limit fails with `tooManyKept`.
     package var keptVersionCountMax = 50
 
     // MARK: Quota
 
-    /// The earlier versions, and the pages of chunks of each, that a version is compared with. Bytes
-    /// that are found there cost no quota.
+    /// How many earlier versions of a file, and how many manifest pages of each, a new version is
+    /// compared with. Bytes that are found there cost no quota.
     package var comparedVersionCount = 20
     package var comparedPageCount: UInt32 = 16
-    /// Whether the fees of metadata count against the quota.
+    /// Whether metadata, such as items, grants and comments, counts against the quota.
     package var chargesMetadata = true
     /// Bytes by which metadata may exceed the quota, so that a full drive stays usable. A smaller
-    /// quota is exceeded by at most its own size. `quotaExceeded`.
+    /// quota is exceeded by at most its own size. Exceeding the limit fails with `quotaExceeded`.
     package var metadataGraceMax: UInt64 = 1 << 20
 
     // MARK: Trash and sweeping
 
     /// Nanoseconds after which trashed items are deleted.
     package var trashTime: UInt64 = 30 * 24 * Limits.hour
-    /// Items that one command removes from the trash.
+    /// The maximum number of items that one command removes from the trash.
     package var trashBatchCount = 200
-    /// The limits of one sweep: uploads, files with old versions, items and pages of manifests.
+    /// How many uploads, files with old versions, deleted items and manifest pages one cleanup
+    /// sweep handles.
     package var sweptUploadCount = 50
     package var sweptFileCount = 50
     package var sweptItemCount = 500
     package var sweptPageCount = 4
-    /// A sweep stops after this many changed rows. Its largest step removes a file with a full
-    /// batch of versions, grants, comments and stars. That is about ten thousand rows, including
-    /// pages.
+    /// A cleanup sweep stops after this many changed rows. Its largest step removes a file with a
+    /// full batch of versions, grants, comments and stars. That is about ten thousand rows,
+    /// including pages.
     var sweptRowCount: Int { changedRowCountMax / 5 }
 
     private static let hour: UInt64 = 3_600 * 1_000_000_000
 
     // MARK: Moving
 
-    /// Changed rows of a leaving slot that wait to be copied. `slotFrozen` until the copy catches
-    /// up.
+    /// The maximum number of changed rows that wait to be copied while a slot moves to another
+    /// shard. Beyond it, writes fail with `slotFrozen` until the copy catches up.
     package var noteCountMax: UInt64 = 100_000
-    /// Due sweeps that one query skips because this shard doesn't serve their drives.
+    /// The maximum number of due cleanup sweeps that one query skips because this shard doesn't
+    /// serve their drives.
     package var passedSweepCount = 1_000
-    /// Rows in one batch of a slot's copy.
+    /// The number of rows per batch when a slot is copied to another shard.
     package var exportedRowCount = 2_000
-    /// Changed rows after which a command stops clearing a slot that has moved.
+    /// The number of rows that one command deletes from a slot that has moved to another shard.
     package var clearedRowCount = 1_000
 
     // MARK: Commands and answers
@@ -185,29 +216,33 @@ package struct Limits: Sendable {
     /// How many of each user's latest answers a drive keeps for retries, and for how many nanoseconds.
     package var requestCountMax: UInt64 = 10_000
     package var requestTime: UInt64 = 24 * Limits.hour
-    /// Rows that one transaction changes. `transactionTooLarge`. The longest operations (a copy, a
-    /// folder that gets its order rows) make up to four thousand.
+    /// The maximum number of rows that one transaction changes. The largest operations (a copy, or
+    /// building a folder's sort index) change up to four thousand. Exceeding the limit fails with
+    /// `transactionTooLarge`.
     package var changedRowCountMax = 20_000
-    /// Folders and grants that the permission checks of one command or query look up. Users choose
-    /// the depth, the grants and the operations, and the cost is their product.
-    /// These rows are usually cached. `readLimit`.
+    /// The maximum number of folders and grants that the permission checks of one command or query
+    /// look up. Users choose the depth, the grants and the operations, and the cost is their
+    /// product. These rows are usually cached. Exceeding the limit fails with `readLimit`.
     package var lookupCountMax = 1_000_000
-    /// All other rows that one command or query reads. `readLimit`.
+    /// The maximum number of rows that one command or query reads, apart from the lookups of
+    /// permission checks. Exceeding the limit fails with `readLimit`.
     package var readRowCountMax = 100_000
     /// The latest time of a command or query, in the year 2262. A later time counts as this one,
     /// so adding a duration to a time can't overflow.
     static let timeMax = UInt64(Int64.max)
-    /// Items of one page. Larger requests are capped.
+    /// The maximum number of items in one page. Larger requests are capped.
     package var pageCountMax = 1_000
-    /// Entries that one query skips before its page. This bounds how long other queries wait.
+    /// The maximum number of folder entries that one listing query skips before its page. This
+    /// bounds how long other queries wait.
     package static let skippedCountMax: UInt32 = 10_000
-    /// Changes that a feed keeps. A client that is further behind gets `resync`.
+    /// The number of changes that a drive's feed keeps. A client that is further behind gets the
+    /// error `resync`.
     package var changeCountMax: UInt64 = 100_000
-    /// Rows that a drive keeps in each of its audit trails, and the nanoseconds after which they
-    /// are removed anyway.
+    /// The number of rows that a drive keeps in each of its audit trails, and their maximum age in
+    /// nanoseconds.
     package var auditCountMax: UInt64 = 100_000
     package var auditTime: UInt64 = 365 * 24 * Limits.hour
-    /// Notifications that a drive keeps, seen or not.
+    /// The number of notifications that a drive keeps, read or unread.
     package var noticeCountMax: UInt64 = 1_000
 
     package init() {}

@@ -11,7 +11,7 @@ extension GroupClient {
         let tryCount = groups[group]?.backoff.map { $0.tryCount + 1 } ?? 0
         if tryCount == 0 { groupsInBackoff.append(group) }
         let delay = delay(after: failure, tryCount: tryCount)
-        groups[group]?.backoff = GroupQueue.Backoff(
+        groups[group]?.backoff = GroupRequestQueue.Backoff(
             failure: failure, since: now, until: now + delay, tryCount: tryCount)
     }
 

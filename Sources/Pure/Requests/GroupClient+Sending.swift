@@ -65,7 +65,7 @@ extension GroupClient {
     }
 
     private mutating func join(_ group: UInt64, _ pending: PendingRequest) {
-        groups[group, default: GroupQueue()].requestCount += 1
+        groups[group, default: GroupRequestQueue()].requestCount += 1
         groups[group]?.byteCount += pending.byteCount
     }
 

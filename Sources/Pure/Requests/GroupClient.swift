@@ -144,7 +144,7 @@ package struct GroupClient: Sendable {
     /// itself are numbered from `ownFirst`.
     var requests: [UInt64: PendingRequest] = [:]
     var byteCount = 0
-    var groups: [UInt64: GroupQueue] = [:]
+    var groups: [UInt64: GroupRequestQueue] = [:]
     /// Nodes without a connection.
     var unlinked: Set<Int> = []
     var ownNext = Self.ownFirst

@@ -80,7 +80,9 @@ extension RESTService {
             if call.hasWaited { record.kind = .wait }
         }
         let response = Self.compressed(
-            try await RequestTicket.$current.withValue(ticket) { try await route.run(self, call) },
+            try await AdmissionTicket.$current.withValue(ticket) {
+                try await route.run(self, call)
+            },
             for: request)
         try await charge(response, to: call, mayRefuse: route.definition.method == .get)
         return response

@@ -8,7 +8,7 @@ enum BlurHash {
 
     /// Returns nil if `picture` isn't in netpbm's PPM format.
     static func text(of picture: [UInt8]) -> String? {
-        guard let picture = PixelMap(picture) else { return nil }
+        guard let picture = LinearRGBImage(picture) else { return nil }
         let isWide = picture.width >= picture.height
         let columnCount = isWide ? waveCounts.longer : waveCounts.shorter
         let rowCount = isWide ? waveCounts.shorter : waveCounts.longer
@@ -65,7 +65,7 @@ private func abs(_ vector: SIMD3<Double>) -> SIMD3<Double> {
 }
 
 /// A small image with linear-light values instead of sRGB bytes.
-private struct PixelMap {
+private struct LinearRGBImage {
     let width: Int
     let height: Int
     private let pixels: [SIMD3<Double>]

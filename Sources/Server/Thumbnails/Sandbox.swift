@@ -1,7 +1,7 @@
 internal import Glibc
 
 /// The kind of file that a thumbnail is rendered from.
-enum SourceKind: Hashable {
+enum SourceFileType: Hashable {
     case image, pdf, video
 
     /// Returns nil for media types without thumbnails.
@@ -29,14 +29,14 @@ enum Sandbox {
     /// Container formats that hold their own media. Playlists would open other files.
     private static let videoFormats = "mov,matroska,avi,mpegts,mpeg,ogg,flv,asf"
 
-    static func hasPrograms(for kind: SourceKind) -> Bool {
+    static func hasPrograms(for kind: SourceFileType) -> Bool {
         let programs: [String] = [program, kind.program]
         return programs.allSatisfy { unsafe access($0, X_OK) == 0 }
     }
 
     /// Returns the command that renders `input` as WebP into the existing file `output`.
     static func thumbnailCommand(
-        _ kind: SourceKind, _ size: Thumbnails.Size, from input: String, to output: String
+        _ kind: SourceFileType, _ size: Thumbnails.Size, from input: String, to output: String
     ) -> [String] {
         let pixels = size.pixelCount
         let tool =
@@ -63,7 +63,7 @@ enum Sandbox {
     /// Returns the command that shrinks a thumbnail to the pixels that a BlurHash is made from.
     static func pixelsCommand(from input: String, to output: String) -> [String] {
         let tool = [
-            SourceKind.image.program, "input", "--size", "32x32", "-o", "output.ppm[strip]",
+            SourceFileType.image.program, "input", "--size", "32x32", "-o", "output.ppm[strip]",
         ]
         return command(tool, input, output, as: "output.ppm", allowsAllLoaders: false)
     }

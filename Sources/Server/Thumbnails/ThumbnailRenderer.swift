@@ -24,7 +24,7 @@ actor ThumbnailRenderer {
 
     /// `fetch` passes the source's bytes to `write`. Returns nil if the program can't render them.
     func render(
-        _ kind: SourceKind, _ size: Thumbnails.Size, wantsBlurHash: Bool,
+        _ kind: SourceFileType, _ size: Thumbnails.Size, wantsBlurHash: Bool,
         fetch: @Sendable () async throws -> Void
     ) async throws -> Output? {
         try SmallFile.makeFolder(folder)

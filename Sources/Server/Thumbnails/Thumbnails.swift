@@ -37,7 +37,7 @@ package actor Thumbnails {
     /// type.
     private struct Source: Hashable {
         let version: String
-        let kind: SourceKind
+        let kind: SourceFileType
     }
 
     /// The size limit for a rendered thumbnail.
@@ -157,7 +157,7 @@ package actor Thumbnails {
     // MARK: Rendering
 
     private static func source(of content: FileContent) throws -> Source {
-        guard let kind = SourceKind(mediaType: content.mediaType), content.byteCount > 0,
+        guard let kind = SourceFileType(mediaType: content.mediaType), content.byteCount > 0,
             kind == .video || content.byteCount <= sourceByteCountMax
         else {
             throw noThumbnail(
@@ -172,7 +172,7 @@ package actor Thumbnails {
     }
 
     /// Returns the byte ranges that a thumbnail is rendered from.
-    private static func parts(of byteCount: UInt64, _ kind: SourceKind) -> [Range<UInt64>] {
+    private static func parts(of byteCount: UInt64, _ kind: SourceFileType) -> [Range<UInt64>] {
         guard kind == .video, byteCount > beginningByteCount + endByteCount else {
             return [0..<byteCount]
         }

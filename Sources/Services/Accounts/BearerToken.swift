@@ -14,7 +14,7 @@ package struct BearerToken: Sendable {
         return BearerToken(text: prefix + Base64URL.encode(secret))
     }
 
-    /// Accepts any text. An invalid token simply matches no account.
+    /// Wraps any text as a token, without validation. An invalid token simply matches no account.
     package init(text: String) {
         self.text = text
         let digest = unsafe SHA256.digest(of: Array(text.utf8).span.bytes)

@@ -16,7 +16,7 @@ package enum PasswordHash {
         /// The minimum that OWASP recommends: 19 MiB, two passes, one thread. A hash takes about
         /// 20 ms.
         package static let recommended = Cost(passCount: 2, kibibyteCount: 19 << 10)
-        /// For simulations, which check thousands of passwords.
+        /// A minimal hashing cost for simulations, which check thousands of passwords.
         package static let negligible = Cost(passCount: 1, kibibyteCount: 8)
     }
 

@@ -1,7 +1,7 @@
 internal import Crypto
 package import Schema
 
-/// Returns the given number of random bytes. The simulator has its own.
+/// Returns the given number of random bytes. The simulator substitutes its own implementation.
 package typealias RandomBytes = (Int) throws -> [UInt8]
 
 /// Random secrets of the cluster, and the hashes that it stores.
@@ -14,7 +14,8 @@ package enum Secrets {
         try draw(byteCount: 8).reduce(0) { $0 << 8 | UInt64($1) }
     }
 
-    /// The cluster stores only this hash. A secret of 256 random bits needs no slow hash function.
+    /// Hashes a secret. The cluster stores only the hash. A secret of 256 random bits needs no slow
+    /// hash function.
     package static func hash(_ secret: [UInt8]) -> [UInt8] {
         unsafe SHA256.digest(of: secret.span.bytes).array
     }

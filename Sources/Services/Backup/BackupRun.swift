@@ -116,7 +116,7 @@ package struct BackupRun: Sendable {
         }
     }
 
-    private struct Part: Sendable {
+    private struct GroupBackupProgress: Sendable {
         var state: ExportedState?
         /// The state's blocks that the store may already have, in key order.
         var blocksKnown: [BackupBlock] = []
@@ -140,7 +140,7 @@ package struct BackupRun: Sendable {
     private let isLogOnly: Bool
     /// The hashes of the blobs that are in the store.
     private var stored: Set<[UInt8]>
-    private var parts: [UInt64: Part] = [:]
+    private var parts: [UInt64: GroupBackupProgress] = [:]
     private var phase = Phase.opening
     private var cut: UInt64 = 0
 
@@ -165,7 +165,7 @@ package struct BackupRun: Sendable {
         self.stored = stored
         isLogOnly = false
         for group in groups {
-            parts[group] = Part(blocksKnown: previous[group] ?? [], isJoined: true)
+            parts[group] = GroupBackupProgress(blocksKnown: previous[group] ?? [], isJoined: true)
         }
     }
 
@@ -178,7 +178,7 @@ package struct BackupRun: Sendable {
         stored = []
         isLogOnly = true
         for record in previous.groups {
-            parts[record.group] = Part(record: record, isStateDone: true)
+            parts[record.group] = GroupBackupProgress(record: record, isStateDone: true)
         }
         // Take a full backup if the set of groups has changed: earlier points in time still need a
         // removed group.

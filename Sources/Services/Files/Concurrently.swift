@@ -1,5 +1,5 @@
 /// Transforms the elements with up to 16 calls in flight, and returns the results in their order.
-/// The calls are child tasks, which run on the lane of their parent.
+/// The calls are child tasks, which run on their parent's serial executor.
 func concurrently<Element: Sendable, Result: Sendable>(
     _ elements: [Element], _ transform: @escaping @Sendable (Element) async throws -> Result
 ) async throws -> [Result] {

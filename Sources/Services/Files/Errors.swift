@@ -4,7 +4,7 @@ package import Schema
 package import Storage
 
 extension ServiceError {
-    /// A shard gave an answer that doesn't belong to the question.
+    /// The error for a shard's answer whose kind doesn't match the request.
     static let unexpectedAnswer = ServiceError(
         .failed, "internal", "a shard gave an unexpected answer; check the versions of the nodes")
 }

@@ -19,7 +19,8 @@ extension Files {
         return try await change(operations, in: drive, caller, request: request)
     }
 
-    /// Whether the drive has an answer under the key's id, whatever its digest.
+    /// Whether the drive has stored an answer under this idempotency key, even for a request with
+    /// other content.
     func isUsed(_ request: IdempotencyKey?, in drive: DriveID, _ caller: Caller) async throws
         -> Bool
     {
@@ -28,7 +29,8 @@ extension Files {
         { return true }
     }
 
-    /// Returns nil if the drive doesn't know the request.
+    /// Returns the stored answer to an earlier attempt of this request, or nil if the drive has
+    /// none.
     func firstAnswer(
         to request: IdempotencyKey?, in drive: DriveID, _ caller: Caller
     ) async throws -> DriveAnswer? {
@@ -43,7 +45,7 @@ extension Files {
 }
 
 extension DriveResult {
-    /// The item right after the operation. Nil unless the operation requested its outcome and the
+    /// The item as it was right after the operation. Nil unless the operation asked for it and the
     /// actor may see the item.
     var stat: StatAnswer? {
         guard case .stat(let stat) = decodedOutcome else { return nil }

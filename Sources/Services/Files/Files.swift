@@ -18,7 +18,7 @@ package struct Files: Sendable {
         package var chunkByteCount = 4 << 20
         /// The number of chunks that one upload sends to storage nodes concurrently.
         package var chunkCountAtOnce = 4
-        /// The timeout for a request to a group.
+        /// The timeout for a request to a Raft group.
         package var answerTime = Duration.seconds(10)
         /// The timeout for storing or reading a chunk.
         package var chunkTime = Duration.seconds(60)
@@ -95,7 +95,8 @@ package struct Files: Sendable {
         }
     }
 
-    /// Sends a transaction as it is: the caller may be read-only, and no drive is created.
+    /// Sends a transaction directly to the shard, without rejecting read-only callers or creating a
+    /// missing drive.
     func changeOnce(_ transaction: DriveTransaction) async throws -> DriveAnswer {
         let answer = try await groups.command(
             drive: transaction.drive, .transaction(transaction), until: deadline)

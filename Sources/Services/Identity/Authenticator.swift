@@ -13,7 +13,7 @@ package import World
 /// 1. A token is looked up for each request. So revoking a token, disabling an account and changing
 ///    a group take effect at once, on every gateway.
 /// 2. A wrong password and an unknown name get the same response, after the same time.
-/// 3. Guessing is limited twice. Each gateway throttles networks and links (`GuessThrottle`), and
+/// 3. Guessing is limited twice. Each gateway throttles networks and links (`PasswordGuessThrottle`), and
 ///    the control group locks accounts.
 /// 4. Only a session manages credentials, and only if its login is recent or it repeats all factors.
 ///    So a stolen token can't be turned into lasting access.
@@ -38,11 +38,12 @@ package final class Authenticator: Sendable {
     let clock: any Clock
     let options: Options
     let checker: PasswordChecker
-    let throttle: GuessThrottle
+    let throttle: PasswordGuessThrottle
     let rateLimiter: RequestRateLimiter
-    private let cachedSealer = Mutex<Sealer?>(nil)
+    private let cachedSealer = Mutex<TokenEncryptor?>(nil)
 
-    /// `lane` must allow blocking, because checking a password takes about 20 ms.
+    /// Creates the authenticator. The executor `lane` must allow blocking, because checking a
+    /// password takes about 20 ms.
     package init(
         _ groups: LocalClient, _ admission: Admission, clock: any Clock, random: any RandomSource,
         on lane: any Lane, _ options: Options = Options()
@@ -54,16 +55,16 @@ package final class Authenticator: Sendable {
         self.options = options
         directory = UserDirectory(groups, substitute: options.directory, clock: clock)
         checker = PasswordChecker(admission.passwordChecks, options.hashCost, random, on: lane)
-        throttle = GuessThrottle(clock: clock)
+        throttle = PasswordGuessThrottle(clock: clock)
         rateLimiter = RequestRateLimiter(directory, clock: clock)
     }
 
     var deadline: Instant { clock.now() + .seconds(10) }
     var now: UInt64 { clock.wallTime().stored }
 
-    /// Seals with a key that all gateways of the cluster share. The first gateway that needs the key
-    /// creates it.
-    package func sealer() async throws -> Sealer {
+    /// Returns a `TokenEncryptor` that encrypts with a key that all gateways share. The first gateway that
+    /// needs the key creates it.
+    package func sealer() async throws -> TokenEncryptor {
         if let sealer = cachedSealer.withLock({ $0 }) { return sealer }
         var row = try await clusterKey()
         if row == nil {
@@ -72,7 +73,8 @@ package final class Authenticator: Sendable {
             row = try await clusterKey()
         }
         guard let row else { throw ControlError(code: .malformed) }
-        let sealer = Sealer(key: row.key.withBytes { SecretBytes(copying: $0) }, random: random)
+        let sealer = TokenEncryptor(
+            key: row.key.withBytes { SecretBytes(copying: $0) }, random: random)
         cachedSealer.withLock { $0 = sealer }
         return sealer
     }
@@ -120,28 +122,30 @@ package final class Authenticator: Sendable {
     // MARK: Commands
 
     /// Who sends a command. The control group checks the actor's rights, and records the act.
-    struct Sender {
-        /// `.guest` stands for the cluster itself.
+    struct CommandIssuer {
+        /// The acting account. `.guest` (account 0) stands for the cluster itself.
         var actor = AccountID.guest
         var address: String?
         var isSelfService = false
 
-        static let cluster = Sender()
+        static let cluster = CommandIssuer()
 
-        static func login(from address: String) -> Sender {
-            Sender(address: address, isSelfService: true)
+        static func login(from address: String) -> CommandIssuer {
+            CommandIssuer(address: address, isSelfService: true)
         }
 
-        static func user(_ caller: Caller) -> Sender {
-            Sender(actor: caller.account, address: caller.address, isSelfService: true)
+        static func user(_ caller: Caller) -> CommandIssuer {
+            CommandIssuer(actor: caller.account, address: caller.address, isSelfService: true)
         }
 
-        static func administrator(_ caller: Caller) -> Sender {
-            Sender(actor: caller.account, address: caller.address)
+        static func administrator(_ caller: Caller) -> CommandIssuer {
+            CommandIssuer(actor: caller.account, address: caller.address)
         }
     }
 
-    func command(_ body: ControlCommandBody, from sender: Sender, request: IdempotencyKey? = nil)
+    func command(
+        _ body: ControlCommandBody, from sender: CommandIssuer, request: IdempotencyKey? = nil
+    )
         async throws -> ControlAnswer
     {
         let answer = try await groups.command(
@@ -156,20 +160,21 @@ package final class Authenticator: Sendable {
     /// Runs a command that has to check something first. A retry gets the first answer without
     /// these checks, so a password that the first attempt replaced doesn't count as a failed login.
     func command(
-        from sender: Sender, request: IdempotencyKey?,
+        from sender: CommandIssuer, request: IdempotencyKey?,
         preparing prepare: () async throws -> ControlCommandBody
     ) async throws -> ControlAnswer {
         if let first = try await firstAnswer(to: request, from: sender) { return first }
         let body: ControlCommandBody
         do { body = try await prepare() } catch {
-            // The first attempt may have been applied in the meantime.
+            // Look for a stored answer again, because an earlier attempt of this request may have
+            // been applied in the meantime.
             guard let first = try await firstAnswer(to: request, from: sender) else { throw error }
             return first
         }
         return try await command(body, from: sender, request: request)
     }
 
-    private func firstAnswer(to request: IdempotencyKey?, from sender: Sender) async throws
+    private func firstAnswer(to request: IdempotencyKey?, from sender: CommandIssuer) async throws
         -> ControlAnswer?
     {
         guard let request else { return nil }

@@ -15,21 +15,21 @@ package struct ServiceError: Error, Equatable, Sendable, CustomStringConvertible
         case tooLarge
         /// An idempotency key was used for another request.
         case keyReused
-        /// The caller has used up its share of something, and should try again later.
+        /// The caller has exceeded a rate or resource limit, and should try again later.
         case tooManyRequests
         case quotaExceeded
         /// The cluster's disks are full.
         case storageFull
-        /// A retry may succeed.
+        /// A temporary failure: a retry may succeed.
         case unavailable
-        /// A retry won't succeed.
+        /// A permanent failure: a retry won't succeed.
         case failed
     }
 
     package let kind: Kind
     /// A stable name for programs, such as `name_taken`.
     package let code: String
-    /// What failed, and what to do.
+    /// The error message: what failed, and what to do.
     package let description: String
 
     package init(_ kind: Kind, _ code: String, _ description: String) {

@@ -4,7 +4,7 @@ package import World
 
 /// A node's view of the placement: the current table, and during a change also the next one.
 package struct PlacementView: Sendable {
-    /// The epoch of the latest table.
+    /// The epoch of the latest placement table.
     package var epoch: UInt64
     package var current: PlacementTable
     package var next: PlacementTable?
@@ -21,38 +21,41 @@ package struct PlacementView: Sendable {
         self.addresses = addresses
     }
 
-    /// All owners of a chunk.
+    /// All nodes that should hold a replica of the chunk.
     package func owners(of chunk: Digest) -> [UInt64] {
         Set(owners(of: chunk.partition).joined()).sorted()
     }
 
-    /// The owners of a partition in each table. A new chunk needs two replicas in each of them.
+    /// The nodes that own a partition, in the current placement table and in the next one, if any.
+    /// A new chunk needs two replicas in each table.
     func owners(of partition: Int) -> [[UInt64]] {
         [current, next].compactMap { $0?.owners(of: partition) }
     }
 
-    /// A change keeps its epoch when it finishes, so the epoch alone doesn't identify the tables.
+    /// Whether both views have the same placement tables. Comparing epochs isn't enough, because
+    /// the epoch stays the same when a placement change finishes.
     func hasSameTables(as other: PlacementView) -> Bool {
         epoch == other.epoch && (next == nil) == (other.next == nil)
     }
 
-    /// The next table, if it has more replicas of each chunk than the current one.
+    /// The next placement table, if it has more replicas of each chunk than the current one.
     var largerTable: PlacementTable? {
         next.flatMap { $0.copyCount > current.copyCount ? $0 : nil }
     }
 
-    /// Nodes that have no partition in the next table.
+    /// Nodes that own no partition in the next placement table.
     var leavingNodes: Set<UInt64> {
         Set(current.members.map(\.node)).subtracting((next ?? current).members.map(\.node))
     }
 
-    /// Whether the node owns the partition in the next table only.
+    /// Whether the node owns the partition in the next placement table, but not in the current one.
     func isGaining(_ node: UInt64, _ partition: Int) -> Bool {
         next?.owners(of: partition).contains(node) == true
             && !current.owners(of: partition).contains(node)
     }
 
-    /// The owner that collects the partition's garbage: the first one that keeps the partition, if any does.
+    /// The node that collects the partition's garbage: the first owner that still owns it in the
+    /// next placement, if any does.
     func collector(of partition: Int) -> UInt64? {
         let owners = current.owners(of: partition)
         return owners.first(where: (next ?? current).owners(of: partition).contains) ?? owners.first

@@ -9,7 +9,7 @@ package struct StorageError: Error, Equatable, Sendable, CustomStringConvertible
         case noAnswer
         /// No placement is known yet.
         case noPlacement
-        /// Too few nodes answered.
+        /// Too few storage nodes answered.
         case tooFewCopies
     }
 

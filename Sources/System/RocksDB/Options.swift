@@ -1,6 +1,6 @@
 /// The options for opening a database.
 package struct Options: Sendable {
-    package enum Creation: Sendable {
+    package enum CreateMode: Sendable {
         /// The database must exist.
         case never
         case ifMissing
@@ -19,7 +19,7 @@ package struct Options: Sendable {
         case synced
     }
 
-    package var creation: Creation = .ifMissing
+    package var creation: CreateMode = .ifMissing
     package var log: Log = .off
     package var cache: BlockCache
     package var rateLimiter: RateLimiter?

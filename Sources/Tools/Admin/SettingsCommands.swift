@@ -52,7 +52,7 @@ struct SettingsCommands {
         self.admin = admin
     }
 
-    func run(_ job: AdminJob) async throws {
+    func run(_ job: AdminSubcommand) async throws {
         switch job {
         case .settingsGet: try await get()
         case .settingsSet: try await set()

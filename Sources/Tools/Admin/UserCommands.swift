@@ -47,7 +47,7 @@ struct UserCommands {
     static let command: AdminCLICommand = {
         let about = HelpSection(
             "Account", [displayName, email, administrator, quota, AdminCommands.dryRun])
-        func one(_ name: String, _ summary: String, _ job: AdminJob) -> AdminCLICommand {
+        func one(_ name: String, _ summary: String, _ job: AdminSubcommand) -> AdminCLICommand {
             Command(
                 name, summary: summary, arguments: [user],
                 sections: [AdminCommands.how, ClusterConnectionFlags.section], action: job)
@@ -135,12 +135,12 @@ struct UserCommands {
     }
 
     /// Connects as the owner of a node's folder, without an administrator's token.
-    init(recovering settings: Settings, with folders: any NodeFolders) throws {
+    init(recovering settings: Settings, with folders: any NodeDataFolders) throws {
         let owner = try folders.ownersToken(in: settings[Self.data])
         admin = AdminCommands(settings, try ClusterConnection(settings, as: owner))
     }
 
-    func run(_ job: AdminJob) async throws {
+    func run(_ job: AdminSubcommand) async throws {
         switch job {
         case .userList: try await list()
         case .userDescribe: try await describe()

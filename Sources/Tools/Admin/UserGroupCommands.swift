@@ -57,7 +57,7 @@ struct UserGroupCommands {
 
     let admin: AdminCommands
 
-    func run(_ job: AdminJob) async throws {
+    func run(_ job: AdminSubcommand) async throws {
         if job == .userGroupList { return try await listGroups() }
         if job == .domainList { return try await listDomains() }
         let (command, result) = try await change(job)
@@ -65,7 +65,8 @@ struct UserGroupCommands {
         admin.say("Done: \(result).", object([("done", .boolean(true))]))
     }
 
-    private func change(_ job: AdminJob) async throws -> (ControlCommandBody, result: String) {
+    private func change(_ job: AdminSubcommand) async throws -> (ControlCommandBody, result: String)
+    {
         if job == .domainAdd || job == .domainRemove {
             let name = admin.settings[Self.domain]
             return job == .domainAdd

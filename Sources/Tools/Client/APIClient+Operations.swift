@@ -40,7 +40,7 @@ extension APIClient {
     /// Follows the cursors of a list until it ends, or has `limit` elements.
     package func list<Operation: PagedOperation, Element>(
         _ operation: Operation, limit: Int = .max
-    ) throws -> [Element] where Operation.Output == API.Page<Element> {
+    ) throws -> [Element] where Operation.Output == API.ResultPage<Element> {
         var operation = operation
         var elements: [Element] = []
         var cursors: Set<String> = []

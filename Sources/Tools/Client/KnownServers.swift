@@ -48,7 +48,7 @@ package struct KnownServers {
     /// A damaged file is an error, because ignoring it would hide a changed certificate.
     private func entries() throws -> [Entry] {
         guard let text = try folder.textIfPresent(of: Self.fileName) else { return [] }
-        let damaged = Login.Missing(description: "\(path) is damaged; repair or delete it")
+        let damaged = Login.LoginFileError(description: "\(path) is damaged; repair or delete it")
         let limits = JSONLimits(byteCountMax: 1 << 20, depthMax: 2)
         guard let value = try? JSONValue(parsing: Array(text.utf8), limits: limits),
             case .object(let members) = value.content

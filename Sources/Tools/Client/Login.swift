@@ -23,19 +23,19 @@ package struct Login: Sendable {
         self.authority = authority
     }
 
-    package struct Missing: Error, CustomStringConvertible {
+    package struct LoginFileError: Error, CustomStringConvertible {
         package let description: String
     }
 
     package static func read(from folder: UserConfigFolder) throws -> Login {
         let path = folder.path("login.json")
         guard let text = try? SmallFile.text(at: path) else {
-            throw Missing(description: "you are not logged in; run `cairn login URL`")
+            throw LoginFileError(description: "you are not logged in; run `cairn login URL`")
         }
         let value = try JSONValue(
             parsing: Array(text.utf8), limits: JSONLimits(byteCountMax: 1 << 20, depthMax: 8))
         guard let token = value["token"]?.string, let gateway = value["gateway"]?.string else {
-            throw Missing(description: "\(path) is damaged; run `cairn login URL` again")
+            throw LoginFileError(description: "\(path) is damaged; run `cairn login URL` again")
         }
         return Login(
             gateway: gateway, token: token, name: value["name"]?.string,

@@ -10,7 +10,7 @@ final class TransferReport: Sendable {
     enum Direction: Sendable { case upload, download }
 
     /// The summary of a transfer in which something failed.
-    struct Incomplete: Error, CustomStringConvertible {
+    struct IncompleteTransferError: Error, CustomStringConvertible {
         let description: String
     }
 
@@ -90,7 +90,7 @@ final class TransferReport: Sendable {
         ] where count > 0 {
             text += ", \(count) \(word)"
         }
-        guard counts.failed == 0 else { throw Incomplete(description: text) }
+        guard counts.failed == 0 else { throw IncompleteTransferError(description: text) }
         if !isJSON, !isQuiet { say(text) }
     }
 

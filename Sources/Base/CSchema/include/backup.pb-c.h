@@ -52,7 +52,7 @@ struct  Cairn__ExportedState
 
 
 /*
- * Requests the page of an export that follows a key.
+ * Requests the next page of key-value pairs from an exported snapshot of a group's state.
  */
 struct  Cairn__ExportPage
 {
@@ -63,7 +63,8 @@ struct  Cairn__ExportPage
    */
   ProtobufCBinaryData after;
   /*
-   * The checksums of blocks that need not be sent, 32 bytes each. At most 64 KiB.
+   * The checksums of the blocks that the client already has and the node need not send, 32 bytes
+   * each. At most 64 KiB.
    */
   ProtobufCBinaryData known;
 };
@@ -135,7 +136,8 @@ struct  Cairn__ExportedLog
 
 
 /*
- * One backup: the states of all groups, and each group's log from its state to beyond the cut.
+ * One backup: a snapshot of each Raft group's state, and the group's log from that snapshot to
+ * beyond the backup's point in time.
  */
 struct  Cairn__BackupManifest
 {
@@ -146,8 +148,8 @@ struct  Cairn__BackupManifest
    */
   ProtobufCBinaryData cluster;
   /*
-   * The cut: the backup's point in time. The backup holds each group's entries up to this time,
-   * measured in the group's own time.
+   * The backup's point in time (the cut). The backup holds each group's log entries up to this
+   * time, by that group's clock.
    */
   uint64_t time;
   /*
@@ -175,17 +177,19 @@ struct  Cairn__BackupGroup
   ProtobufCMessage base;
   uint64_t group;
   /*
-   * The state to which the log is applied.
+   * The snapshot of the group's state on which a restore replays the log.
    */
   Cairn__AppliedState *state;
   uint64_t state_byte_count;
   /*
-   * Lists of the state's blocks, each a BackupBlocks, in order. At most 65536 items.
+   * The blobs that list the snapshot's blocks, in order. Each is a BackupBlocks.
+   * At most 65536 items.
    */
   size_t n_lists;
   Cairn__BackupBlob **lists;
   /*
-   * The entries that follow, each a BackupLog, in order. At most 65536 items.
+   * The blobs with the log entries after the snapshot, in order. Each is a BackupLog.
+   * At most 65536 items.
    */
   size_t n_logs;
   Cairn__BackupBlob **logs;
@@ -195,7 +199,8 @@ struct  Cairn__BackupGroup
   uint64_t through;
   uint64_t through_term;
   /*
-   * The checksum of that entry's payload, if the entry is in `logs`. Exactly 32 bytes.
+   * The checksum of the payload of the entry at index `through`, if that entry is in `logs`.
+   * Exactly 32 bytes.
    */
   protobuf_c_boolean has_through_sum;
   ProtobufCBinaryData through_sum;

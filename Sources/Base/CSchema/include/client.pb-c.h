@@ -97,8 +97,8 @@ struct  Cairn__ClientHello
   uint32_t version_min;
   uint32_t version_max;
   /*
-   * Absent if the caller is a node of the cluster or wants to join it. Such a caller may make only
-   * a few kinds of requests.
+   * The caller's credentials. Absent if the caller is a node of the cluster or wants to join it.
+   * Such a caller may make only a few kinds of requests.
    */
   Cairn__AccountSecret *secret;
   /*
@@ -248,15 +248,15 @@ struct  Cairn__ClientRequest
 
 /*
  * Advances a group's time to at least `after`, so that no later entry has an earlier time. This
- * marks a cut in the group's log. Answered with a ClientMarked.
+ * gives a backup its point in time in the group's log. Answered with a ClientMarked.
  */
 struct  Cairn__ClientMark
 {
   ProtobufCMessage base;
   uint64_t group;
   /*
-   * Nanoseconds since 1970; 0 doesn't advance the time. Refused if it is far ahead of the cluster's
-   * date.
+   * The time to which the group's clock is advanced, in nanoseconds since 1970; 0 doesn't advance
+   * the time. Refused if it is far ahead of the cluster's date.
    */
   uint64_t after;
 };
@@ -338,8 +338,8 @@ struct  Cairn__RecoveryVoter
 
 
 /*
- * Proposes that all replicas refuse an entry. The node must lead the group and be halted at that
- * entry. The answer comes at once; the group's status shows the result.
+ * Proposes that all replicas skip a log entry that crashes them. The node must lead the group and
+ * be halted at that entry. The answer comes at once; the group's status shows the result.
  */
 struct  Cairn__ClientSkipEntry
 {
@@ -382,7 +382,8 @@ struct  Cairn__LocatedChunk
   protobuf_c_boolean has_is_referenced;
   protobuf_c_boolean is_referenced;
   /*
-   * Like `is_referenced`, but uploads in progress don't count.
+   * Whether a saved file refers to the chunk. Unlike in `is_referenced`, uploads in progress don't
+   * count.
    */
   protobuf_c_boolean has_is_in_file;
   protobuf_c_boolean is_in_file;
@@ -446,7 +447,8 @@ struct  Cairn__ChunkContents
 {
   ProtobufCMessage base;
   /*
-   * The first of the requested chunks, in order. The last one may be incomplete. At most 256 items.
+   * The contents of as many of the requested chunks as fit, in order. The last chunk may be
+   * incomplete. At most 256 items.
    */
   size_t n_chunks;
   Cairn__ChunkContent **chunks;
@@ -465,7 +467,7 @@ struct  Cairn__ChunkContent
    */
   uint32_t byte_count;
   /*
-   * Empty if no replica can be read now. At most 4 MiB.
+   * The chunk's bytes. Empty if no replica can be read now. At most 4 MiB.
    */
   ProtobufCBinaryData data;
 };
@@ -557,16 +559,16 @@ struct  Cairn__ClientWait
 {
   ProtobufCMessage base;
   /*
-   * The key of the state machine's row whose next write may change the answer. At most 4 KiB.
+   * The key of the row to watch: its next write may change the query's answer. At most 4 KiB.
    */
   ProtobufCBinaryData key;
   /*
-   * The answer that the caller has. At most 1 MiB.
+   * The query's previous answer. The read waits until the answer differs from it. At most 1 MiB.
    */
   ProtobufCBinaryData known;
   /*
-   * The timeout, which is capped at a minute. When it expires, the caller gets the unchanged
-   * answer.
+   * The timeout of the long poll, which is capped at a minute. When it expires, the caller gets the
+   * unchanged answer.
    */
   uint32_t milliseconds;
 };
@@ -751,11 +753,11 @@ struct  Cairn__ClientMarked
 {
   ProtobufCMessage base;
   /*
-   * The index of the mark's own entry.
+   * The index of the log entry that the ClientMark request added.
    */
   uint64_t index;
   /*
-   * The group's time after the mark.
+   * The group's time after the ClientMark request was applied.
    */
   uint64_t time;
 };
@@ -814,7 +816,7 @@ struct  Cairn__GroupRecoveryReport
   uint64_t commit;
   Cairn__GroupMembership *membership;
   /*
-   * Whether this replica leads. A leader of a quiet group may be isolated for seconds before it
+   * Whether this replica leads. The leader of an idle group may be isolated for seconds before it
    * notices.
    */
   protobuf_c_boolean is_leading;
@@ -824,7 +826,7 @@ struct  Cairn__GroupRecoveryReport
   protobuf_c_boolean has_leader;
   uint64_t leader;
   /*
-   * Whether the replica abstains from votes, because it can't vouch for its log.
+   * Whether the replica abstains from elections, because its log may have lost entries.
    */
   protobuf_c_boolean has_abstains;
   protobuf_c_boolean abstains;
@@ -1022,7 +1024,8 @@ struct  Cairn__NodeGroupStatus
   size_t n_members;
   Cairn__GroupMemberStatus **members;
   /*
-   * The entry that the replica doesn't apply, because it has crashed the node repeatedly.
+   * The index of the log entry at which the replica has halted, because applying it has crashed the
+   * node repeatedly.
    */
   protobuf_c_boolean has_halted_at;
   uint64_t halted_at;

@@ -116,8 +116,8 @@ typedef enum _Cairn__GroupAbsence {
 /* --- messages --- */
 
 /*
- * All messages from one node to another since the last round. The heartbeats of many groups
- * therefore cost one message.
+ * All Raft messages that one node has queued for another since it last sent any. The heartbeats of
+ * many groups therefore cost one network message.
  */
 struct  Cairn__Round
 {
@@ -157,7 +157,7 @@ struct  Cairn__RelayRequest
   uint64_t ticket;
   uint64_t group;
   /*
-   * If false, the body is an operation that is safe to repeat.
+   * Whether the request is a read. If not, its body is an operation that is safe to repeat.
    */
   protobuf_c_boolean is_query;
   /*
@@ -165,8 +165,8 @@ struct  Cairn__RelayRequest
    */
   ProtobufCBinaryData body;
   /*
-   * A group time by which the request's cause had been applied. The operation is not applied at an
-   * earlier time.
+   * A time, by the Raft groups' clocks, by which the write that caused this request had been
+   * applied. The operation is not applied at an earlier time.
    */
   protobuf_c_boolean has_after;
   uint64_t after;
@@ -186,7 +186,8 @@ struct  Cairn__RelayResponse
   protobuf_c_boolean has_answer;
   ProtobufCBinaryData answer;
   /*
-   * A group time by which everything that the answer reflects had been applied.
+   * A time, by the Raft group's clock, by which all writes that the answer reflects had been
+   * applied.
    */
   protobuf_c_boolean has_time;
   uint64_t time;
@@ -244,7 +245,7 @@ struct  Cairn__GroupMessage
   ProtobufCMessage base;
   uint64_t group;
   /*
-   * The incarnation of the sender's store.
+   * The incarnation of the sender's store: an ID that changes when the store's data is lost.
    */
   uint64_t incarnation;
   /*
@@ -336,7 +337,8 @@ struct  Cairn__LogEntry
   uint64_t term;
   Cairn__LogEntryKind kind;
   /*
-   * Depends on the kind: empty, a command, or a GroupMembership. At most 4 MiB.
+   * The entry's payload, depending on its kind: empty, a command, or a GroupMembership.
+   * At most 4 MiB.
    */
   ProtobufCBinaryData payload;
 };
@@ -423,14 +425,14 @@ struct  Cairn__SnapshotPull
   uint64_t term;
   uint64_t offset;
   /*
-   * The SHA-256 of each block that the receiver would build from its own state, in order, 32 bytes
-   * each. Matching blocks need not be sent. At most 2 KiB.
+   * The SHA-256 of each snapshot block that the receiver would build from its own state, in order,
+   * 32 bytes each. Matching blocks need not be sent. At most 2 KiB.
    */
   protobuf_c_boolean has_held;
   ProtobufCBinaryData held;
   /*
-   * The limit for the blocks to send, because the receiver may already have the ones after them. If
-   * absent, the sender sends as much as fits, from any offset.
+   * The maximum number of snapshot blocks to send, because the receiver may already have the later
+   * ones. If absent, the sender sends as much as fits, from any offset.
    */
   protobuf_c_boolean has_block_count_max;
   uint64_t block_count_max;
@@ -455,7 +457,8 @@ struct  Cairn__SnapshotPiece
    */
   ProtobufCBinaryData bytes;
   /*
-   * The number of bytes from `offset` that the receiver already has. `bytes` follow them.
+   * The number of snapshot bytes from `offset` that are omitted because the receiver already has
+   * them. `bytes` follow them.
    */
   protobuf_c_boolean has_held_byte_count;
   uint64_t held_byte_count;
@@ -569,12 +572,12 @@ struct  Cairn__ProposalRefused
   ProtobufCMessage base;
   Cairn__ProposalRefusal reason;
   /*
-   * The node that the reason names, if it names one.
+   * The node that the refusal refers to, if any.
    */
   protobuf_c_boolean has_node;
   uint64_t node;
   /*
-   * The actual value and the limit, if the reason has them.
+   * The actual value and the limit, if the proposal was refused for exceeding a limit.
    */
   protobuf_c_boolean has_count;
   uint64_t count;
@@ -623,7 +626,7 @@ struct  Cairn__GroupMembership
   Cairn__MembershipTarget *target;
   uint32_t epoch;
   /*
-   * Whether a joint configuration is left automatically.
+   * Whether the group leaves joint consensus automatically, without another proposal.
    */
   protobuf_c_boolean leaves_joint_by_itself;
 };
@@ -637,7 +640,7 @@ struct  Cairn__GroupMember
   ProtobufCMessage base;
   uint64_t id;
   /*
-   * Absent if the member's incarnation isn't known yet.
+   * The incarnation of the member's store. Absent if it isn't known yet.
    */
   protobuf_c_boolean has_incarnation;
   uint64_t incarnation;
@@ -645,11 +648,12 @@ struct  Cairn__GroupMember
   uint32_t priority;
   protobuf_c_boolean is_newcomer;
   /*
-   * Whether the member votes in the current configuration, or in the incoming half of a joint one.
+   * Whether the member votes in the current configuration or, during joint consensus, in the new
+   * one.
    */
   protobuf_c_boolean is_voter;
   /*
-   * Whether the member votes in the outgoing half of a joint configuration.
+   * Whether the member votes in the old configuration during joint consensus.
    */
   protobuf_c_boolean is_voter_outgoing;
   protobuf_c_boolean is_learner;
@@ -705,7 +709,7 @@ struct  Cairn__GroupHardState
    */
   Cairn__LogStart *start;
   /*
-   * The highest index that this store may have acknowledged and no longer holds; 0 for none.
+   * The highest log index that this store may have acknowledged and no longer holds; 0 for none.
    */
   uint64_t damaged_through;
   /*
@@ -714,12 +718,14 @@ struct  Cairn__GroupHardState
   protobuf_c_boolean has_absence;
   Cairn__GroupAbsence absence;
   /*
-   * The term of the entry at `damaged_through`, if known. Absent if other promises may be lost too.
+   * The term of the last lost log entry (`damaged_through`), if known. Absent if the replica may
+   * have lost more than entries, such as a vote.
    */
   protobuf_c_boolean has_damaged_term;
   uint64_t damaged_term;
   /*
-   * True if an earlier incarnation lost the entries, so the current one has promised none of them.
+   * True if the log entries were lost by an earlier incarnation of this node's store, so the
+   * current incarnation has acknowledged none of them.
    */
   protobuf_c_boolean has_is_damage_of_former_store;
   protobuf_c_boolean is_damage_of_former_store;

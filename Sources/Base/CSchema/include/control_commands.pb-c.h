@@ -322,7 +322,7 @@ struct  Cairn__ControlRequest
    */
   ProtobufCBinaryData digest;
   /*
-   * Returned in the answer, so that a retry gets the memo of the first attempt. Gateways keep
+   * Opaque bytes that the answer echoes; a retry gets those of the first attempt. Gateways keep
    * encrypted secrets here. At most 512 bytes.
    */
   protobuf_c_boolean has_memo;
@@ -369,7 +369,8 @@ struct  Cairn__RestoreCluster
 
 
 /*
- * Stores the key with which gateways seal cursors. Has no effect if the cluster has a key.
+ * Stores the key with which gateways encrypt pagination cursors. Has no effect if the cluster has a
+ * key.
  */
 struct  Cairn__CreateClusterKey
 {
@@ -403,7 +404,7 @@ struct  Cairn__PutSetting
   char *name;
   Cairn__SettingValue *value;
   /*
-   * The expected revision; 0 if the setting has its default value.
+   * The setting's expected revision; 0 if the setting has its default value.
    */
   protobuf_c_boolean has_revision;
   uint64_t revision;
@@ -469,7 +470,7 @@ struct  Cairn__NodeIdentity
    */
   ProtobufCBinaryData key;
   /*
-   * Absent if the certificate is issued later, when the node's number is known.
+   * The node's certificate. Absent if it is issued later, when the node's number is known.
    */
   Cairn__NodeCertificate *certificate;
 };
@@ -497,7 +498,7 @@ struct  Cairn__RegisterNode
 
 
 /*
- * Absent fields are left unchanged.
+ * Updates a node's record. Absent fields are left unchanged.
  */
 struct  Cairn__UpdateNode
 {
@@ -511,7 +512,7 @@ struct  Cairn__UpdateNode
   char *name;
   Cairn__NodeRoles *roles;
   /*
-   * An empty list leaves the addresses unchanged. At most 8 items.
+   * An empty list leaves the node's addresses unchanged. At most 8 items.
    */
   size_t n_addresses;
   Cairn__NodeAddress **addresses;
@@ -540,7 +541,7 @@ struct  Cairn__ReportNode
   uint32_t version_min;
   uint32_t version_max;
   /*
-   * An empty list leaves the addresses unchanged. At most 8 items.
+   * An empty list leaves the node's addresses unchanged. At most 8 items.
    */
   size_t n_addresses;
   Cairn__NodeAddress **addresses;
@@ -711,7 +712,7 @@ struct  Cairn__SetShardMembers
   size_t n_members;
   Cairn__ShardMember **members;
   /*
-   * The index of this membership in the group's own log.
+   * The index of this membership in the Raft log of the shard itself.
    */
   protobuf_c_boolean has_membership_index;
   uint64_t membership_index;
@@ -780,7 +781,7 @@ struct  Cairn__PlanMoves
 
 
 /*
- * Plans to move the upper half of a shard's slots.
+ * Plans to move the upper half of a shard's hash slots to another shard.
  */
 struct  Cairn__SplitShard
 {
@@ -794,7 +795,8 @@ struct  Cairn__SplitShard
 
 
 /*
- * Reports a move's progress. Has no effect if the move has passed that state or is finished.
+ * Reports the progress of a hash slot's move between shards. Has no effect if the move has passed
+ * the reported state or is finished.
  */
 struct  Cairn__AdvanceMove
 {
@@ -818,18 +820,20 @@ struct  Cairn__AbortMove
 
 
 /*
- * Begins a placement change. Replaces the pending placement if a change is in progress.
+ * Begins changing which nodes store which chunks. Replaces the pending placement if a change is in
+ * progress.
  */
 struct  Cairn__BeginPlacement
 {
   ProtobufCMessage base;
   /*
-   * The latest epoch, current or pending. The command is refused if there is a newer epoch.
+   * The chunk placement's latest epoch, current or pending. The command is refused if there is a
+   * newer epoch.
    */
   uint64_t epoch;
   /*
-   * All active storage nodes with a weight, for which the table was computed. Refused if they have
-   * changed. At most 1000 items.
+   * The nodes for which the placement table was computed: all active storage nodes with a weight.
+   * The command is refused if they have changed. At most 1000 items.
    */
   size_t n_members;
   Cairn__PlacementMember **members;
@@ -897,7 +901,7 @@ struct  Cairn__CreateAccount
 
 
 /*
- * Absent fields are left unchanged.
+ * Updates an account. Absent fields are left unchanged.
  */
 struct  Cairn__UpdateAccount
 {
@@ -914,7 +918,7 @@ struct  Cairn__UpdateAccount
    */
   char *display_name;
   /*
-   * An empty string removes the address. At most 254 bytes.
+   * An empty string removes the email address. At most 254 bytes.
    */
   char *email;
   protobuf_c_boolean has_is_administrator;
@@ -946,8 +950,8 @@ struct  Cairn__SetAccountStatus
 
 
 /*
- * Applies all parts in this order, or none. Each part is authorised and recorded like a command.
- * The answer is that of the last part.
+ * Makes several changes to an account, in the order of the fields: all of them or none. Each is
+ * authorised and audited like a separate command. The answer is that of the last change.
  */
 struct  Cairn__ChangeAccount
 {
@@ -976,7 +980,7 @@ struct  Cairn__ForgetAccount
 
 
 /*
- * Also unlocks the account, and ends all of its sessions except `session`.
+ * Sets an account's password, unlocks the account, and ends all of its sessions except `session`.
  */
 struct  Cairn__SetPassword
 {
@@ -989,7 +993,7 @@ struct  Cairn__SetPassword
    */
   Cairn__PasswordVerifier *password;
   /*
-   * The session to keep.
+   * The login session that survives the password change.
    */
   protobuf_c_boolean has_session;
   uint64_t session;
@@ -1060,7 +1064,7 @@ struct  Cairn__SetSecondFactor
    */
   Cairn__SecondFactor *second_factor;
   /*
-   * The time step of the code that confirmed the secret. That code is used up.
+   * The TOTP time step of the one-time code that confirmed the new secret. That code is used up.
    */
   protobuf_c_boolean has_step;
   uint64_t step;
@@ -1078,7 +1082,7 @@ struct  Cairn__UseSecondFactor
   ProtobufCMessage base;
   uint64_t account;
   /*
-   * The code's time step.
+   * The TOTP time step of the one-time code.
    */
   uint64_t step;
   /*
@@ -1096,7 +1100,7 @@ struct  Cairn__UseRecoveryCode
   ProtobufCMessage base;
   uint64_t account;
   /*
-   * SHA-256. Exactly 32 bytes.
+   * SHA-256 of the recovery code. Exactly 32 bytes.
    */
   ProtobufCBinaryData code;
   /*
@@ -1110,7 +1114,8 @@ struct  Cairn__UseRecoveryCode
 
 
 /*
- * Also revokes API tokens. Administrator tokens have to be revoked individually.
+ * Revokes an account's login sessions and API tokens. Administrator tokens have to be revoked
+ * individually.
  */
 struct  Cairn__RevokeSessions
 {
@@ -1132,11 +1137,12 @@ struct  Cairn__RecordLogin
   protobuf_c_boolean has_succeeded;
   /*
    * The network that the login comes from. If absent, failures lock the account for all networks
-   * that aren't known. At most 64 bytes.
+   * without an earlier successful login. At most 64 bytes.
    */
   char *network;
   /*
-   * The password is right, but the login needs more. The command only checks the lock.
+   * The password is right, but the login needs a further step. The command only checks that the
+   * account isn't locked.
    */
   protobuf_c_boolean has_is_incomplete;
   protobuf_c_boolean is_incomplete;
@@ -1164,7 +1170,7 @@ struct  Cairn__CreateGroup
 
 
 /*
- * Absent fields are left unchanged.
+ * Updates a group of accounts. Absent fields are left unchanged.
  */
 struct  Cairn__UpdateGroup
 {
@@ -1209,7 +1215,7 @@ struct  Cairn__AccountNumber
 
 
 /*
- * Accounts that are already members are ignored.
+ * Adds accounts to a group. Accounts that are already members are ignored.
  */
 struct  Cairn__AddMembers
 {
@@ -1227,7 +1233,7 @@ struct  Cairn__AddMembers
 
 
 /*
- * Accounts that aren't members are ignored.
+ * Removes accounts from a group. Accounts that aren't members are ignored.
  */
 struct  Cairn__RemoveMembers
 {
@@ -1299,12 +1305,12 @@ struct  Cairn__ControlAnswer
   protobuf_c_boolean has_revision;
   uint64_t revision;
   /*
-   * The move's current state.
+   * The current state of the hash slot's move between shards.
    */
   protobuf_c_boolean has_move_state;
   Cairn__MoveState move_state;
   /*
-   * The epoch of the slot table or of the placement.
+   * The epoch (version number) of the hash slot table or of the chunk placement.
    */
   protobuf_c_boolean has_epoch;
   uint64_t epoch;
@@ -1314,12 +1320,12 @@ struct  Cairn__ControlAnswer
   protobuf_c_boolean has_locked_until;
   uint64_t locked_until;
   /*
-   * The number of planned moves, or of added or removed members.
+   * The number of planned hash slot moves, or of added or removed group members.
    */
   protobuf_c_boolean has_count;
   uint32_t count;
   /*
-   * The memo of the request. At most 512 bytes.
+   * The opaque `memo` bytes of the request's first attempt. At most 512 bytes.
    */
   protobuf_c_boolean has_memo;
   ProtobufCBinaryData memo;
@@ -1342,12 +1348,12 @@ struct  Cairn__ControlError
   protobuf_c_boolean has_subject;
   uint64_t subject;
   /*
-   * The actual, required or requested value.
+   * The value that caused the refusal: the actual, required or requested one.
    */
   protobuf_c_boolean has_value;
   uint64_t value;
   /*
-   * The allowed or expected value.
+   * The limit or expected value that the refused request violated.
    */
   protobuf_c_boolean has_limit;
   uint64_t limit;

@@ -211,7 +211,8 @@ struct  Cairn__ControlQueryAnswer
 
 
 /*
- * Looks up the stored answer to a request. `time` is in nanoseconds since 1970.
+ * Looks up the stored answer to a request by its idempotency key. `time` is in nanoseconds since
+ * 1970.
  */
 struct  Cairn__ControlRequestQuery
 {
@@ -228,7 +229,7 @@ struct  Cairn__ControlRequestAnswer
 {
   ProtobufCMessage base;
   /*
-   * Absent if the group doesn't know the request.
+   * The stored answer. Absent if the control group doesn't know the request.
    */
   Cairn__ControlAnswer *answer;
 };
@@ -253,7 +254,7 @@ struct  Cairn__TrialQuery
 
 
 /*
- * Only the cluster itself may send this query.
+ * Reads the gateways' secret key. Only the cluster itself may send this query, not an account.
  */
 struct  Cairn__ClusterKeyQuery
 {
@@ -268,7 +269,7 @@ struct  Cairn__ClusterKeyAnswer
 {
   ProtobufCMessage base;
   /*
-   * Absent until a gateway has created the key.
+   * The gateways' secret key. Absent until a gateway has created it.
    */
   Cairn__ClusterKeyRow *row;
 };
@@ -461,7 +462,7 @@ struct  Cairn__ShardsQuery
 {
   ProtobufCMessage base;
   /*
-   * If absent, the list starts with the control group.
+   * The last shard of the previous page. If absent, the list starts with the control group.
    */
   protobuf_c_boolean has_after;
   uint64_t after;
@@ -507,8 +508,8 @@ struct  Cairn__SlotsQuery
 {
   ProtobufCMessage base;
   /*
-   * The epoch that the caller knows. The answer has the changes since then, if they are still
-   * stored.
+   * The epoch of the hash slot table that the caller knows. The answer has the changes since then,
+   * if they are still stored.
    */
   protobuf_c_boolean has_after;
   uint64_t after;
@@ -523,7 +524,8 @@ struct  Cairn__SlotsAnswer
   ProtobufCMessage base;
   uint64_t epoch;
   /*
-   * The whole table; empty if `changes` is sufficient. At most 4096 items.
+   * The whole hash slot table; empty if `changes` is enough to update the caller's copy.
+   * At most 4096 items.
    */
   size_t n_runs;
   Cairn__SlotRun **runs;
@@ -544,7 +546,7 @@ struct  Cairn__MovesQuery
   uint64_t after;
   uint32_t count_max;
   /*
-   * Lists only moves that have begun.
+   * Lists only the hash slot moves that have begun.
    */
   protobuf_c_boolean is_active;
 };
@@ -592,12 +594,12 @@ struct  Cairn__PlacementAnswer
 {
   ProtobufCMessage base;
   /*
-   * The current epoch; 0 if there is no placement yet.
+   * The current epoch (version number) of the chunk placement; 0 if there is no placement yet.
    */
   uint64_t epoch;
   Cairn__PlacementRow *current;
   /*
-   * The next epoch, while the placement is changing.
+   * The epoch of the pending chunk placement, while the placement is changing.
    */
   protobuf_c_boolean has_epoch_next;
   uint64_t epoch_next;
@@ -946,7 +948,7 @@ struct  Cairn__SettingInfo
    */
   char *name;
   /*
-   * The effective value.
+   * The setting's effective value.
    */
   Cairn__SettingValue *value;
   /*
@@ -966,7 +968,7 @@ struct  Cairn__AuditQuery
 {
   ProtobufCMessage base;
   /*
-   * Lists only rows before this sequence.
+   * Lists only audit rows with a lower sequence number than this.
    */
   protobuf_c_boolean has_before;
   uint64_t before;
@@ -1004,7 +1006,7 @@ struct  Cairn__AuditRowInfo
 
 
 /*
- * Whether the leader has to propose `SweepControl`.
+ * Asks whether expired rows are due for removal, so that the leader has to propose `SweepControl`.
  */
 struct  Cairn__ControlDueQuery
 {
@@ -1019,7 +1021,7 @@ struct  Cairn__ControlDueAnswer
 {
   ProtobufCMessage base;
   /*
-   * The earliest time at which a sweep is due; absent if none is scheduled.
+   * The earliest time at which expired rows are due for removal; absent if no removal is scheduled.
    */
   protobuf_c_boolean has_due;
   uint64_t due;

@@ -74,7 +74,7 @@ typedef enum _Cairn__MemberRole {
   CAIRN__MEMBER_ROLE__MEMBER_ROLE_VOTER = 1,
   CAIRN__MEMBER_ROLE__MEMBER_ROLE_LEARNER = 2,
   /*
-   * Votes and holds no data.
+   * The member votes, but holds no data.
    */
   CAIRN__MEMBER_ROLE__MEMBER_ROLE_WITNESS = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__MEMBER_ROLE)
@@ -86,36 +86,38 @@ typedef enum _Cairn__ShardState {
   CAIRN__SHARD_STATE__SHARD_STATE_STARTING = 1,
   CAIRN__SHARD_STATE__SHARD_STATE_SERVING = 2,
   /*
-   * No slot may move to the shard.
+   * The shard is being emptied: no hash slot may move to it.
    */
   CAIRN__SHARD_STATE__SHARD_STATE_EMPTYING = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__SHARD_STATE)
 } Cairn__ShardState;
 /*
- * A move passes through the first six states in order, or is aborted before the switch. Each state
- * names a completed step. A finished move's row is removed.
+ * The state of a hash slot's move between shards. A move passes through the first six states in
+ * order, or is aborted before the slot table is switched. Each state names a completed step. A
+ * finished move's row is removed.
  */
 typedef enum _Cairn__MoveState {
   CAIRN__MOVE_STATE__MOVE_STATE_PLANNED = 1,
   CAIRN__MOVE_STATE__MOVE_STATE_BEGUN = 2,
   /*
-   * The source no longer accepts writes.
+   * The source shard no longer accepts writes to the slot.
    */
   CAIRN__MOVE_STATE__MOVE_STATE_FROZEN = 3,
   /*
-   * The destination has all rows.
+   * The destination shard has all of the slot's rows.
    */
   CAIRN__MOVE_STATE__MOVE_STATE_COPIED = 4,
   /*
-   * The table names the destination.
+   * The slot table assigns the slot to the destination shard.
    */
   CAIRN__MOVE_STATE__MOVE_STATE_SWITCHED = 5,
   /*
-   * The source has removed its rows.
+   * The source shard has removed the slot's rows.
    */
   CAIRN__MOVE_STATE__MOVE_STATE_DONE = 6,
   /*
-   * The source must accept writes again, and the destination must drop its copy.
+   * The move is being aborted: the source shard must accept writes again, and the destination shard
+   * must drop its copy of the slot.
    */
   CAIRN__MOVE_STATE__MOVE_STATE_ABORTING = 7,
   CAIRN__MOVE_STATE__MOVE_STATE_ABORTED = 8
@@ -128,7 +130,7 @@ typedef enum _Cairn__AccountStatus {
    */
   CAIRN__ACCOUNT_STATUS__ACCOUNT_STATUS_DISABLED = 2,
   /*
-   * Permanent. The row keeps only the name, to show in old records.
+   * The account is permanently deleted. Its row keeps only the name, to show in old records.
    */
   CAIRN__ACCOUNT_STATUS__ACCOUNT_STATUS_DELETED = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__ACCOUNT_STATUS)
@@ -213,7 +215,7 @@ struct  Cairn__ClusterRow
    */
   uint32_t format_version;
   /*
-   * The sequence of the next change, and of the oldest that the audit trail keeps.
+   * The sequence numbers of the next audit row, and of the oldest one that is kept.
    */
   uint64_t change_next;
   uint64_t change_first;
@@ -233,7 +235,7 @@ struct  Cairn__ClusterRow
   uint32_t token_count;
   uint32_t zone_count;
   /*
-   * This count includes the control group.
+   * The number of shards, including the control group.
    */
   uint32_t shard_count;
   uint64_t account_count;
@@ -248,36 +250,38 @@ struct  Cairn__ClusterRow
    */
   uint32_t move_active_count;
   /*
-   * The slot table's current epoch, and the epoch of its oldest stored change.
+   * The hash slot table's current epoch (version number), and the epoch of its oldest stored
+   * change.
    */
   uint64_t slot_epoch;
   uint64_t slot_epoch_first;
   /*
-   * The current placement's epoch; 0 if there is no placement yet.
+   * The epoch (version number) of the current chunk placement; 0 if there is no placement yet.
    */
   uint64_t placement_epoch;
   /*
-   * The next placement's epoch, during a change.
+   * The epoch of the pending chunk placement, while the placement is changing.
    */
   protobuf_c_boolean has_placement_next;
   uint64_t placement_next;
   /*
-   * A number greater than those of all account tokens.
+   * A lower bound for the next account token's number: greater than those of all existing tokens.
    */
   protobuf_c_boolean has_account_token_next;
   uint64_t account_token_next;
   /*
-   * The number of answers that are kept for retries.
+   * The number of command answers that are stored for idempotent retries.
    */
   protobuf_c_boolean has_request_count;
   uint64_t request_count;
   /*
-   * The number of audit rows that self-service commands have added.
+   * The number of audit rows that users have added by logging in or managing their own credentials.
    */
   protobuf_c_boolean has_self_service_count;
   uint64_t self_service_count;
   /*
-   * The number of sequences after `change_first` whose audit rows were removed early.
+   * The number of gaps in the audit trail: rows after the oldest kept one (`change_first`) that
+   * were removed early.
    */
   protobuf_c_boolean has_change_gap_count;
   uint64_t change_gap_count;
@@ -304,7 +308,7 @@ struct  Cairn__ClusterKeyRow
 
 
 /*
- * The answer to a command with a request id.
+ * The stored answer to a command with an idempotency key, for retries.
  */
 struct  Cairn__ControlRequestRow
 {
@@ -331,15 +335,15 @@ struct  Cairn__NodeRoles
 {
   ProtobufCMessage base;
   /*
-   * Hosts replicas of groups.
+   * The node hosts replicas of Raft groups.
    */
   protobuf_c_boolean metadata;
   /*
-   * Holds chunks.
+   * The node stores chunks.
    */
   protobuf_c_boolean storage;
   /*
-   * Serves HTTP.
+   * The node serves HTTP.
    */
   protobuf_c_boolean gateway;
 };
@@ -352,7 +356,7 @@ struct  Cairn__NodeAddress
 {
   ProtobufCMessage base;
   /*
-   * A name or an address. At most 253 bytes.
+   * A host name or an IP address. At most 253 bytes.
    */
   char *host;
   uint32_t port;
@@ -473,7 +477,7 @@ struct  Cairn__JoinTokenRow
    */
   char *notes;
   /*
-   * The account; 0 for the cluster itself.
+   * The account that created the join token; 0 for the cluster itself.
    */
   uint64_t created_by;
   uint64_t created;
@@ -506,7 +510,7 @@ struct  Cairn__ChosenNode
 
 
 /*
- * A replica group. Number 0 is the control group, which never has slots.
+ * A shard, which is one Raft group. Number 0 is the control group, which never has hash slots.
  */
 struct  Cairn__ShardRow
 {
@@ -520,8 +524,8 @@ struct  Cairn__ShardRow
   uint32_t slot_count;
   uint64_t revision;
   /*
-   * The store in which the first replica is created. Creating it in another store would start a
-   * second group with the same number. Absent once the first replica exists.
+   * The node's store in which the shard's first replica is created. Creating it in another store
+   * would start a second group with the same number. Absent once the first replica exists.
    */
   protobuf_c_boolean has_founder;
   uint64_t founder;
@@ -531,7 +535,8 @@ struct  Cairn__ShardRow
   size_t n_homes;
   Cairn__ChosenNode **homes;
   /*
-   * The index of `members` in the group's own log. Absent until a membership is first recorded.
+   * The index of the `members` configuration in the shard's own Raft log. Absent until a membership
+   * is first recorded.
    */
   protobuf_c_boolean has_membership_index;
   uint64_t membership_index;
@@ -598,7 +603,7 @@ struct  Cairn__SlotMoveRow
 
 
 /*
- * A node's zone and weight at the time when an epoch was computed.
+ * A storage node's zone and weight at the time when a chunk placement was computed.
  */
 struct  Cairn__PlacementMember
 {
@@ -638,14 +643,14 @@ struct  Cairn__PlacementRow
 
 
 /*
- * The progress of the change to the next epoch.
+ * The progress of the change from the current chunk placement to the next.
  */
 struct  Cairn__PlacementChangeRow
 {
   ProtobufCMessage base;
   /*
-   * One bit per table entry, starting with the lowest bit of the first byte. A set bit means that
-   * the node has the partition's chunks. At most 1536 bytes.
+   * One bit per entry of the placement table, starting with the lowest bit of the first byte. A set
+   * bit means that the node has the partition's chunks. At most 1536 bytes.
    */
   ProtobufCBinaryData places;
   uint32_t place_count;
@@ -784,12 +789,13 @@ struct  Cairn__LoginRow
 {
   ProtobufCMessage base;
   /*
-   * The number of recent failures from all unknown networks, and the time from which they age.
+   * The number of recent failed logins from all networks without a successful login, and the time
+   * from which that count decays.
    */
   uint32_t failure_count;
   uint64_t failed;
   /*
-   * Logins from unknown networks are refused until this time.
+   * Logins from networks without an earlier successful login are refused until this time.
    */
   protobuf_c_boolean has_locked_until;
   uint64_t locked_until;
@@ -824,7 +830,7 @@ struct  Cairn__LoginNetwork
    */
   protobuf_c_boolean is_known;
   /*
-   * The number of recent failures since the last success, and the time of the last one.
+   * The number of recent failed logins since the last success, and the time of the last failure.
    */
   uint32_t failure_count;
   uint64_t failed;
@@ -880,7 +886,7 @@ struct  Cairn__SettingValue
 {
   ProtobufCMessage base;
   /*
-   * Counts, bytes and durations in nanoseconds.
+   * The value of a numeric setting: a count, a size in bytes, or a duration in nanoseconds.
    */
   protobuf_c_boolean has_number;
   uint64_t number;
@@ -910,7 +916,7 @@ struct  Cairn__SettingRow
 
 
 /*
- * One change, by one command.
+ * An entry of the audit trail: one change, made by one command.
  */
 struct  Cairn__AuditRow
 {
@@ -918,7 +924,7 @@ struct  Cairn__AuditRow
   Cairn__AuditKind kind;
   uint64_t time;
   /*
-   * The account; 0 for the cluster itself.
+   * The account that made the change; 0 for the cluster itself.
    */
   uint64_t actor;
   /*
@@ -935,7 +941,7 @@ struct  Cairn__AuditRow
    */
   char *name;
   /*
-   * The resulting state, version or count.
+   * The state, version or count that resulted from the audited change.
    */
   protobuf_c_boolean has_value;
   uint64_t value;

@@ -83,40 +83,41 @@ typedef struct Cairn__DriveError Cairn__DriveError;
 
 typedef enum _Cairn__SlotStep {
   /*
-   * Steps at the source.
+   * The steps of a hash slot's move that run on the source shard.
    */
   CAIRN__SLOT_STEP__SLOT_STEP_LEAVE = 1,
   CAIRN__SLOT_STEP__SLOT_STEP_FREEZE = 2,
   /*
-   * The destination serves the slot.
+   * The source shard gives up the slot, which the destination shard now serves.
    */
   CAIRN__SLOT_STEP__SLOT_STEP_HAND_OVER = 3,
   /*
-   * The move is aborted, and the source continues to serve the slot.
+   * The slot's move is aborted, and the source shard continues to serve the slot.
    */
   CAIRN__SLOT_STEP__SLOT_STEP_KEEP = 4,
   /*
-   * Steps at the destination.
+   * The steps of a hash slot's move that run on the destination shard.
    */
   CAIRN__SLOT_STEP__SLOT_STEP_TAKE_IN = 5,
   CAIRN__SLOT_STEP__SLOT_STEP_SERVE = 6,
   /*
-   * The move is aborted.
+   * The destination shard abandons the slot's import, because the move is aborted.
    */
   CAIRN__SLOT_STEP__SLOT_STEP_GIVE_UP = 7,
   /*
-   * At either shard: removes a batch of rows that are no longer needed.
+   * On the source or destination shard: removes a batch of the slot's rows that are no longer
+   * needed.
    */
   CAIRN__SLOT_STEP__SLOT_STEP_CLEAR = 8
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__SLOT_STEP)
 } Cairn__SlotStep;
 typedef enum _Cairn__OnClash {
   /*
-   * Fails with `name_taken`.
+   * If the item's name is taken, the operation fails with `name_taken`.
    */
   CAIRN__ON_CLASH__ON_CLASH_REFUSE = 1,
   /*
-   * Chooses a free name, such as "name (1).txt".
+   * If the item's name is taken, a free one is chosen, such as "name (1).txt".
    */
   CAIRN__ON_CLASH__ON_CLASH_RENAME = 2
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__ON_CLASH)
@@ -290,17 +291,18 @@ struct  Cairn__DeliverToDrive
   uint64_t source;
   uint64_t drive;
   /*
-   * The sequence number, counted per pair of drives.
+   * The message's sequence number, counted per pair of drives.
    */
   uint64_t sequence;
   Cairn__DeliveryRow *delivery;
   /*
-   * Identifies one shard in one epoch. A sequence is unique only within its series.
+   * Identifies the sending shard and its epoch. A message's sequence number is unique only within
+   * one such series.
    */
   uint64_t series;
   /*
-   * The last delivery that the target reported as accepted. This delivery follows it, whatever its
-   * sequence.
+   * The last message from the source drive that the target drive reported as accepted. This message
+   * is the next one, whatever its sequence number.
    */
   Cairn__DeliveryPlace *after;
 };
@@ -310,7 +312,7 @@ struct  Cairn__DeliverToDrive
 
 
 /*
- * The last delivery that one drive has accepted from another; all zeros if there is none.
+ * Identifies the last message that one drive has accepted from another; all zeros if there is none.
  */
 struct  Cairn__DeliveryPlace
 {
@@ -324,7 +326,7 @@ struct  Cairn__DeliveryPlace
 
 
 /*
- * Removes a delivery from the outbox after it has arrived.
+ * Removes a message from a drive's outbox after it has reached the target drive.
  */
 struct  Cairn__ClearDelivery
 {
@@ -356,8 +358,8 @@ struct  Cairn__OpenSlots
 
 
 /*
- * One step of a move. A step that doesn't fit the slot's state has no effect. The answer contains
- * the slot's state after the step.
+ * One step of moving a hash slot between shards. A step that doesn't fit the slot's state has no
+ * effect. The answer contains the slot's state after the step.
  */
 struct  Cairn__StepSlot
 {
@@ -366,11 +368,12 @@ struct  Cairn__StepSlot
   uint64_t move;
   Cairn__SlotStep step;
   /*
-   * The other shard.
+   * The other shard of the slot's move: its source or its destination.
    */
   uint64_t other;
   /*
-   * For `clear`: the last note that was copied.
+   * For the `clear` step: the last change note that was copied. A note records a row that changed
+   * during the slot's move.
    */
   protobuf_c_boolean has_note;
   uint64_t note;
@@ -381,8 +384,8 @@ struct  Cairn__StepSlot
 
 
 /*
- * A batch of rows for an incoming slot. Has no effect unless `from` is the import's current
- * position.
+ * A batch of rows of a hash slot that is moving to this shard. Has no effect unless `from` is the
+ * import's current position.
  */
 struct  Cairn__ImportRows
 {
@@ -436,14 +439,15 @@ struct  Cairn__DriveTransaction
   protobuf_c_boolean has_request;
   ProtobufCBinaryData request;
   /*
-   * The time at which the gateway began to check that the chunks of short contents are stored. The
-   * command is refused if this time is missing or half an hour old, because the chunks may have
-   * been garbage collected.
+   * The time at which the gateway began to check that the chunks listed directly in this
+   * transaction are stored. The command is refused if this time is missing or half an hour old,
+   * because the chunks may have been garbage collected.
    */
   protobuf_c_boolean has_checked;
   uint64_t checked;
   /*
-   * A refused operation fails alone: its result has the reason, and the others are applied.
+   * If true, the transaction isn't atomic: a refused operation has the reason in its result, and
+   * the other operations are applied.
    */
   protobuf_c_boolean has_is_independent;
   protobuf_c_boolean is_independent;
@@ -453,7 +457,7 @@ struct  Cairn__DriveTransaction
   protobuf_c_boolean has_request_digest;
   ProtobufCBinaryData request_digest;
   /*
-   * Returned in the answer, so that a retry gets the memo of the first attempt. Gateways keep
+   * Opaque bytes that the answer echoes; a retry gets those of the first attempt. Gateways keep
    * encrypted secrets here. At most 512 bytes.
    */
   protobuf_c_boolean has_memo;
@@ -471,7 +475,7 @@ struct  Cairn__Actor
 {
   ProtobufCMessage base;
   /*
-   * The account; 0 for a guest who uses a link.
+   * The account; 0 for a guest who uses a public share link.
    */
   uint64_t user;
   protobuf_c_boolean has_device;
@@ -491,8 +495,8 @@ struct  Cairn__Actor
    */
   char *address;
   /*
-   * The device's name in the account's own drive. It appears in the names of conflicted copies.
-   * At most 64 bytes.
+   * The name under which the account has registered the requesting device. It appears in the names
+   * of conflicted copies. At most 64 bytes.
    */
   char *device_name;
 };
@@ -505,22 +509,22 @@ struct  Cairn__ActorLink
 {
   ProtobufCMessage base;
   /*
-   * SHA-256 of the link's token. Exactly 32 bytes.
+   * SHA-256 of the share link's token. Exactly 32 bytes.
    */
   ProtobufCBinaryData token;
   /*
-   * The stored form of the password that the gateway has checked. At most 256 bytes.
+   * The hash of the share link's password, which the gateway has checked. At most 256 bytes.
    */
   protobuf_c_boolean has_password;
   ProtobufCBinaryData password;
   /*
-   * The groups of the link's creator. An editor's link stops working when the editor loses access.
-   * At most 256 items.
+   * The groups of the share link's creator. A link that an editor created stops working when the
+   * editor loses access. At most 256 items.
    */
   size_t n_groups;
   Cairn__ActorGroup **groups;
   /*
-   * The domain of the link's creator. At most 253 bytes.
+   * The email domain of the share link's creator. At most 253 bytes.
    */
   char *domain;
 };
@@ -587,7 +591,7 @@ struct  Cairn__DriveOperation
   size_t n_expectations;
   Cairn__Expectation **expectations;
   /*
-   * Requests an `outcome` in the result.
+   * Asks that the result include the item or share as it is right after the operation (`outcome`).
    */
   protobuf_c_boolean has_wants_outcome;
   protobuf_c_boolean wants_outcome;
@@ -647,7 +651,7 @@ struct  Cairn__Expectation
   protobuf_c_boolean has_revision;
   uint64_t revision;
   /*
-   * The expected current version; 0 for none.
+   * The file's expected current version; 0 for none.
    */
   protobuf_c_boolean has_version;
   uint64_t version;
@@ -657,7 +661,7 @@ struct  Cairn__Expectation
   size_t n_conditions;
   Cairn__FileCondition **conditions;
   /*
-   * The latest change below the item (`FolderShape.change_last`); 0 for none.
+   * The expected sequence number of the latest change inside the folder, at any depth; 0 for none.
    */
   protobuf_c_boolean has_change_last;
   uint64_t change_last;
@@ -677,7 +681,7 @@ struct  Cairn__ItemReference
   protobuf_c_boolean has_number;
   uint64_t number;
   /*
-   * The operation's index, counted from 0.
+   * The index of the earlier operation that created the item, counted from 0.
    */
   protobuf_c_boolean has_operation;
   uint32_t operation;
@@ -836,7 +840,7 @@ struct  Cairn__CopyItem
 
 
 /*
- * Absent fields are left unchanged.
+ * Updates an item's metadata. Absent fields are left unchanged.
  */
 struct  Cairn__SetDetails
 {
@@ -897,7 +901,7 @@ struct  Cairn__SetBlurHash
   ProtobufCMessage base;
   Cairn__ItemReference *item;
   /*
-   * Nothing happens unless this is the current version.
+   * The file version that the BlurHash is for. Nothing happens unless it is the current version.
    */
   uint64_t version;
   /*
@@ -925,13 +929,14 @@ struct  Cairn__SetStar
 
 
 /*
- * Begins an upload. The owner's upload reserves its whole size, so that it can finish.
+ * Begins an upload. An upload by the drive's owner reserves its whole size from the quota, so that
+ * it can finish.
  */
 struct  Cairn__BeginUpload
 {
   ProtobufCMessage base;
   /*
-   * Absent if the size is unknown. Each page of chunks then reserves its own space.
+   * The file's size. If it is absent, quota is reserved as each page of the chunk list is added.
    */
   protobuf_c_boolean has_byte_count;
   uint64_t byte_count;
@@ -948,7 +953,8 @@ struct  Cairn__BeginUpload
    */
   Cairn__FileDraft *draft;
   /*
-   * Chunks are declared before their bytes are sent. Those that the drive has need no space.
+   * The client lists the chunks' hashes before it sends their bytes. Chunks that the drive already
+   * has need no quota.
    */
   protobuf_c_boolean has_declares_chunks;
   protobuf_c_boolean declares_chunks;
@@ -964,8 +970,8 @@ struct  Cairn__BeginUpload
 
 
 /*
- * Adds a page of chunks to an upload, which protects them from garbage collection. After that, a
- * client may rely on a check of which chunks are stored.
+ * Appends a page to an upload's chunk list, which protects those chunks from garbage collection.
+ * Only then may a client rely on a check of which of them are stored.
  */
 struct  Cairn__AddChunks
 {
@@ -992,8 +998,8 @@ struct  Cairn__AddChunks
 
 
 /*
- * Reserves space for more bytes of an upload, before they are stored. It also renews a reservation
- * that has lapsed.
+ * Reserves quota for more bytes of an upload, before they are stored. Also renews the upload's
+ * reservation if it has expired.
  */
 struct  Cairn__ReserveSpace
 {
@@ -1033,7 +1039,7 @@ struct  Cairn__CancelUpload
   ProtobufCMessage base;
   uint64_t upload;
   /*
-   * A saved file has the upload's chunks, so they don't count as abandoned.
+   * A saved file uses the upload's chunks, so cancelling doesn't count them as abandoned bytes.
    */
   protobuf_c_boolean has_is_saved;
   protobuf_c_boolean is_saved;
@@ -1052,7 +1058,7 @@ struct  Cairn__SaveFile
   ProtobufCMessage base;
   Cairn__ItemReference *item;
   /*
-   * The version that was changed; 0 for none.
+   * The file version that the client edited; 0 for none.
    */
   uint64_t base_version;
   Cairn__Content *content;
@@ -1065,14 +1071,15 @@ struct  Cairn__SaveFile
 
 
 /*
- * Saves content under a name or in a known file. An existing file gets a new version. Through an
- * upload-only link, every name counts as absent, and a taken name gets a number.
+ * Saves content under a name in a folder, or in a file given by its id. An existing file gets a new
+ * version. Through an upload-only share link, no existing file is matched: a taken name gets a
+ * number appended.
  */
 struct  Cairn__WriteFile
 {
   ProtobufCMessage base;
   /*
-   * The folder if there is a name, and otherwise the file.
+   * The parent folder if `name` is set, and otherwise the file to write.
    */
   Cairn__ItemReference *item;
   /*
@@ -1091,7 +1098,7 @@ struct  Cairn__WriteFile
    */
   char *default_type;
   /*
-   * The write is refused with `changed` unless all of these hold. At most 4 items.
+   * The write is refused with `changed` unless all of these preconditions hold. At most 4 items.
    */
   size_t n_conditions;
   Cairn__FileCondition **conditions;
@@ -1101,7 +1108,7 @@ struct  Cairn__WriteFile
   protobuf_c_boolean has_copies_on_conflict;
   protobuf_c_boolean copies_on_conflict;
   /*
-   * POSIX permission bits. Only those of 0777 are stored. If absent, a file keeps its own.
+   * POSIX permission bits. Only those of 0777 are stored. If absent, a file keeps its permissions.
    */
   protobuf_c_boolean has_mode;
   uint32_t mode;
@@ -1159,7 +1166,7 @@ struct  Cairn__TrashItem
   ProtobufCMessage base;
   Cairn__ItemReference *item;
   /*
-   * An item that is directly in the trash already stays there, and isn't refused.
+   * If true, trashing an item that was itself already trashed succeeds and changes nothing.
    */
   protobuf_c_boolean has_accepts_trashed;
   protobuf_c_boolean accepts_trashed;
@@ -1221,9 +1228,9 @@ struct  Cairn__GrantAccess
   protobuf_c_boolean has_expires;
   uint64_t expires;
   /*
-   * The drive that lists items shared with the principal, as the control group says. An account has
-   * its own drive. Groups and domains have a drive that is never created: it has no owner, and
-   * members may read its list.
+   * The drive to notify, which lists the items shared with the grantee, according to the control
+   * group. For an account, that is its own drive. For a group or domain, it is a virtual drive
+   * without an owner, whose list the members may read.
    */
   protobuf_c_boolean has_tell;
   uint64_t tell;
@@ -1245,7 +1252,7 @@ struct  Cairn__RevokeAccess
 
 
 /*
- * Creates a link, or updates all of its fields except the download count.
+ * Creates a public share link, or updates all of its fields except the download count.
  */
 struct  Cairn__PutLink
 {
@@ -1267,12 +1274,12 @@ struct  Cairn__PutLink
   uint64_t download_count_max;
   protobuf_c_boolean is_disabled;
   /*
-   * For a folder link: guests can upload files, but can't see any.
+   * For a share link to a folder: guests can upload files, but can't see any.
    */
   protobuf_c_boolean has_is_upload_only;
   protobuf_c_boolean is_upload_only;
   /*
-   * The bytes and files that may be uploaded through the link. If absent, the defaults apply.
+   * The bytes and files that may be uploaded through the share link. If absent, the defaults apply.
    */
   protobuf_c_boolean has_upload_byte_count_max;
   uint64_t upload_byte_count_max;
@@ -1302,7 +1309,7 @@ struct  Cairn__UpdateGrant
 
 
 /*
- * Changes a link, also a disabled or expired one. Absent fields keep their values.
+ * Changes a public share link, even a disabled or expired one. Absent fields keep their values.
  */
 struct  Cairn__UpdateLink
 {
@@ -1361,15 +1368,21 @@ struct  Cairn__RemoveLink
 
 
 /*
- * Counts a download through the actor's link, unless the link's download limit is reached.
+ * Counts a download through the share link that the requester uses, unless the link's download
+ * limit is reached.
  */
 struct  Cairn__CountDownload
 {
   ProtobufCMessage base;
+  /*
+   * The downloaded file, for the link's log. If absent, the log names the link's own item.
+   */
+  protobuf_c_boolean has_item;
+  uint64_t item;
 };
 #define CAIRN__COUNT_DOWNLOAD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__count_download__descriptor) \
-     }
+    , 0, 0 }
 
 
 struct  Cairn__PutComment
@@ -1433,7 +1446,7 @@ struct  Cairn__PutDevice
 
 
 /*
- * Records how far a device has read the drive's feed.
+ * Records how far a device has read the drive's change feed.
  */
 struct  Cairn__RecordSync
 {
@@ -1478,7 +1491,8 @@ struct  Cairn__SeeNotices
   ProtobufCMessage base;
   uint64_t last;
   /*
-   * The time of that notification. If the stored time differs, the error is `rewound`.
+   * The time of the notification at the given sequence number. If the stored time differs, the
+   * drive was rolled back, and the error is `rewound`.
    */
   protobuf_c_boolean has_time;
   uint64_t time;
@@ -1510,7 +1524,7 @@ struct  Cairn__DriveAnswer
    */
   Cairn__SlotRow *slot;
   /*
-   * The memo of the transaction. At most 512 bytes.
+   * The opaque `memo` bytes of the transaction's first attempt. At most 512 bytes.
    */
   protobuf_c_boolean has_memo;
   ProtobufCBinaryData memo;
@@ -1558,7 +1572,7 @@ struct  Cairn__DriveResult
   ProtobufCBinaryData outcome;
   Cairn__WrittenFile *written;
   /*
-   * In an independent transaction: why this operation had no effect.
+   * Why this operation was refused, in a transaction whose operations fail independently.
    */
   Cairn__DriveError *refused;
 };
@@ -1613,12 +1627,12 @@ struct  Cairn__DriveError
   protobuf_c_boolean has_item;
   uint64_t item;
   /*
-   * The actual, required or requested value.
+   * The value that caused the refusal: the actual, required or requested one.
    */
   protobuf_c_boolean has_value;
   uint64_t value;
   /*
-   * The allowed, expected or available value.
+   * The limit, expected value or available amount that the refused request conflicts with.
    */
   protobuf_c_boolean has_limit;
   uint64_t limit;

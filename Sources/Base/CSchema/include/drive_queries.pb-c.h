@@ -238,7 +238,7 @@ struct  Cairn__ReferencedChunksAnswer
 
 
 /*
- * Whether the leader has to propose `SweepDrives`.
+ * Asks whether background cleanup is due, so that the leader has to propose `SweepDrives`.
  */
 struct  Cairn__DueQuery
 {
@@ -253,12 +253,12 @@ struct  Cairn__DueAnswer
 {
   ProtobufCMessage base;
   /*
-   * The earliest time at which a sweep is due; absent if none is scheduled.
+   * The earliest time at which a drive's background cleanup is due; absent if none is scheduled.
    */
   protobuf_c_boolean has_due;
   uint64_t due;
   /*
-   * The drive whose sweep is due first.
+   * The drive whose background cleanup is due first.
    */
   protobuf_c_boolean has_drive;
   uint64_t drive;
@@ -269,8 +269,8 @@ struct  Cairn__DueAnswer
 
 
 /*
- * Lists the pending deliveries of the shard's drives. Those between two drives are listed in
- * delivery order.
+ * Lists the undelivered messages from the shard's drives to other drives. Those between the same
+ * two drives are listed in delivery order.
  */
 struct  Cairn__DeliveriesQuery
 {
@@ -320,7 +320,7 @@ struct  Cairn__Delivery
 
 
 /*
- * Reads the next batch of an outgoing slot's rows, for the destination shard.
+ * Reads the next batch of rows of a hash slot that is moving away, for the destination shard.
  */
 struct  Cairn__ExportQuery
 {
@@ -328,7 +328,7 @@ struct  Cairn__ExportQuery
   uint32_t slot;
   uint64_t move;
   /*
-   * The destination's current position.
+   * How far the destination shard has imported the slot's rows.
    */
   Cairn__SlotPosition *from;
   /*
@@ -345,8 +345,8 @@ struct  Cairn__ExportAnswer
 {
   ProtobufCMessage base;
   /*
-   * The slot's row in this shard. The other fields are empty unless the slot is leaving or frozen
-   * in the requested move.
+   * The hash slot's state in this shard. The other fields are empty unless the slot is in the state
+   * `leaving` or `frozen` for the requested move.
    */
   Cairn__SlotRow *slot;
   Cairn__SlotPosition *to;
@@ -356,7 +356,8 @@ struct  Cairn__ExportAnswer
   size_t n_rows;
   Cairn__SlotPair **rows;
   /*
-   * The number of notes that remain after `to`.
+   * The number of change notes left to copy after position `to`. A note records a row that changed
+   * during the slot's move.
    */
   uint64_t note_count_left;
 };
@@ -501,7 +502,7 @@ struct  Cairn__DriveQueryAnswer
 
 
 /*
- * Looks up the stored answer to a transaction of the same actor.
+ * Looks up the stored answer to an earlier transaction of the same user, by its idempotency key.
  */
 struct  Cairn__RequestQuery
 {
@@ -525,7 +526,7 @@ struct  Cairn__RequestAnswer
 {
   ProtobufCMessage base;
   /*
-   * Absent if the drive doesn't know the request.
+   * The stored answer. Absent if the drive doesn't know the request.
    */
   Cairn__DriveAnswer *answer;
 };
@@ -538,7 +539,7 @@ struct  Cairn__StatQuery
 {
   ProtobufCMessage base;
   /*
-   * If absent, the root is used.
+   * The item to look up, or to resolve `path` from. If absent, the drive's root folder is used.
    */
   protobuf_c_boolean has_item;
   uint64_t item;
@@ -547,7 +548,8 @@ struct  Cairn__StatQuery
    */
   char *path;
   /*
-   * Requests an up-to-date `change_last` for the folders in the answer.
+   * Requests that each folder in the answer has an up-to-date `change_last`, the latest change
+   * inside it.
    */
   protobuf_c_boolean has_wants_changes;
   protobuf_c_boolean wants_changes;
@@ -572,8 +574,8 @@ struct  Cairn__StatAnswer
    */
   Cairn__AccessRole role;
   /*
-   * The folders above the item, from the top. They end below the first that the actor may not see.
-   * At most 128 items.
+   * The item's ancestor folders, outermost first. They include only those below the nearest
+   * ancestor that the requester may not see. At most 128 items.
    */
   size_t n_ancestors;
   Cairn__AncestorInfo **ancestors;
@@ -599,8 +601,8 @@ struct  Cairn__AncestorInfo
 
 
 /*
- * The principals that grants give access to an item. An actor who may not share the item learns
- * only about their own access.
+ * The users, groups and domains that have been granted access to an item. An actor who may not
+ * share the item learns only about their own access.
  */
 struct  Cairn__CollaboratorList
 {
@@ -611,7 +613,7 @@ struct  Cairn__CollaboratorList
   size_t n_items;
   Cairn__CollaboratorInfo **items;
   /*
-   * The list may be incomplete.
+   * True if the list of collaborators may be incomplete.
    */
   protobuf_c_boolean is_cut;
 };
@@ -644,7 +646,7 @@ struct  Cairn__ItemInfo
   char *name;
   Cairn__EntryRow *entry;
   /*
-   * Set if the item is directly in the trash.
+   * Set if the item itself was trashed, and not only one of its ancestors.
    */
   Cairn__TrashMark *trashed;
   /*
@@ -679,13 +681,14 @@ struct  Cairn__ListQuery
   protobuf_c_boolean has_cursor;
   ProtobufCBinaryData cursor;
   /*
-   * Requests an up-to-date `change_last` for the folders in the answer.
+   * Requests that each folder in the answer has an up-to-date `change_last`, the latest change
+   * inside it.
    */
   protobuf_c_boolean has_wants_changes;
   protobuf_c_boolean wants_changes;
   /*
-   * Entries between the cursor and the page, including those that the actor may not see. Counts
-   * above `Limits.skippedCountMax` are lowered to it.
+   * An offset: the number of entries to skip after the cursor, including those that the actor may
+   * not see. Counts above `Limits.skippedCountMax` are lowered to it.
    */
   protobuf_c_boolean has_skipped_count;
   uint32_t skipped_count;
@@ -746,23 +749,25 @@ struct  Cairn__ChangesQuery
 {
   ProtobufCMessage base;
   /*
-   * The last sequence that the caller knows.
+   * The sequence number of the last change that the caller knows.
    */
   uint64_t after;
   uint32_t count_max;
   /*
-   * The `time_seen` that came with that sequence. If the stored time differs, the error is
-   * `rewound`.
+   * The `time_seen` that an earlier answer gave for the change at `after`. If the stored time
+   * differs, the drive was rolled back, and the error is `rewound`.
    */
   protobuf_c_boolean has_time_seen;
   uint64_t time_seen;
   /*
-   * An item that is shared with the actor. It spares the search for one of the actor's grants.
+   * A hint: an item of this drive that is shared with the requester. It saves searching for a grant
+   * that lets the requester read the change feed.
    */
   protobuf_c_boolean has_shared_item;
   uint64_t shared_item;
   /*
-   * Asks for no changes, but for the position before the first change at or after this time.
+   * If set, the answer has no changes, only the feed position before the first change at or after
+   * this time.
    */
   protobuf_c_boolean has_since;
   uint64_t since;
@@ -783,11 +788,12 @@ struct  Cairn__ChangesAnswer
   size_t n_changes;
   Cairn__Change **changes;
   /*
-   * The last sequence that this page covers, which is the next cursor.
+   * The sequence number of the last change that this page covers, which is the next cursor.
    */
   uint64_t sequence_seen;
   /*
-   * The drive's latest sequence. More changes follow if it exceeds `sequence_seen`.
+   * The sequence number of the drive's latest change. More changes follow if it exceeds
+   * `sequence_seen`.
    */
   uint64_t sequence_last;
   /*
@@ -817,7 +823,7 @@ struct  Cairn__Change
    */
   char *path;
   /*
-   * The file as it is now, in the answer to `ActivityQuery.wants_saved_files`.
+   * The changed file's current metadata. Set if the query has `ActivityQuery.wants_saved_files`.
    */
   Cairn__ItemInfo *info;
 };
@@ -903,7 +909,7 @@ struct  Cairn__ManifestQuery
   ProtobufCMessage base;
   uint64_t item;
   /*
-   * If absent, the current version is used.
+   * The file version to read. If absent, the current version is used.
    */
   protobuf_c_boolean has_version;
   uint64_t version;
@@ -1002,7 +1008,7 @@ struct  Cairn__UploadAnswer
   protobuf_c_boolean has_start;
   uint64_t start;
   /*
-   * The first place of the requested chunk; absent if the upload doesn't have the chunk.
+   * Where the requested chunk first occurs in the upload's chunk list; absent if it doesn't occur.
    */
   Cairn__ChunkPlace *found;
 };
@@ -1036,12 +1042,13 @@ struct  Cairn__KnownChunksQuery
    */
   ProtobufCBinaryData chunks;
   /*
-   * An upload of the actor. A chunk that one of its pages has gets 2, for any actor.
+   * One of the requester's uploads. Chunks that it already lists are reported with the value 2,
+   * even if the requester isn't the drive's owner.
    */
   protobuf_c_boolean has_upload;
   uint64_t upload;
   /*
-   * The checksum of a whole file counts as known too.
+   * If true, a hash also counts as known if it is the checksum of a whole file in the drive.
    */
   protobuf_c_boolean has_includes_files;
   protobuf_c_boolean includes_files;
@@ -1055,7 +1062,7 @@ struct  Cairn__KnownChunksAnswer
 {
   ProtobufCMessage base;
   /*
-   * A byte for each chunk, 1 if it is known. At most 1024 bytes.
+   * A byte for each requested chunk, 1 if the drive already has it. At most 1024 bytes.
    */
   ProtobufCBinaryData are_known;
 };
@@ -1146,12 +1153,12 @@ struct  Cairn__AccessAnswer
   size_t n_grants;
   Cairn__GrantInfo **grants;
   /*
-   * The links on the item and its ancestors. At most 1000 items.
+   * The public share links on the item and its ancestors. At most 1000 items.
    */
   size_t n_links;
   Cairn__ShareLinkInfo **links;
   /*
-   * The lists were truncated.
+   * True if the lists of grants and share links were truncated.
    */
   protobuf_c_boolean is_cut;
 };
@@ -1189,7 +1196,8 @@ struct  Cairn__ShareLinkInfo
   ProtobufCBinaryData token;
   Cairn__LinkRow *link;
   /*
-   * The role that the link gives on the requested item, with its password. Absent if none.
+   * The role that the share link gives on the requested item, to a guest who knows its password.
+   * Absent if it gives none.
    */
   protobuf_c_boolean has_role;
   Cairn__AccessRole role;
@@ -1200,8 +1208,8 @@ struct  Cairn__ShareLinkInfo
 
 
 /*
- * Looks up a link by its token. The answer has the link's item only if the link is usable.
- * Otherwise it has the password hash to check, or a refusal.
+ * Looks up a public share link by its token. The answer has the link's item only if the link is
+ * usable. Otherwise it has the password hash to check, or a refusal.
  */
 struct  Cairn__LinkQuery
 {
@@ -1356,7 +1364,7 @@ struct  Cairn__SearchQuery
   protobuf_c_boolean has_folder;
   uint64_t folder;
   /*
-   * If absent, results come in index order: by word, or newest first.
+   * If absent, results come in the search index's order: by matched word, or newest first.
    */
   protobuf_c_boolean has_order;
   Cairn__ListOrder order;
@@ -1366,7 +1374,7 @@ struct  Cairn__SearchQuery
   protobuf_c_boolean has_is_descending;
   protobuf_c_boolean is_descending;
   /*
-   * The end of the name, after a dot. Case is ignored. At most 127 bytes.
+   * Matches only names with this extension. Case is ignored. At most 127 bytes.
    */
   char *name_extension;
 };
@@ -1422,8 +1430,9 @@ struct  Cairn__SearchAnswer
 
 
 /*
- * Lists items that other drives share with the owner, or, for a drive that is never created, with
- * the actor and its groups. The list gives no access.
+ * Lists the items that other drives share with this drive's owner. For the virtual drive of a group
+ * or domain, lists those shared with the requester and the requester's groups. Being listed gives
+ * no access.
  */
 struct  Cairn__SharedQuery
 {
@@ -1486,7 +1495,8 @@ struct  Cairn__SharesQuery
   protobuf_c_boolean has_before;
   uint64_t before;
   /*
-   * The page size, in grants and links. The last item is always returned with all of its own.
+   * The page size, counted in grants and share links. The page's last item always comes with all of
+   * its grants and links.
    */
   uint32_t count_max;
 };
@@ -1557,12 +1567,14 @@ struct  Cairn__ActivityQuery
   uint64_t before;
   uint32_t count_max;
   /*
-   * An item that is shared with the actor, as in `ChangesQuery`.
+   * A hint: an item of this drive that is shared with the requester. It saves searching for a grant
+   * that lets the requester read the activity.
    */
   protobuf_c_boolean has_shared_item;
   uint64_t shared_item;
   /*
-   * Lists only the latest save of each file in the page, and only files in the tree.
+   * Lists only the latest save of each file in the page, and only files that aren't trashed or
+   * deleted.
    */
   protobuf_c_boolean has_wants_saved_files;
   protobuf_c_boolean wants_saved_files;
@@ -1601,7 +1613,7 @@ struct  Cairn__DriveAuditQuery
   uint64_t before;
   uint32_t count_max;
   /*
-   * Selects downloads through links. If absent, all other events are listed.
+   * If true, lists the downloads through share links. If absent, all other events are listed.
    */
   protobuf_c_boolean has_is_about_downloads;
   protobuf_c_boolean is_about_downloads;

@@ -72,7 +72,7 @@ typedef enum _Cairn__ChangeKind {
    */
   CAIRN__CHANGE_KIND__CHANGE_KIND_DELETED = 7,
   /*
-   * A grant or a link was changed.
+   * A grant or a public share link was changed.
    */
   CAIRN__CHANGE_KIND__CHANGE_KIND_ACCESS = 8,
   CAIRN__CHANGE_KIND__CHANGE_KIND_COMMENTED = 9
@@ -86,7 +86,7 @@ typedef enum _Cairn__PrincipalKind {
    */
   CAIRN__PRINCIPAL_KIND__PRINCIPAL_KIND_DOMAIN = 3,
   /*
-   * Any guest who uses a link.
+   * Any guest who uses a public share link.
    */
   CAIRN__PRINCIPAL_KIND__PRINCIPAL_KIND_LINK = 4
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__PRINCIPAL_KIND)
@@ -105,11 +105,12 @@ typedef enum _Cairn__AccessRole {
 typedef enum _Cairn__SlotState {
   CAIRN__SLOT_STATE__SLOT_STATE_SERVING = 1,
   /*
-   * The slot is served while its rows are copied to another shard. Changed rows get notes.
+   * The slot is served while its rows are copied to another shard. Rows that change meanwhile are
+   * noted, to be copied again.
    */
   CAIRN__SLOT_STATE__SLOT_STATE_LEAVING = 2,
   /*
-   * No requests are served until the move continues or is aborted.
+   * The slot serves no requests until its move to another shard continues or is aborted.
    */
   CAIRN__SLOT_STATE__SLOT_STATE_FROZEN = 3,
   /*
@@ -130,12 +131,12 @@ typedef enum _Cairn__DriveAuditKind {
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_GRANTED = 1,
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_REVOKED = 2,
   /*
-   * A link was created or changed.
+   * A public share link was created or changed.
    */
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_LINK_PUT = 3,
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_LINK_REMOVED = 4,
   /*
-   * These events have a separate trail.
+   * A share link was used. These events have a separate audit trail.
    */
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_LINK_USED = 5,
   /*
@@ -189,7 +190,7 @@ struct  Cairn__DriveRow
    */
   uint64_t number_next;
   /*
-   * The sequence of the next change, and of the oldest that is kept.
+   * The sequence numbers of the change feed's next entry, and of the oldest one that is kept.
    */
   uint64_t change_next;
   uint64_t change_first;
@@ -214,7 +215,7 @@ struct  Cairn__DriveRow
    */
   uint32_t upload_count;
   /*
-   * The time of the next sweep; absent if none is needed.
+   * The time of the drive's next background cleanup; absent if none is needed.
    */
   protobuf_c_boolean has_sweep_due;
   uint64_t sweep_due;
@@ -224,7 +225,7 @@ struct  Cairn__DriveRow
   protobuf_c_boolean has_grant_count;
   uint64_t grant_count;
   /*
-   * The number of deliveries in the outbox that aren't cleared yet.
+   * The number of messages to other drives that are still in this drive's outbox.
    */
   protobuf_c_boolean has_delivery_count;
   uint64_t delivery_count;
@@ -251,14 +252,14 @@ struct  Cairn__DriveRow
   protobuf_c_boolean has_notice_seen;
   uint64_t notice_seen;
   /*
-   * The sequences of the next and the oldest audit row about downloads through links.
+   * The sequences of the next and the oldest audit row about downloads through share links.
    */
   protobuf_c_boolean has_download_next;
   uint64_t download_next;
   protobuf_c_boolean has_download_first;
   uint64_t download_first;
   /*
-   * The number of answers that are stored for retries.
+   * The number of transaction answers that are stored for idempotent retries.
    */
   protobuf_c_boolean has_request_count;
   uint64_t request_count;
@@ -268,25 +269,25 @@ struct  Cairn__DriveRow
   protobuf_c_boolean has_change_raised;
   uint64_t change_raised;
   /*
-   * The time at which the owner's account was deleted. All access is refused, and sweeps remove the
-   * drive.
+   * The time at which the owner's account was deleted. All access is refused, and background
+   * cleanup removes the drive.
    */
   protobuf_c_boolean has_deleted;
   uint64_t deleted;
   /*
-   * The sum of the fees that versions, comments, details and links state. The fees of items, grants
-   * and uploads follow from their counts.
+   * The quota bytes charged for metadata: the sum of the `fee` fields of versions, comments,
+   * details and share links. The charges for items, grants and uploads follow from their counts.
    */
   protobuf_c_boolean has_fees;
   uint64_t fees;
   /*
-   * The bytes that the owner's and other users' uploads have stored without saving a file.
+   * The bytes that uploads stored without ever saving a file, for the owner and for other users.
    */
   Cairn__AbandonedBytes *abandoned_by_owner;
   Cairn__AbandonedBytes *abandoned_by_others;
   /*
-   * Set while sweeps check the uploaders' rights: the key of the last upload that was checked, or
-   * no bytes before the first. At most 32 bytes.
+   * Set while background cleanup rechecks whether uploaders still have access: the key of the last
+   * upload that was checked, or empty before the first. At most 32 bytes.
    */
   protobuf_c_boolean has_upload_check;
   ProtobufCBinaryData upload_check;
@@ -297,14 +298,14 @@ struct  Cairn__DriveRow
 
 
 /*
- * Bytes that wait for garbage collection, counted over a period.
+ * The bytes of abandoned uploads, which await garbage collection, counted over a period.
  */
 struct  Cairn__AbandonedBytes
 {
   ProtobufCMessage base;
   uint64_t byte_count;
   /*
-   * When the period ends, and the count with it.
+   * When the counting period ends, and the count of abandoned bytes is reset.
    */
   uint64_t expires;
 };
@@ -325,7 +326,7 @@ struct  Cairn__ItemRow
    */
   char *name;
   /*
-   * Set if the item is directly in the trash, and not if only an ancestor is.
+   * Set if the item itself was trashed, and not only one of its ancestors.
    */
   Cairn__TrashMark *trashed;
   /*
@@ -350,7 +351,7 @@ struct  Cairn__TrashMark
   uint64_t time;
   uint64_t user;
   /*
-   * The folder that the item was in.
+   * The folder that the item was in before it was trashed.
    */
   uint64_t parent;
 };
@@ -404,7 +405,8 @@ struct  Cairn__EntryRow
   protobuf_c_boolean has_aging;
   uint64_t aging;
   /*
-   * Whether details and stars exist. Absent means no, and saves a look-up.
+   * Whether the item has a details row, and whether it has stars. Absent means no, which saves a
+   * lookup.
    */
   protobuf_c_boolean has_has_details;
   protobuf_c_boolean has_details;
@@ -416,7 +418,7 @@ struct  Cairn__EntryRow
   protobuf_c_boolean has_comment_count;
   uint32_t comment_count;
   /*
-   * Whether the item has grants or links of its own.
+   * Whether the item has grants or share links of its own.
    */
   protobuf_c_boolean has_has_access;
   protobuf_c_boolean has_access;
@@ -430,7 +432,7 @@ struct  Cairn__EntryRow
   protobuf_c_boolean has_checksum;
   ProtobufCBinaryData checksum;
   /*
-   * When a file's current version was saved, repeated here for its `FileTag`.
+   * When a file's current version was saved. It is repeated here because it is part of the ETag.
    */
   protobuf_c_boolean has_saved;
   uint64_t saved;
@@ -455,12 +457,12 @@ struct  Cairn__FolderShape
    */
   uint32_t height;
   /*
-   * The children have order rows.
+   * Whether the folder's children have index rows for sorted listings.
    */
   protobuf_c_boolean is_ordered;
   /*
-   * The latest change to a descendant, excluding changes that aren't propagated yet; absent if
-   * there is none.
+   * The sequence number of the latest change inside the folder, at any depth; absent if there is
+   * none. Changes propagate to ancestors lazily, so recent ones may be missing.
    */
   protobuf_c_boolean has_change_last;
   uint64_t change_last;
@@ -574,19 +576,20 @@ struct  Cairn__VersionRow
   uint64_t device;
   uint64_t modified;
   /*
-   * SHA-256 of the bytes. The gateway computes it, except that an upload in several chunks only
-   * states it. So it must never serve to find content. Exactly 32 bytes.
+   * SHA-256 of the version's content. The gateway computes it, except for an upload in several
+   * chunks, where it is the client's unverified claim. So it must never serve to find content.
+   * Exactly 32 bytes.
    */
   protobuf_c_boolean has_checksum;
   ProtobufCBinaryData checksum;
   /*
-   * For short content: 36 bytes for each chunk, its id and, little-endian, its length.
-   * At most 288 bytes.
+   * The chunk list, if it is short enough to be stored inline: 36 bytes for each chunk, its id and,
+   * little-endian, its length. At most 288 bytes.
    */
   protobuf_c_boolean has_chunks;
   ProtobufCBinaryData chunks;
   /*
-   * For all other content: the manifest's number.
+   * The number of the `ManifestRow` with the content, unless the chunk list is inline in `chunks`.
    */
   protobuf_c_boolean has_manifest;
   uint64_t manifest;
@@ -607,8 +610,8 @@ struct  Cairn__VersionRow
 
 
 /*
- * Content that versions can share: a list of chunks, or the bytes of a small file. A list of chunks
- * is an upload until it is complete.
+ * Content that file versions can share: a list of chunks, or the bytes of a small file. An upload
+ * in progress is stored as a manifest whose list is still incomplete.
  */
 struct  Cairn__ManifestRow
 {
@@ -620,7 +623,7 @@ struct  Cairn__ManifestRow
   uint32_t page_count;
   uint64_t byte_count;
   /*
-   * Set while the manifest is an upload.
+   * The upload's state. Set while the manifest belongs to an upload in progress.
    */
   Cairn__UploadMark *upload;
 };
@@ -639,7 +642,7 @@ struct  Cairn__UploadMark
    */
   uint64_t byte_count_reserved;
   /*
-   * The link that the uploader used, if the uploader is a guest. Exactly 32 bytes.
+   * The share link that the uploader used, if the uploader is a guest. Exactly 32 bytes.
    */
   protobuf_c_boolean has_link;
   ProtobufCBinaryData link;
@@ -652,7 +655,7 @@ struct  Cairn__UploadMark
    */
   char *label;
   /*
-   * The size isn't known, so the reservation grows.
+   * The upload's size isn't known, so its quota reservation grows as chunks are added.
    */
   protobuf_c_boolean has_is_open;
   protobuf_c_boolean is_open;
@@ -663,32 +666,36 @@ struct  Cairn__UploadMark
   uint32_t missing_count;
   Cairn__FileDraft *draft;
   /*
-   * The drive has no space for the whole size, so the upload reserves only its stored bytes.
+   * The drive's quota has no space for the whole file, so the upload reserves only the bytes stored
+   * so far.
    */
   protobuf_c_boolean has_is_incremental;
   protobuf_c_boolean is_incremental;
   /*
-   * The file's size. If absent, an upload of known size has reserved exactly that size.
+   * The file's size. If it is absent although the size is known, the size is `byte_count_reserved`.
    */
   protobuf_c_boolean has_byte_count;
   uint64_t byte_count;
   /*
-   * The bytes that may have reached storage. They stay reserved until the upload ends.
+   * The upload's bytes that may have reached storage nodes. Their quota stays reserved until the
+   * upload ends.
    */
   protobuf_c_boolean has_byte_count_stored;
   uint64_t byte_count_stored;
   /*
-   * When the rest of the reservation is released, unless the upload makes progress.
+   * When the quota reserved for the upload's unsent bytes is released, unless the upload makes
+   * progress.
    */
   protobuf_c_boolean has_lapses;
   uint64_t lapses;
   /*
-   * The uploader as an `Actor`, unless that is the owner. Sweeps check its rights. At most 16 KiB.
+   * The uploader as an encoded `Actor`, unless it is the drive's owner. Background cleanup checks
+   * that the uploader still has access. At most 16 KiB.
    */
   protobuf_c_boolean has_actor;
   ProtobufCBinaryData actor;
   /*
-   * The link whose upload limits apply. Exactly 32 bytes.
+   * The share link whose upload limits apply to this upload. Exactly 32 bytes.
    */
   protobuf_c_boolean has_limiting_link;
   ProtobufCBinaryData limiting_link;
@@ -722,8 +729,8 @@ struct  Cairn__FileDraft
   protobuf_c_boolean has_checksum;
   ProtobufCBinaryData checksum;
   /*
-   * The conditions are checked when the upload begins, and again when it is completed.
-   * At most 2 items.
+   * Preconditions on the target file. They are checked when the upload begins, and again when it is
+   * completed. At most 2 items.
    */
   size_t n_conditions;
   Cairn__FileCondition **conditions;
@@ -748,7 +755,7 @@ struct  Cairn__FileCondition
   ProtobufCMessage base;
   protobuf_c_boolean is_negated;
   /*
-   * Anything that exists matches.
+   * The wildcard `*`: any existing item matches.
    */
   protobuf_c_boolean is_any;
   /*
@@ -771,7 +778,8 @@ struct  Cairn__FileTag
   uint64_t item;
   uint64_t version;
   /*
-   * When the version was saved. After a restore or a rollback, its number is given out again.
+   * When the version was saved. After a restore or a rollback, version numbers are reused, so the
+   * number alone isn't unique.
    */
   uint64_t saved;
 };
@@ -803,7 +811,7 @@ struct  Cairn__ManifestPage
 
 
 /*
- * The answer to a request with an id.
+ * The stored answer to a transaction with an idempotency key, for retries.
  */
 struct  Cairn__RequestRow
 {
@@ -856,7 +864,7 @@ struct  Cairn__GrantRow
   uint64_t granted_by;
   uint64_t granted;
   /*
-   * The drive that was notified of the grant.
+   * The grantee's drive, which was notified so that it lists the item as shared.
    */
   protobuf_c_boolean has_told;
   uint64_t told;
@@ -901,7 +909,7 @@ struct  Cairn__DeliveryRow
   ProtobufCMessage base;
   uint64_t item;
   /*
-   * Absent if the item is no longer shared.
+   * The shared item's description. Absent if the item is no longer shared.
    */
   Cairn__SharedRow *shared;
   /*
@@ -933,12 +941,13 @@ struct  Cairn__LinkRow
   uint64_t granted_by;
   uint64_t granted;
   /*
-   * An owner created the link, so it works below a folder where links are denied.
+   * An owner created the share link, so it works even inside a folder that denies access through
+   * links.
    */
   protobuf_c_boolean has_is_firm;
   protobuf_c_boolean is_firm;
   /*
-   * For a folder link: guests can upload files, but can't see any.
+   * For a share link to a folder: guests can upload files, but can't see any.
    */
   protobuf_c_boolean has_is_upload_only;
   protobuf_c_boolean is_upload_only;
@@ -948,14 +957,15 @@ struct  Cairn__LinkRow
   protobuf_c_boolean has_fee;
   uint64_t fee;
   /*
-   * The bytes and files that may be uploaded through the link. If absent, the defaults apply.
+   * The bytes and files that may be uploaded through the share link. If absent, the defaults apply.
    */
   protobuf_c_boolean has_upload_byte_count_max;
   uint64_t upload_byte_count_max;
   protobuf_c_boolean has_upload_file_count_max;
   uint64_t upload_file_count_max;
   /*
-   * The bytes of saved files, and the stored bytes of unfinished and abandoned uploads.
+   * The bytes uploaded through the share link: those of saved files, and the stored bytes of
+   * unfinished and abandoned uploads.
    */
   protobuf_c_boolean has_uploaded_byte_count;
   uint64_t uploaded_byte_count;
@@ -1020,7 +1030,7 @@ struct  Cairn__DeviceRow
   char *system;
   uint64_t seen;
   /*
-   * Absent if the device has never read the feed. The device last did so at `seen`.
+   * How far the device has read the change feed, as of the time `seen`. Absent if it never has.
    */
   Cairn__FeedPosition *synced;
 };
@@ -1036,11 +1046,12 @@ struct  Cairn__FeedPosition
 {
   ProtobufCMessage base;
   /*
-   * The last change before the place.
+   * The sequence number of the last change before this position in the feed.
    */
   uint64_t sequence;
   /*
-   * The time of that change. It is absent at the start of the feed, which all histories share.
+   * The time of the change at `sequence`, which reveals a rollback of the drive. Absent at the
+   * start of the feed, which no rollback changes.
    */
   protobuf_c_boolean has_time;
   uint64_t time;
@@ -1058,21 +1069,22 @@ struct  Cairn__SlotRow
   ProtobufCMessage base;
   Cairn__SlotState state;
   /*
-   * The latest move in which this shard took part; 0 for none.
+   * The latest move of this slot in which this shard took part; 0 for none.
    */
   uint64_t move;
   /*
-   * The other shard of that move.
+   * The other shard of the slot's latest move: its source or its destination.
    */
   protobuf_c_boolean has_other;
   uint64_t other;
   /*
-   * The range of stored notes: the first, and one past the last. A note records a changed row.
+   * The range of stored change notes: the first, and one past the last. A note records a row that
+   * changed during the slot's move.
    */
   uint64_t note_first;
   uint64_t note_next;
   /*
-   * The progress of the import.
+   * How far the slot's rows have been imported from the source shard.
    */
   Cairn__SlotPosition *position;
 };
@@ -1082,8 +1094,8 @@ struct  Cairn__SlotRow
 
 
 /*
- * The progress of a slot's copy. All rows are copied in key order, and then the rows that have
- * notes.
+ * The progress of copying a hash slot to another shard. All rows are copied in key order, and then
+ * the rows that changed meanwhile.
  */
 struct  Cairn__SlotPosition
 {
@@ -1095,7 +1107,8 @@ struct  Cairn__SlotPosition
   ProtobufCBinaryData key;
   protobuf_c_boolean has_all_keys;
   /*
-   * The last note whose change was copied; 0 before the first.
+   * The last change note whose row was copied again; 0 before the first. A note records a row that
+   * changed during the slot's move.
    */
   uint64_t note;
 };
@@ -1150,7 +1163,7 @@ struct  Cairn__DriveAuditRow
   protobuf_c_boolean has_role;
   Cairn__AccessRole role;
   /*
-   * SHA-256 of the link's token. Exactly 32 bytes.
+   * SHA-256 of the share link's token. Exactly 32 bytes.
    */
   protobuf_c_boolean has_link;
   ProtobufCBinaryData link;

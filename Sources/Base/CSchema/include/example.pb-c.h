@@ -33,8 +33,8 @@ typedef enum {
 } Cairn__Example__OneOrOtherCase;
 
 /*
- * Every kind of field that the generator knows: the model for new messages, and what its tests go
- * by. Neither sent nor stored.
+ * An example with every kind of field that the schema generator supports. It is a model for new
+ * messages and the input of the generator's tests, and is never sent or stored.
  */
 struct  Cairn__Example
 {

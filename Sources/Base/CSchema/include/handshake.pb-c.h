@@ -113,11 +113,11 @@ struct  Cairn__Hello
   size_t n_features;
   char **features;
   /*
-   * The position of the caller's journal when its process started.
+   * How far the caller's journal (its Raft log on disk) was durable when its process started.
    */
   Cairn__JournalMark *found;
   /*
-   * The position of the callee's journal, as last reported to the caller.
+   * How far the callee's journal was durable, as last reported to the caller.
    */
   Cairn__JournalMark *remembered;
 };
@@ -203,7 +203,8 @@ struct  Cairn__Accepted
   size_t n_features;
   char **features;
   /*
-   * The position of the answering node's journal when its process started.
+   * How far the answering node's journal (its Raft log on disk) was durable when its process
+   * started.
    */
   Cairn__JournalMark *found;
   /*

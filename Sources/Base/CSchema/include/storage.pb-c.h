@@ -81,7 +81,7 @@ typedef enum {
 } Cairn__StorageCall__CallCase;
 
 /*
- * A request to a storage node. These use separate connections, so that chunks never delay a
+ * A request to a storage node. Such requests use separate connections, so that chunks never delay a
  * heartbeat. A message starts with the length of its head in two bytes, little-endian. Then come
  * the head, which is a StorageCall or a StorageReply, and the raw bytes of a chunk.
  */
@@ -112,8 +112,8 @@ struct  Cairn__StorageCall
 
 
 /*
- * A piece of a chunk, whose bytes follow. Pieces come in order under the same ticket. The reply comes
- * when the whole chunk is on disk.
+ * A piece of a chunk, whose bytes follow. Pieces come in order, with the same request ID. The reply
+ * comes when the whole chunk is on disk.
  */
 struct  Cairn__StoreChunk
 {
@@ -132,7 +132,7 @@ struct  Cairn__StoreChunk
    */
   uint32_t checksum;
   /*
-   * The latest placement that the caller knows.
+   * The epoch (version number) of the latest chunk placement that the caller knows.
    */
   uint64_t epoch;
   /*
@@ -207,7 +207,8 @@ struct  Cairn__ListChunks
 
 
 /*
- * Hinted handoff: another owner missed the chunk, and this node must send it later.
+ * Hinted handoff: another node that should store the chunk missed the write, and this node must
+ * send it the chunk later.
  */
 struct  Cairn__OweChunk
 {
@@ -254,7 +255,8 @@ struct  Cairn__CondemnChunks
 
 
 /*
- * Deletes unreferenced chunks, except those that were stored again since they were condemned.
+ * Deletes unreferenced chunks, except those that were stored again since they were marked for
+ * deletion.
  */
 struct  Cairn__DeleteChunks
 {
@@ -264,7 +266,8 @@ struct  Cairn__DeleteChunks
    */
   ProtobufCBinaryData chunks;
   /*
-   * The condemnation numbers: 8 bytes for each chunk, little-endian. At most 8192 bytes.
+   * The numbers of the deletion marks, as returned for CondemnChunks: 8 bytes for each chunk,
+   * little-endian. At most 8192 bytes.
    */
   ProtobufCBinaryData numbers;
   uint64_t epoch;
@@ -405,7 +408,8 @@ struct  Cairn__ChunkNumbers
 {
   ProtobufCMessage base;
   /*
-   * 8 bytes for each chunk, little-endian; 0 for those that aren't stored. At most 8192 bytes.
+   * The number of each chunk's deletion mark: 8 bytes, little-endian; 0 if the chunk isn't stored.
+   * At most 8192 bytes.
    */
   ProtobufCBinaryData numbers;
 };
@@ -444,7 +448,8 @@ struct  Cairn__ChunkState
 
 
 /*
- * A node's storage statistics. The first owner of each partition counts its replicas.
+ * A node's storage statistics. Each partition's chunk replicas are counted by the first of the
+ * nodes that store the partition.
  */
 struct  Cairn__StorageReport
 {
@@ -453,13 +458,14 @@ struct  Cairn__StorageReport
   uint64_t byte_count;
   uint64_t byte_count_free;
   /*
-   * The number of partitions that this node counts, and the time of the oldest check among them.
-   * The time is 0 until all are checked under the current placement.
+   * The number of partitions whose chunk replicas this node counts, and the time of the oldest
+   * check among them. The time is 0 until all are checked under the current placement.
    */
   uint32_t partition_count;
   uint64_t checked;
   /*
-   * The chunks in these partitions that an owner lacks or has not confirmed.
+   * The number of under-replicated chunks in the counted partitions: a node that should store them
+   * lacks them, or has not confirmed them.
    */
   uint64_t below_target_count;
   /*
@@ -483,13 +489,13 @@ struct  Cairn__StorageReport
   uint64_t verified_count;
   uint64_t damaged_count;
   /*
-   * Garbage: chunks that are condemned, and chunks that are deleted but still retained.
+   * Garbage: chunks that are marked for deletion, and chunks that are deleted but still retained.
    */
   uint64_t condemned_count;
   uint64_t deleted_count;
   uint64_t deleted_byte_count;
   /*
-   * Partitions that this node is still to take over from former owners.
+   * The number of partitions whose chunks this node has yet to take over from their former nodes.
    */
   uint32_t awaited_count;
   /*
@@ -500,12 +506,13 @@ struct  Cairn__StorageReport
   protobuf_c_boolean has_seconds_left;
   uint64_t seconds_left;
   /*
-   * When the counters above began at zero.
+   * When this report's repair and scrub counters started from zero.
    */
   protobuf_c_boolean has_started;
   uint64_t started;
   /*
-   * The placement of the count, and how many replicas its latest table asks for. Absent without a count.
+   * The epoch of the placement under which chunk replicas were counted, and how many replicas its
+   * latest table requires. Absent if there was no count.
    */
   protobuf_c_boolean has_epoch;
   uint64_t epoch;
@@ -553,7 +560,7 @@ struct  Cairn__NodeProblems
    */
   Cairn__StorageReport *storage;
   /*
-   * The first of the groups that the node leads. At most 64 items.
+   * The Raft groups that the node leads; the list may be truncated. At most 64 items.
    */
   size_t n_led_groups;
   Cairn__LedGroup **led_groups;

@@ -38,7 +38,7 @@ struct  Cairn__TransferState
   uint64_t source;
   uint64_t target_drive;
   /*
-   * The folder that gets the copy.
+   * The destination folder of the copy or move.
    */
   uint64_t parent;
   /*
@@ -55,7 +55,7 @@ struct  Cairn__TransferState
   ProtobufCBinaryData digest;
   Cairn__TransferSurvey *survey;
   /*
-   * The source's copy; absent until the survey is complete.
+   * The new copy of the source item; absent until the initial scan of the source tree is complete.
    */
   protobuf_c_boolean has_copy;
   uint64_t copy;
@@ -76,14 +76,14 @@ struct  Cairn__TransferState
 
 
 /*
- * The source as it was when the transfer began.
+ * The state of the source item when the copy or move began.
  */
 struct  Cairn__TransferSurvey
 {
   ProtobufCMessage base;
   uint64_t revision;
   /*
-   * The latest change below a folder; 0 for none.
+   * The sequence number of the latest change inside a source folder, at any depth; 0 for none.
    */
   uint64_t change_last;
   Cairn__TransferCounts *total;
@@ -109,16 +109,16 @@ struct  Cairn__TransferFolder
   ProtobufCMessage base;
   uint64_t source;
   /*
-   * The folder's copy; 0 during the survey.
+   * The new copy of this source folder; 0 during the initial scan of the source tree.
    */
   uint64_t target;
   /*
-   * The position in the source's listing. At most 1 KiB.
+   * The pagination cursor in the source folder's listing. At most 1 KiB.
    */
   protobuf_c_boolean has_cursor;
   ProtobufCBinaryData cursor;
   /*
-   * The number of children before that position.
+   * The number of the source folder's children before `cursor`.
    */
   uint64_t seen_count;
 };

@@ -18,7 +18,7 @@ package struct ValidityPeriod: Hashable, Sendable {
 /// `@unchecked Sendable` because nothing is changed after `init`, which makes OpenSSL fill its
 /// caches for the certificate.
 @safe package final class Certificate: @unchecked Sendable, Hashable {
-    private let owner: OwnedHandle
+    private let owner: OwnedOpenSSLPointer
     var handle: OpaquePointer { unsafe owner.handle }
 
     /// The first common name, or the whole subject if it has no common name.
@@ -36,7 +36,7 @@ package struct ValidityPeriod: Hashable, Sendable {
 
     /// Takes ownership of one reference to `handle`.
     init(adopting handle: OpaquePointer) throws(CryptoError) {
-        unsafe owner = OwnedHandle(handle) { unsafe X509_free($0) }
+        unsafe owner = OwnedOpenSSLPointer(handle) { unsafe X509_free($0) }
         OpenSSLErrorQueue.clear()
         defer { OpenSSLErrorQueue.clear() }
         // This call makes OpenSSL parse and cache the extensions. Afterwards it no longer changes

@@ -7,13 +7,13 @@ internal import COpenSSL
 ///
 /// `@unchecked Sendable` because nothing is changed after `init`.
 @safe package final class CertificateRequest: @unchecked Sendable {
-    private let owner: OwnedHandle
+    private let owner: OwnedOpenSSLPointer
     private var handle: OpaquePointer { unsafe owner.handle }
     package let commonName: String
     package let publicKey: PublicKey
 
     private init(adopting handle: OpaquePointer) throws(CryptoError) {
-        unsafe owner = OwnedHandle(handle) { unsafe X509_REQ_free($0) }
+        unsafe owner = OwnedOpenSSLPointer(handle) { unsafe X509_REQ_free($0) }
         OpenSSLErrorQueue.clear()
         defer { OpenSSLErrorQueue.clear() }
         let key = try unsafe parse("certificate request") { unsafe X509_REQ_get_pubkey(handle) }

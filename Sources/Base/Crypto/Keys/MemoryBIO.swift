@@ -41,7 +41,7 @@ enum MemoryBIO {
 
 /// Owns a C handle and frees it once. An object that wraps its handle this way may throw in the
 /// middle of its `init`, where its own `deinit` would not run.
-@safe final class OwnedHandle {
+@safe final class OwnedOpenSSLPointer {
     let handle: OpaquePointer
     private let free: (OpaquePointer) -> Void
 

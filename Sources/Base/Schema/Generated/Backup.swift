@@ -30,12 +30,13 @@ package struct ExportedState: Message {
     }
 }
 
-/// Requests the page of an export that follows a key.
+/// Requests the next page of key-value pairs from an exported snapshot of a group's state.
 package struct ExportPage: Message {
     package var export: UInt64
     /// The last key of the previous page. Empty for the first page. At most 64 KiB.
     package var after: [UInt8]
-    /// The checksums of blocks that need not be sent, 32 bytes each. At most 64 KiB.
+    /// The checksums of the blocks that the client already has and the node need not send, 32 bytes
+    /// each. At most 64 KiB.
     package var known: [UInt8]
 
     package init(export: UInt64, after: [UInt8], known: [UInt8]) {
@@ -174,13 +175,14 @@ package struct ExportedLog: Message {
     }
 }
 
-/// One backup: the states of all groups, and each group's log from its state to beyond the cut.
+/// One backup: a snapshot of each Raft group's state, and the group's log from that snapshot to
+/// beyond the backup's point in time.
 package struct BackupManifest: Message {
     package var version: UInt32
     /// Exactly 16 bytes.
     package var cluster: FixedBytes<16>
-    /// The cut: the backup's point in time. The backup holds each group's entries up to this time,
-    /// measured in the group's own time.
+    /// The backup's point in time (the cut). The backup holds each group's log entries up to this
+    /// time, by that group's clock.
     package var time: UInt64
     /// When the backup was created, by the clock of the machine that created it.
     package var made: UInt64
@@ -236,17 +238,20 @@ package struct BackupManifest: Message {
 
 package struct BackupGroup: Message {
     package var group: UInt64
-    /// The state to which the log is applied.
+    /// The snapshot of the group's state on which a restore replays the log.
     package var state: AppliedState
     package var stateByteCount: UInt64
-    /// Lists of the state's blocks, each a BackupBlocks, in order. At most 65536 items.
+    /// The blobs that list the snapshot's blocks, in order. Each is a BackupBlocks.
+    /// At most 65536 items.
     package var lists: [BackupBlob]
-    /// The entries that follow, each a BackupLog, in order. At most 65536 items.
+    /// The blobs with the log entries after the snapshot, in order. Each is a BackupLog.
+    /// At most 65536 items.
     package var logs: [BackupBlob]
     /// The index and term of the last entry in `logs`.
     package var through: UInt64
     package var throughTerm: UInt64
-    /// The checksum of that entry's payload, if the entry is in `logs`. Exactly 32 bytes.
+    /// The checksum of the payload of the entry at index `through`, if that entry is in `logs`.
+    /// Exactly 32 bytes.
     package var throughSum: FixedBytes<32>?
     /// The IDs of the chunks that the logs refer to, 32 bytes each. At most 65536 items.
     package var chunks: [BackupBlob]

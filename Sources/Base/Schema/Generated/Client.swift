@@ -20,8 +20,8 @@ package enum GroupRole: UInt32, CaseIterable, Sendable {
 package struct ClientHello: Message {
     package var versionMin: UInt32
     package var versionMax: UInt32
-    /// Absent if the caller is a node of the cluster or wants to join it. Such a caller may make only
-    /// a few kinds of requests.
+    /// The caller's credentials. Absent if the caller is a node of the cluster or wants to join it.
+    /// Such a caller may make only a few kinds of requests.
     package var secret: AccountSecret?
     /// The client's software version, for logs and display. At most 64 bytes.
     package var software: String
@@ -346,11 +346,11 @@ package struct ClientRequest: Message {
 }
 
 /// Advances a group's time to at least `after`, so that no later entry has an earlier time. This
-/// marks a cut in the group's log. Answered with a ClientMarked.
+/// gives a backup its point in time in the group's log. Answered with a ClientMarked.
 package struct ClientMark: Message {
     package var group: UInt64
-    /// Nanoseconds since 1970; 0 doesn't advance the time. Refused if it is far ahead of the cluster's
-    /// date.
+    /// The time to which the group's clock is advanced, in nanoseconds since 1970; 0 doesn't advance
+    /// the time. Refused if it is far ahead of the cluster's date.
     package var after: UInt64
 
     package init(group: UInt64, after: UInt64) {
@@ -508,8 +508,8 @@ package struct RecoveryVoter: Message {
     }
 }
 
-/// Proposes that all replicas refuse an entry. The node must lead the group and be halted at that
-/// entry. The answer comes at once; the group's status shows the result.
+/// Proposes that all replicas skip a log entry that crashes them. The node must lead the group and
+/// be halted at that entry. The answer comes at once; the group's status shows the result.
 package struct ClientSkipEntry: Message {
     package var group: UInt64
     package var index: UInt64
@@ -563,7 +563,8 @@ package struct LocatedChunk: Message {
     package var copies: [ChunkReplica]
     /// Whether a file or an upload refers to the chunk. Absent if not every shard has answered.
     package var isReferenced: Bool?
-    /// Like `is_referenced`, but uploads in progress don't count.
+    /// Whether a saved file refers to the chunk. Unlike in `is_referenced`, uploads in progress don't
+    /// count.
     package var isInFile: Bool?
 
     package init(copies: [ChunkReplica] = [], isReferenced: Bool? = nil, isInFile: Bool? = nil) {
@@ -681,7 +682,8 @@ package struct ClientScrubChunks: Message {
 }
 
 package struct ChunkContents: Message {
-    /// The first of the requested chunks, in order. The last one may be incomplete. At most 256 items.
+    /// The contents of as many of the requested chunks as fit, in order. The last chunk may be
+    /// incomplete. At most 256 items.
     package var chunks: [ChunkContent]
 
     package init(chunks: [ChunkContent] = []) {
@@ -712,7 +714,7 @@ package struct ChunkContent: Message {
     /// The size of the whole chunk. 0 if no node has it; all bits are set if too few nodes answer to
     /// be sure of that.
     package var byteCount: UInt32
-    /// Empty if no replica can be read now. At most 4 MiB.
+    /// The chunk's bytes. Empty if no replica can be read now. At most 4 MiB.
     package var data: [UInt8]
 
     package init(byteCount: UInt32, data: [UInt8]) {
@@ -873,12 +875,12 @@ package struct ClientRead: Message {
 }
 
 package struct ClientWait: Message {
-    /// The key of the state machine's row whose next write may change the answer. At most 4 KiB.
+    /// The key of the row to watch: its next write may change the query's answer. At most 4 KiB.
     package var key: [UInt8]
-    /// The answer that the caller has. At most 1 MiB.
+    /// The query's previous answer. The read waits until the answer differs from it. At most 1 MiB.
     package var known: [UInt8]
-    /// The timeout, which is capped at a minute. When it expires, the caller gets the unchanged
-    /// answer.
+    /// The timeout of the long poll, which is capped at a minute. When it expires, the caller gets the
+    /// unchanged answer.
     package var milliseconds: UInt32
 
     package init(key: [UInt8], known: [UInt8], milliseconds: UInt32) {
@@ -1237,9 +1239,9 @@ package struct ClientAnswer: Message {
 
 /// The result of a ClientMark.
 package struct ClientMarked: Message {
-    /// The index of the mark's own entry.
+    /// The index of the log entry that the ClientMark request added.
     package var index: UInt64
-    /// The group's time after the mark.
+    /// The group's time after the ClientMark request was applied.
     package var time: UInt64
 
     package init(index: UInt64, time: UInt64) {
@@ -1348,12 +1350,12 @@ package struct GroupRecoveryReport: Message {
     package var lastTerm: UInt64
     package var commit: UInt64
     package var membership: GroupMembership
-    /// Whether this replica leads. A leader of a quiet group may be isolated for seconds before it
+    /// Whether this replica leads. The leader of an idle group may be isolated for seconds before it
     /// notices.
     package var isLeading: Bool
     /// Another member that this replica has seen as leader within an election timeout.
     package var leader: UInt64?
-    /// Whether the replica abstains from votes, because it can't vouch for its log.
+    /// Whether the replica abstains from elections, because its log may have lost entries.
     package var abstains: Bool?
     /// The replica had entries through this index, but may no longer be able to read them.
     package var damagedThrough: UInt64?
@@ -1746,7 +1748,8 @@ package struct NodeGroupStatus: Message {
     package var learners: [NodeName]
     /// The leader's view of the other members. At most 64 items.
     package var members: [GroupMemberStatus]
-    /// The entry that the replica doesn't apply, because it has crashed the node repeatedly.
+    /// The index of the log entry at which the replica has halted, because applying it has crashed the
+    /// node repeatedly.
     package var haltedAt: UInt64?
 
     package init(

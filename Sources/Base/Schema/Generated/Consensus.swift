@@ -43,8 +43,8 @@ package enum GroupAbsence: UInt32, CaseIterable, Sendable {
     case rebuilt = 2
 }
 
-/// All messages from one node to another since the last round. The heartbeats of many groups
-/// therefore cost one message.
+/// All Raft messages that one node has queued for another since it last sent any. The heartbeats of
+/// many groups therefore cost one network message.
 package struct Round: Message {
     /// At most 65536 items.
     package var messages: [GroupMessage]
@@ -106,12 +106,12 @@ package struct Round: Message {
 package struct RelayRequest: Message {
     package var ticket: UInt64
     package var group: UInt64
-    /// If false, the body is an operation that is safe to repeat.
+    /// Whether the request is a read. If not, its body is an operation that is safe to repeat.
     package var isQuery: Bool
     /// At most 2 MiB.
     package var body: [UInt8]
-    /// A group time by which the request's cause had been applied. The operation is not applied at an
-    /// earlier time.
+    /// A time, by the Raft groups' clocks, by which the write that caused this request had been
+    /// applied. The operation is not applied at an earlier time.
     package var after: UInt64?
 
     package init(ticket: UInt64, group: UInt64, isQuery: Bool, body: [UInt8], after: UInt64? = nil)
@@ -152,7 +152,8 @@ package struct RelayResponse: Message {
     package var ticket: UInt64
     /// Absent if the request failed or its outcome is unknown. At most 2 MiB.
     package var answer: [UInt8]?
-    /// A group time by which everything that the answer reflects had been applied.
+    /// A time, by the Raft group's clock, by which all writes that the answer reflects had been
+    /// applied.
     package var time: UInt64?
 
     package init(ticket: UInt64, answer: [UInt8]? = nil, time: UInt64? = nil) {
@@ -240,7 +241,7 @@ package enum GroupMessageBody: Equatable, Sendable {
 /// connection.
 package struct GroupMessage: Message {
     package var group: UInt64
-    /// The incarnation of the sender's store.
+    /// The incarnation of the sender's store: an ID that changes when the store's data is lost.
     package var incarnation: UInt64
     /// The sender's current term, whatever the message is about.
     package var term: UInt64
@@ -487,7 +488,8 @@ package struct Append: Message {
 package struct LogEntry: Message {
     package var term: UInt64
     package var kind: LogEntryKind
-    /// Depends on the kind: empty, a command, or a GroupMembership. At most 4 MiB.
+    /// The entry's payload, depending on its kind: empty, a command, or a GroupMembership.
+    /// At most 4 MiB.
     package var payload: [UInt8]
 
     package init(term: UInt64, kind: LogEntryKind, payload: [UInt8]) {
@@ -696,11 +698,11 @@ package struct SnapshotPull: Message {
     package var index: UInt64
     package var term: UInt64
     package var offset: UInt64
-    /// The SHA-256 of each block that the receiver would build from its own state, in order, 32 bytes
-    /// each. Matching blocks need not be sent. At most 2 KiB.
+    /// The SHA-256 of each snapshot block that the receiver would build from its own state, in order,
+    /// 32 bytes each. Matching blocks need not be sent. At most 2 KiB.
     package var held: [UInt8]?
-    /// The limit for the blocks to send, because the receiver may already have the ones after them. If
-    /// absent, the sender sends as much as fits, from any offset.
+    /// The maximum number of snapshot blocks to send, because the receiver may already have the later
+    /// ones. If absent, the sender sends as much as fits, from any offset.
     package var blockCountMax: UInt64?
 
     package init(
@@ -752,7 +754,8 @@ package struct SnapshotPiece: Message {
     package var checksum: UInt32
     /// At most 2 MiB.
     package var bytes: [UInt8]
-    /// The number of bytes from `offset` that the receiver already has. `bytes` follow them.
+    /// The number of snapshot bytes from `offset` that are omitted because the receiver already has
+    /// them. `bytes` follow them.
     package var heldByteCount: UInt64?
 
     package init(
@@ -997,9 +1000,9 @@ package struct Appended: Message {
 /// the leader, so their refusals have no wire form.
 package struct ProposalRefused: Message {
     package var reason: ProposalRefusal
-    /// The node that the reason names, if it names one.
+    /// The node that the refusal refers to, if any.
     package var node: UInt64?
-    /// The actual value and the limit, if the reason has them.
+    /// The actual value and the limit, if the proposal was refused for exceeding a limit.
     package var count: UInt64?
     package var countMax: UInt64?
 
@@ -1089,7 +1092,7 @@ package struct GroupMembership: Message {
     package var members: [GroupMember]
     package var target: MembershipTarget?
     package var epoch: UInt32
-    /// Whether a joint configuration is left automatically.
+    /// Whether the group leaves joint consensus automatically, without another proposal.
     package var leavesJointByItself: Bool
 
     package init(
@@ -1133,14 +1136,15 @@ package struct GroupMembership: Message {
 
 package struct GroupMember: Message {
     package var id: UInt64
-    /// Absent if the member's incarnation isn't known yet.
+    /// The incarnation of the member's store. Absent if it isn't known yet.
     package var incarnation: UInt64?
     package var isWitness: Bool
     package var priority: UInt32
     package var isNewcomer: Bool
-    /// Whether the member votes in the current configuration, or in the incoming half of a joint one.
+    /// Whether the member votes in the current configuration or, during joint consensus, in the new
+    /// one.
     package var isVoter: Bool
-    /// Whether the member votes in the outgoing half of a joint configuration.
+    /// Whether the member votes in the old configuration during joint consensus.
     package var isVoterOutgoing: Bool
     package var isLearner: Bool
     /// Whether the member becomes a learner when the group leaves the joint configuration.
@@ -1258,13 +1262,15 @@ package struct GroupHardState: Message {
     package var commit: UInt64
     /// Where the log begins.
     package var start: LogStart
-    /// The highest index that this store may have acknowledged and no longer holds; 0 for none.
+    /// The highest log index that this store may have acknowledged and no longer holds; 0 for none.
     package var damagedThrough: UInt64
     /// Why the node has no replica of the group. Absent if it has one.
     package var absence: GroupAbsence?
-    /// The term of the entry at `damaged_through`, if known. Absent if other promises may be lost too.
+    /// The term of the last lost log entry (`damaged_through`), if known. Absent if the replica may
+    /// have lost more than entries, such as a vote.
     package var damagedTerm: UInt64?
-    /// True if an earlier incarnation lost the entries, so the current one has promised none of them.
+    /// True if the log entries were lost by an earlier incarnation of this node's store, so the
+    /// current incarnation has acknowledged none of them.
     package var isDamageOfFormerStore: Bool?
 
     package init(

@@ -495,7 +495,7 @@ package struct ControlRequest: Message {
     package var id: FixedBytes<16>
     /// Identifies the request's content. The same id with another digest is refused. Exactly 32 bytes.
     package var digest: FixedBytes<32>
-    /// Returned in the answer, so that a retry gets the memo of the first attempt. Gateways keep
+    /// Opaque bytes that the answer echoes; a retry gets those of the first attempt. Gateways keep
     /// encrypted secrets here. At most 512 bytes.
     package var memo: [UInt8]?
 
@@ -583,7 +583,8 @@ package struct RestoreCluster: Message {
     }
 }
 
-/// Stores the key with which gateways seal cursors. Has no effect if the cluster has a key.
+/// Stores the key with which gateways encrypt pagination cursors. Has no effect if the cluster has a
+/// key.
 package struct CreateClusterKey: Message {
     /// Exactly 32 bytes.
     package var key: FixedBytes<32>
@@ -631,7 +632,7 @@ package struct PutSetting: Message {
     /// At most 63 bytes.
     package var name: String
     package var value: SettingValue
-    /// The expected revision; 0 if the setting has its default value.
+    /// The setting's expected revision; 0 if the setting has its default value.
     package var revision: UInt64?
 
     package init(name: String, value: SettingValue, revision: UInt64? = nil) {
@@ -722,7 +723,7 @@ package struct NodeIdentity: Message {
     package var versionMax: UInt32
     /// SHA-256 of the node's public key. Exactly 32 bytes.
     package var key: FixedBytes<32>
-    /// Absent if the certificate is issued later, when the node's number is known.
+    /// The node's certificate. Absent if it is issued later, when the node's number is known.
     package var certificate: NodeCertificate?
 
     package init(
@@ -817,14 +818,14 @@ package struct RegisterNode: Message {
     }
 }
 
-/// Absent fields are left unchanged.
+/// Updates a node's record. Absent fields are left unchanged.
 package struct UpdateNode: Message {
     package var node: UInt64
     package var revision: UInt64?
     /// At most 253 bytes.
     package var name: String?
     package var roles: NodeRoles?
-    /// An empty list leaves the addresses unchanged. At most 8 items.
+    /// An empty list leaves the node's addresses unchanged. At most 8 items.
     package var addresses: [NodeAddress]
     /// An empty string puts the node in a zone of its own. At most 63 bytes.
     package var zone: String?
@@ -898,7 +899,7 @@ package struct ReportNode: Message {
     package var incarnation: UInt64
     package var versionMin: UInt32
     package var versionMax: UInt32
-    /// An empty list leaves the addresses unchanged. At most 8 items.
+    /// An empty list leaves the node's addresses unchanged. At most 8 items.
     package var addresses: [NodeAddress]
 
     package init(
@@ -1249,7 +1250,7 @@ package struct SetShardMembers: Message {
     package var revision: UInt64?
     /// At most 16 items.
     package var members: [ShardMember]
-    /// The index of this membership in the group's own log.
+    /// The index of this membership in the Raft log of the shard itself.
     package var membershipIndex: UInt64?
 
     package init(
@@ -1419,7 +1420,7 @@ package struct PlanMoves: Message {
     }
 }
 
-/// Plans to move the upper half of a shard's slots.
+/// Plans to move the upper half of a shard's hash slots to another shard.
 package struct SplitShard: Message {
     package var shard: UInt64
     package var to: UInt64
@@ -1445,7 +1446,8 @@ package struct SplitShard: Message {
     }
 }
 
-/// Reports a move's progress. Has no effect if the move has passed that state or is finished.
+/// Reports the progress of a hash slot's move between shards. Has no effect if the move has passed
+/// the reported state or is finished.
 package struct AdvanceMove: Message {
     package var move: UInt64
     package var state: MoveState
@@ -1492,12 +1494,14 @@ package struct AbortMove: Message {
     }
 }
 
-/// Begins a placement change. Replaces the pending placement if a change is in progress.
+/// Begins changing which nodes store which chunks. Replaces the pending placement if a change is in
+/// progress.
 package struct BeginPlacement: Message {
-    /// The latest epoch, current or pending. The command is refused if there is a newer epoch.
+    /// The chunk placement's latest epoch, current or pending. The command is refused if there is a
+    /// newer epoch.
     package var epoch: UInt64
-    /// All active storage nodes with a weight, for which the table was computed. Refused if they have
-    /// changed. At most 1000 items.
+    /// The nodes for which the placement table was computed: all active storage nodes with a weight.
+    /// The command is refused if they have changed. At most 1000 items.
     package var members: [PlacementMember]
     /// At most 24576 bytes.
     package var table: [UInt8]
@@ -1647,7 +1651,7 @@ package struct CreateAccount: Message {
     }
 }
 
-/// Absent fields are left unchanged.
+/// Updates an account. Absent fields are left unchanged.
 package struct UpdateAccount: Message {
     package var account: UInt64
     package var revision: UInt64?
@@ -1655,7 +1659,7 @@ package struct UpdateAccount: Message {
     package var name: String?
     /// At most 255 bytes.
     package var displayName: String?
-    /// An empty string removes the address. At most 254 bytes.
+    /// An empty string removes the email address. At most 254 bytes.
     package var email: String?
     package var isAdministrator: Bool?
     package var byteCountMax: UInt64?
@@ -1764,8 +1768,8 @@ package struct SetAccountStatus: Message {
     }
 }
 
-/// Applies all parts in this order, or none. Each part is authorised and recorded like a command.
-/// The answer is that of the last part.
+/// Makes several changes to an account, in the order of the fields: all of them or none. Each is
+/// authorised and audited like a separate command. The answer is that of the last change.
 package struct ChangeAccount: Message {
     package var status: SetAccountStatus?
     package var update: UpdateAccount?
@@ -1835,13 +1839,13 @@ package struct ForgetAccount: Message {
     }
 }
 
-/// Also unlocks the account, and ends all of its sessions except `session`.
+/// Sets an account's password, unlocks the account, and ends all of its sessions except `session`.
 package struct SetPassword: Message {
     package var account: UInt64
     package var revision: UInt64?
     /// If absent, password login is disabled.
     package var password: PasswordVerifier?
-    /// The session to keep.
+    /// The login session that survives the password change.
     package var session: UInt64?
     /// Also revokes the account's API tokens. Administrator tokens have to be revoked individually.
     package var revokesTokens: Bool?
@@ -1993,7 +1997,7 @@ package struct SetSecondFactor: Message {
     package var revision: UInt64?
     /// If absent, two-factor authentication is turned off.
     package var secondFactor: SecondFactor?
-    /// The time step of the code that confirmed the secret. That code is used up.
+    /// The TOTP time step of the one-time code that confirmed the new secret. That code is used up.
     package var step: UInt64?
 
     package init(
@@ -2040,7 +2044,7 @@ package struct SetSecondFactor: Message {
 /// Records the use of a valid one-time code. Each code can be used once.
 package struct UseSecondFactor: Message {
     package var account: UInt64
-    /// The code's time step.
+    /// The TOTP time step of the one-time code.
     package var step: UInt64
     /// The network that the login comes from. At most 64 bytes.
     package var network: String?
@@ -2075,7 +2079,7 @@ package struct UseSecondFactor: Message {
 
 package struct UseRecoveryCode: Message {
     package var account: UInt64
-    /// SHA-256. Exactly 32 bytes.
+    /// SHA-256 of the recovery code. Exactly 32 bytes.
     package var code: FixedBytes<32>
     /// The network that the login comes from. At most 64 bytes.
     package var network: String?
@@ -2108,7 +2112,8 @@ package struct UseRecoveryCode: Message {
     }
 }
 
-/// Also revokes API tokens. Administrator tokens have to be revoked individually.
+/// Revokes an account's login sessions and API tokens. Administrator tokens have to be revoked
+/// individually.
 package struct RevokeSessions: Message {
     package var account: UInt64
 
@@ -2135,9 +2140,10 @@ package struct RecordLogin: Message {
     package var account: UInt64
     package var hasSucceeded: Bool
     /// The network that the login comes from. If absent, failures lock the account for all networks
-    /// that aren't known. At most 64 bytes.
+    /// without an earlier successful login. At most 64 bytes.
     package var network: String?
-    /// The password is right, but the login needs more. The command only checks the lock.
+    /// The password is right, but the login needs a further step. The command only checks that the
+    /// account isn't locked.
     package var isIncomplete: Bool?
 
     package init(
@@ -2203,7 +2209,7 @@ package struct CreateGroup: Message {
     }
 }
 
-/// Absent fields are left unchanged.
+/// Updates a group of accounts. Absent fields are left unchanged.
 package struct UpdateGroup: Message {
     package var group: UInt64
     package var revision: UInt64?
@@ -2300,7 +2306,7 @@ package struct AccountNumber: Message {
     }
 }
 
-/// Accounts that are already members are ignored.
+/// Adds accounts to a group. Accounts that are already members are ignored.
 package struct AddMembers: Message {
     package var group: UInt64
     /// At most 256 items.
@@ -2333,7 +2339,7 @@ package struct AddMembers: Message {
     }
 }
 
-/// Accounts that aren't members are ignored.
+/// Removes accounts from a group. Accounts that aren't members are ignored.
 package struct RemoveMembers: Message {
     package var group: UInt64
     /// At most 256 items.
@@ -2437,15 +2443,15 @@ package struct ControlAnswer: Message {
     package var number: UInt64?
     /// The revision of the changed row; absent if no change was needed.
     package var revision: UInt64?
-    /// The move's current state.
+    /// The current state of the hash slot's move between shards.
     package var moveState: MoveState?
-    /// The epoch of the slot table or of the placement.
+    /// The epoch (version number) of the hash slot table or of the chunk placement.
     package var epoch: UInt64?
     /// Set if the account is locked after too many failed logins.
     package var lockedUntil: UInt64?
-    /// The number of planned moves, or of added or removed members.
+    /// The number of planned hash slot moves, or of added or removed group members.
     package var count: UInt32?
-    /// The memo of the request. At most 512 bytes.
+    /// The opaque `memo` bytes of the request's first attempt. At most 512 bytes.
     package var memo: [UInt8]?
 
     package init(
@@ -2524,9 +2530,9 @@ package struct ControlError: Message {
     package var code: ControlErrorCode
     /// The number of the node, shard, account or other object that the error concerns.
     package var subject: UInt64?
-    /// The actual, required or requested value.
+    /// The value that caused the refusal: the actual, required or requested one.
     package var value: UInt64?
-    /// The allowed or expected value.
+    /// The limit or expected value that the refused request violated.
     package var limit: UInt64?
     /// A name that was refused. At most 1 KiB.
     package var name: String?

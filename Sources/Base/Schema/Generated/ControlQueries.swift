@@ -339,7 +339,8 @@ package struct ControlQueryAnswer: Message {
     }
 }
 
-/// Looks up the stored answer to a request. `time` is in nanoseconds since 1970.
+/// Looks up the stored answer to a request by its idempotency key. `time` is in nanoseconds since
+/// 1970.
 package struct ControlRequestQuery: Message {
     package var request: ControlRequest
     package var time: UInt64
@@ -367,7 +368,7 @@ package struct ControlRequestQuery: Message {
 }
 
 package struct ControlRequestAnswer: Message {
-    /// Absent if the group doesn't know the request.
+    /// The stored answer. Absent if the control group doesn't know the request.
     package var answer: ControlAnswer?
 
     package init(answer: ControlAnswer? = nil) {
@@ -418,7 +419,7 @@ package struct TrialQuery: Message {
     }
 }
 
-/// Only the cluster itself may send this query.
+/// Reads the gateways' secret key. Only the cluster itself may send this query, not an account.
 package struct ClusterKeyQuery: Message {
 
     package init() {
@@ -436,7 +437,7 @@ package struct ClusterKeyQuery: Message {
 }
 
 package struct ClusterKeyAnswer: Message {
-    /// Absent until a gateway has created the key.
+    /// The gateways' secret key. Absent until a gateway has created it.
     package var row: ClusterKeyRow?
 
     package init(row: ClusterKeyRow? = nil) {
@@ -834,7 +835,7 @@ package struct ZoneInfo: Message {
 }
 
 package struct ShardsQuery: Message {
-    /// If absent, the list starts with the control group.
+    /// The last shard of the previous page. If absent, the list starts with the control group.
     package var after: UInt64?
     package var countMax: UInt32
     /// Lists only shards with a member on this node.
@@ -927,8 +928,8 @@ package struct ShardInfo: Message {
 }
 
 package struct SlotsQuery: Message {
-    /// The epoch that the caller knows. The answer has the changes since then, if they are still
-    /// stored.
+    /// The epoch of the hash slot table that the caller knows. The answer has the changes since then,
+    /// if they are still stored.
     package var after: UInt64?
 
     package init(after: UInt64? = nil) {
@@ -954,7 +955,8 @@ package struct SlotsQuery: Message {
 
 package struct SlotsAnswer: Message {
     package var epoch: UInt64
-    /// The whole table; empty if `changes` is sufficient. At most 4096 items.
+    /// The whole hash slot table; empty if `changes` is enough to update the caller's copy.
+    /// At most 4096 items.
     package var runs: [SlotRun]
     /// At most 1000 items.
     package var changes: [SlotChangeRow]
@@ -996,7 +998,7 @@ package struct SlotsAnswer: Message {
 package struct MovesQuery: Message {
     package var after: UInt64
     package var countMax: UInt32
-    /// Lists only moves that have begun.
+    /// Lists only the hash slot moves that have begun.
     package var isActive: Bool
 
     package init(after: UInt64, countMax: UInt32, isActive: Bool) {
@@ -1097,10 +1099,10 @@ package struct PlacementQuery: Message {
 }
 
 package struct PlacementAnswer: Message {
-    /// The current epoch; 0 if there is no placement yet.
+    /// The current epoch (version number) of the chunk placement; 0 if there is no placement yet.
     package var epoch: UInt64
     package var current: PlacementRow?
-    /// The next epoch, while the placement is changing.
+    /// The epoch of the pending chunk placement, while the placement is changing.
     package var epochNext: UInt64?
     package var next: PlacementRow?
     package var change: PlacementChangeRow?
@@ -1826,7 +1828,7 @@ package struct SettingsAnswer: Message {
 package struct SettingInfo: Message {
     /// At most 63 bytes.
     package var name: String
-    /// The effective value.
+    /// The setting's effective value.
     package var value: SettingValue
     /// Absent if the setting has its default value.
     package var row: SettingRow?
@@ -1859,7 +1861,7 @@ package struct SettingInfo: Message {
 
 /// Lists the audit trail, newest first.
 package struct AuditQuery: Message {
-    /// Lists only rows before this sequence.
+    /// Lists only audit rows with a lower sequence number than this.
     package var before: UInt64?
     package var countMax: UInt32
 
@@ -1944,7 +1946,7 @@ package struct AuditRowInfo: Message {
     }
 }
 
-/// Whether the leader has to propose `SweepControl`.
+/// Asks whether expired rows are due for removal, so that the leader has to propose `SweepControl`.
 package struct ControlDueQuery: Message {
 
     package init() {
@@ -1962,7 +1964,7 @@ package struct ControlDueQuery: Message {
 }
 
 package struct ControlDueAnswer: Message {
-    /// The earliest time at which a sweep is due; absent if none is scheduled.
+    /// The earliest time at which expired rows are due for removal; absent if no removal is scheduled.
     package var due: UInt64?
 
     package init(due: UInt64? = nil) {

@@ -18,7 +18,7 @@ package enum NodeState: UInt32, CaseIterable, Sendable {
 package enum MemberRole: UInt32, CaseIterable, Sendable {
     case voter = 1
     case learner = 2
-    /// Votes and holds no data.
+    /// The member votes, but holds no data.
     case witness = 3
 }
 
@@ -26,24 +26,26 @@ package enum ShardState: UInt32, CaseIterable, Sendable {
     /// The shard's replicas are being created.
     case starting = 1
     case serving = 2
-    /// No slot may move to the shard.
+    /// The shard is being emptied: no hash slot may move to it.
     case emptying = 3
 }
 
-/// A move passes through the first six states in order, or is aborted before the switch. Each state
-/// names a completed step. A finished move's row is removed.
+/// The state of a hash slot's move between shards. A move passes through the first six states in
+/// order, or is aborted before the slot table is switched. Each state names a completed step. A
+/// finished move's row is removed.
 package enum MoveState: UInt32, CaseIterable, Sendable {
     case planned = 1
     case begun = 2
-    /// The source no longer accepts writes.
+    /// The source shard no longer accepts writes to the slot.
     case frozen = 3
-    /// The destination has all rows.
+    /// The destination shard has all of the slot's rows.
     case copied = 4
-    /// The table names the destination.
+    /// The slot table assigns the slot to the destination shard.
     case switched = 5
-    /// The source has removed its rows.
+    /// The source shard has removed the slot's rows.
     case done = 6
-    /// The source must accept writes again, and the destination must drop its copy.
+    /// The move is being aborted: the source shard must accept writes again, and the destination shard
+    /// must drop its copy of the slot.
     case aborting = 7
     case aborted = 8
 }
@@ -52,7 +54,7 @@ package enum AccountStatus: UInt32, CaseIterable, Sendable {
     case active = 1
     /// The account can't log in.
     case disabled = 2
-    /// Permanent. The row keeps only the name, to show in old records.
+    /// The account is permanently deleted. Its row keeps only the name, to show in old records.
     case deleted = 3
 }
 
@@ -118,7 +120,7 @@ package struct ClusterRow: Message {
     package var created: UInt64
     /// The version of all disk and wire formats. It never decreases.
     package var formatVersion: UInt32
-    /// The sequence of the next change, and of the oldest that the audit trail keeps.
+    /// The sequence numbers of the next audit row, and of the oldest one that is kept.
     package var changeNext: UInt64
     package var changeFirst: UInt64
     /// The next number for each kind of object. Numbers are never reused.
@@ -132,7 +134,7 @@ package struct ClusterRow: Message {
     package var nodeCount: UInt32
     package var tokenCount: UInt32
     package var zoneCount: UInt32
-    /// This count includes the control group.
+    /// The number of shards, including the control group.
     package var shardCount: UInt32
     package var accountCount: UInt64
     package var groupCount: UInt32
@@ -141,20 +143,22 @@ package struct ClusterRow: Message {
     package var administratorCount: UInt32
     /// The number of slot moves in progress.
     package var moveActiveCount: UInt32
-    /// The slot table's current epoch, and the epoch of its oldest stored change.
+    /// The hash slot table's current epoch (version number), and the epoch of its oldest stored
+    /// change.
     package var slotEpoch: UInt64
     package var slotEpochFirst: UInt64
-    /// The current placement's epoch; 0 if there is no placement yet.
+    /// The epoch (version number) of the current chunk placement; 0 if there is no placement yet.
     package var placementEpoch: UInt64
-    /// The next placement's epoch, during a change.
+    /// The epoch of the pending chunk placement, while the placement is changing.
     package var placementNext: UInt64?
-    /// A number greater than those of all account tokens.
+    /// A lower bound for the next account token's number: greater than those of all existing tokens.
     package var accountTokenNext: UInt64?
-    /// The number of answers that are kept for retries.
+    /// The number of command answers that are stored for idempotent retries.
     package var requestCount: UInt64?
-    /// The number of audit rows that self-service commands have added.
+    /// The number of audit rows that users have added by logging in or managing their own credentials.
     package var selfServiceCount: UInt64?
-    /// The number of sequences after `change_first` whose audit rows were removed early.
+    /// The number of gaps in the audit trail: rows after the oldest kept one (`change_first`) that
+    /// were removed early.
     package var changeGapCount: UInt64?
 
     package init(
@@ -306,7 +310,7 @@ package struct ClusterKeyRow: Message {
     }
 }
 
-/// The answer to a command with a request id.
+/// The stored answer to a command with an idempotency key, for retries.
 package struct ControlRequestRow: Message {
     package var time: UInt64
     /// Exactly 32 bytes.
@@ -340,11 +344,11 @@ package struct ControlRequestRow: Message {
 
 /// The roles of a node. Each node has at least one.
 package struct NodeRoles: Message {
-    /// Hosts replicas of groups.
+    /// The node hosts replicas of Raft groups.
     package var metadata: Bool
-    /// Holds chunks.
+    /// The node stores chunks.
     package var storage: Bool
-    /// Serves HTTP.
+    /// The node serves HTTP.
     package var gateway: Bool
 
     package init(metadata: Bool, storage: Bool, gateway: Bool) {
@@ -372,7 +376,7 @@ package struct NodeRoles: Message {
 }
 
 package struct NodeAddress: Message {
-    /// A name or an address. At most 253 bytes.
+    /// A host name or an IP address. At most 253 bytes.
     package var host: String
     package var port: UInt32
 
@@ -577,7 +581,7 @@ package struct JoinTokenRow: Message {
     package var isRevoked: Bool
     /// At most 1 KiB.
     package var notes: String
-    /// The account; 0 for the cluster itself.
+    /// The account that created the join token; 0 for the cluster itself.
     package var createdBy: UInt64
     package var created: UInt64
     package var revision: UInt64
@@ -673,19 +677,20 @@ package struct ChosenNode: Message {
     }
 }
 
-/// A replica group. Number 0 is the control group, which never has slots.
+/// A shard, which is one Raft group. Number 0 is the control group, which never has hash slots.
 package struct ShardRow: Message {
     package var state: ShardState
     /// The members, sorted by node. At most 9 items.
     package var members: [ShardMember]
     package var slotCount: UInt32
     package var revision: UInt64
-    /// The store in which the first replica is created. Creating it in another store would start a
-    /// second group with the same number. Absent once the first replica exists.
+    /// The node's store in which the shard's first replica is created. Creating it in another store
+    /// would start a second group with the same number. Absent once the first replica exists.
     package var founder: UInt64?
     /// The nodes that an operator has chosen for the shard's replicas, in order. At most 9 items.
     package var homes: [ChosenNode]
-    /// The index of `members` in the group's own log. Absent until a membership is first recorded.
+    /// The index of the `members` configuration in the shard's own Raft log. Absent until a membership
+    /// is first recorded.
     package var membershipIndex: UInt64?
 
     package init(
@@ -861,7 +866,7 @@ package struct SlotMoveRow: Message {
     }
 }
 
-/// A node's zone and weight at the time when an epoch was computed.
+/// A storage node's zone and weight at the time when a chunk placement was computed.
 package struct PlacementMember: Message {
     package var node: UInt64
     package var weight: UInt32
@@ -934,10 +939,10 @@ package struct PlacementRow: Message {
     }
 }
 
-/// The progress of the change to the next epoch.
+/// The progress of the change from the current chunk placement to the next.
 package struct PlacementChangeRow: Message {
-    /// One bit per table entry, starting with the lowest bit of the first byte. A set bit means that
-    /// the node has the partition's chunks. At most 1536 bytes.
+    /// One bit per entry of the placement table, starting with the lowest bit of the first byte. A set
+    /// bit means that the node has the partition's chunks. At most 1536 bytes.
     package var places: [UInt8]
     package var placeCount: UInt32
 
@@ -1197,10 +1202,11 @@ package struct CredentialsRow: Message {
 
 /// An account's login state. The row exists only while there is something to record.
 package struct LoginRow: Message {
-    /// The number of recent failures from all unknown networks, and the time from which they age.
+    /// The number of recent failed logins from all networks without a successful login, and the time
+    /// from which that count decays.
     package var failureCount: UInt32
     package var failed: UInt64
-    /// Logins from unknown networks are refused until this time.
+    /// Logins from networks without an earlier successful login are refused until this time.
     package var lockedUntil: UInt64?
     /// The time step of the last one-time code. Codes of this step and earlier steps are refused.
     package var secondFactorStep: UInt64?
@@ -1259,7 +1265,7 @@ package struct LoginNetwork: Message {
     package var name: String
     /// A login from this network has succeeded.
     package var isKnown: Bool
-    /// The number of recent failures since the last success, and the time of the last one.
+    /// The number of recent failed logins since the last success, and the time of the last failure.
     package var failureCount: UInt32
     package var failed: UInt64
     /// Logins from this network are refused until this time.
@@ -1370,7 +1376,7 @@ package struct DomainRow: Message {
 
 /// Exactly one field is set, depending on the setting's kind.
 package struct SettingValue: Message {
-    /// Counts, bytes and durations in nanoseconds.
+    /// The value of a numeric setting: a count, a size in bytes, or a duration in nanoseconds.
     package var number: UInt64?
     package var flag: Bool?
     /// At most 1 KiB.
@@ -1443,11 +1449,11 @@ package struct SettingRow: Message {
     }
 }
 
-/// One change, by one command.
+/// An entry of the audit trail: one change, made by one command.
 package struct AuditRow: Message {
     package var kind: AuditKind
     package var time: UInt64
-    /// The account; 0 for the cluster itself.
+    /// The account that made the change; 0 for the cluster itself.
     package var actor: UInt64
     /// The request's source address, as the gateway reports it. At most 64 bytes.
     package var origin: String?
@@ -1455,7 +1461,7 @@ package struct AuditRow: Message {
     package var subject: UInt64?
     /// The name of the changed object, if it has one. At most 253 bytes.
     package var name: String?
-    /// The resulting state, version or count.
+    /// The state, version or count that resulted from the audited change.
     package var value: UInt64?
 
     package init(

@@ -4,26 +4,27 @@ internal import CProtobufC
 internal import CSchema
 
 package enum SlotStep: UInt32, CaseIterable, Sendable {
-    /// Steps at the source.
+    /// The steps of a hash slot's move that run on the source shard.
     case leave = 1
     case freeze = 2
-    /// The destination serves the slot.
+    /// The source shard gives up the slot, which the destination shard now serves.
     case handOver = 3
-    /// The move is aborted, and the source continues to serve the slot.
+    /// The slot's move is aborted, and the source shard continues to serve the slot.
     case keep = 4
-    /// Steps at the destination.
+    /// The steps of a hash slot's move that run on the destination shard.
     case takeIn = 5
     case serve = 6
-    /// The move is aborted.
+    /// The destination shard abandons the slot's import, because the move is aborted.
     case giveUp = 7
-    /// At either shard: removes a batch of rows that are no longer needed.
+    /// On the source or destination shard: removes a batch of the slot's rows that are no longer
+    /// needed.
     case clear = 8
 }
 
 package enum OnClash: UInt32, CaseIterable, Sendable {
-    /// Fails with `name_taken`.
+    /// If the item's name is taken, the operation fails with `name_taken`.
     case refuse = 1
-    /// Chooses a free name, such as "name (1).txt".
+    /// If the item's name is taken, a free one is chosen, such as "name (1).txt".
     case rename = 2
 }
 
@@ -269,13 +270,14 @@ package struct DeleteDrive: Message {
 package struct DeliverToDrive: Message {
     package var source: UInt64
     package var drive: UInt64
-    /// The sequence number, counted per pair of drives.
+    /// The message's sequence number, counted per pair of drives.
     package var sequence: UInt64
     package var delivery: DeliveryRow
-    /// Identifies one shard in one epoch. A sequence is unique only within its series.
+    /// Identifies the sending shard and its epoch. A message's sequence number is unique only within
+    /// one such series.
     package var series: UInt64
-    /// The last delivery that the target reported as accepted. This delivery follows it, whatever its
-    /// sequence.
+    /// The last message from the source drive that the target drive reported as accepted. This message
+    /// is the next one, whatever its sequence number.
     package var after: DeliveryPlace?
 
     package init(
@@ -316,7 +318,7 @@ package struct DeliverToDrive: Message {
     }
 }
 
-/// The last delivery that one drive has accepted from another; all zeros if there is none.
+/// Identifies the last message that one drive has accepted from another; all zeros if there is none.
 package struct DeliveryPlace: Message {
     package var series: UInt64
     package var sequence: UInt64
@@ -342,7 +344,7 @@ package struct DeliveryPlace: Message {
     }
 }
 
-/// Removes a delivery from the outbox after it has arrived.
+/// Removes a message from a drive's outbox after it has reached the target drive.
 package struct ClearDelivery: Message {
     /// The source drive.
     package var drive: UInt64
@@ -399,15 +401,16 @@ package struct OpenSlots: Message {
     }
 }
 
-/// One step of a move. A step that doesn't fit the slot's state has no effect. The answer contains
-/// the slot's state after the step.
+/// One step of moving a hash slot between shards. A step that doesn't fit the slot's state has no
+/// effect. The answer contains the slot's state after the step.
 package struct StepSlot: Message {
     package var slot: UInt32
     package var move: UInt64
     package var step: SlotStep
-    /// The other shard.
+    /// The other shard of the slot's move: its source or its destination.
     package var other: UInt64
-    /// For `clear`: the last note that was copied.
+    /// For the `clear` step: the last change note that was copied. A note records a row that changed
+    /// during the slot's move.
     package var note: UInt64?
 
     package init(slot: UInt32, move: UInt64, step: SlotStep, other: UInt64, note: UInt64? = nil) {
@@ -443,8 +446,8 @@ package struct StepSlot: Message {
     }
 }
 
-/// A batch of rows for an incoming slot. Has no effect unless `from` is the import's current
-/// position.
+/// A batch of rows of a hash slot that is moving to this shard. Has no effect unless `from` is the
+/// import's current position.
 package struct ImportRows: Message {
     package var slot: UInt32
     package var move: UInt64
@@ -518,15 +521,16 @@ package struct DriveTransaction: Message {
     /// gateway doesn't conflict with its first attempt. Only accepted requests are remembered.
     /// Exactly 16 bytes.
     package var request: FixedBytes<16>?
-    /// The time at which the gateway began to check that the chunks of short contents are stored. The
-    /// command is refused if this time is missing or half an hour old, because the chunks may have
-    /// been garbage collected.
+    /// The time at which the gateway began to check that the chunks listed directly in this
+    /// transaction are stored. The command is refused if this time is missing or half an hour old,
+    /// because the chunks may have been garbage collected.
     package var checked: UInt64?
-    /// A refused operation fails alone: its result has the reason, and the others are applied.
+    /// If true, the transaction isn't atomic: a refused operation has the reason in its result, and
+    /// the other operations are applied.
     package var isIndependent: Bool?
     /// Identifies the request's content. The same id with another digest is refused. Exactly 32 bytes.
     package var requestDigest: FixedBytes<32>?
-    /// Returned in the answer, so that a retry gets the memo of the first attempt. Gateways keep
+    /// Opaque bytes that the answer echoes; a retry gets those of the first attempt. Gateways keep
     /// encrypted secrets here. At most 512 bytes.
     package var memo: [UInt8]?
 
@@ -605,7 +609,7 @@ package struct DriveTransaction: Message {
 
 /// The identity behind a request, as authenticated by the gateway.
 package struct Actor: Message {
-    /// The account; 0 for a guest who uses a link.
+    /// The account; 0 for a guest who uses a public share link.
     package var user: UInt64
     package var device: UInt64?
     /// The groups that the account is in. At most 256 items.
@@ -615,8 +619,8 @@ package struct Actor: Message {
     package var link: ActorLink?
     /// Where the request came from, for the audit rows. At most 64 bytes.
     package var address: String?
-    /// The device's name in the account's own drive. It appears in the names of conflicted copies.
-    /// At most 64 bytes.
+    /// The name under which the account has registered the requesting device. It appears in the names
+    /// of conflicted copies. At most 64 bytes.
     package var deviceName: String?
 
     package init(
@@ -682,14 +686,14 @@ package struct Actor: Message {
 }
 
 package struct ActorLink: Message {
-    /// SHA-256 of the link's token. Exactly 32 bytes.
+    /// SHA-256 of the share link's token. Exactly 32 bytes.
     package var token: FixedBytes<32>
-    /// The stored form of the password that the gateway has checked. At most 256 bytes.
+    /// The hash of the share link's password, which the gateway has checked. At most 256 bytes.
     package var password: [UInt8]?
-    /// The groups of the link's creator. An editor's link stops working when the editor loses access.
-    /// At most 256 items.
+    /// The groups of the share link's creator. A link that an editor created stops working when the
+    /// editor loses access. At most 256 items.
     package var groups: [ActorGroup]
-    /// The domain of the link's creator. At most 253 bytes.
+    /// The email domain of the share link's creator. At most 253 bytes.
     package var domain: String?
 
     package init(
@@ -798,7 +802,7 @@ package enum DriveOperationAction: Equatable, Sendable {
 package struct DriveOperation: Message {
     /// At most 16 items.
     package var expectations: [Expectation]
-    /// Requests an `outcome` in the result.
+    /// Asks that the result include the item or share as it is right after the operation (`outcome`).
     package var wantsOutcome: Bool?
     package var action: DriveOperationAction
 
@@ -1027,11 +1031,11 @@ package struct Expectation: Message {
     package var item: ItemReference
     /// The item must be unchanged since this revision.
     package var revision: UInt64?
-    /// The expected current version; 0 for none.
+    /// The file's expected current version; 0 for none.
     package var version: UInt64?
     /// At most 2 items.
     package var conditions: [FileCondition]
-    /// The latest change below the item (`FolderShape.change_last`); 0 for none.
+    /// The expected sequence number of the latest change inside the folder, at any depth; 0 for none.
     package var changeLast: UInt64?
 
     package init(
@@ -1086,7 +1090,7 @@ package struct Expectation: Message {
 /// created.
 package struct ItemReference: Message {
     package var number: UInt64?
-    /// The operation's index, counted from 0.
+    /// The index of the earlier operation that created the item, counted from 0.
     package var operation: UInt32?
 
     package init(number: UInt64? = nil, operation: UInt32? = nil) {
@@ -1402,7 +1406,7 @@ package struct CopyItem: Message {
     }
 }
 
-/// Absent fields are left unchanged.
+/// Updates an item's metadata. Absent fields are left unchanged.
 package struct SetDetails: Message {
     package var item: ItemReference
     /// An empty string removes the description. At most 4 KiB.
@@ -1520,7 +1524,7 @@ package struct SetDetails: Message {
 /// first hash.
 package struct SetBlurHash: Message {
     package var item: ItemReference
-    /// Nothing happens unless this is the current version.
+    /// The file version that the BlurHash is for. Nothing happens unless it is the current version.
     package var version: UInt64
     /// At most 64 bytes.
     package var blurHash: String
@@ -1575,9 +1579,10 @@ package struct SetStar: Message {
     }
 }
 
-/// Begins an upload. The owner's upload reserves its whole size, so that it can finish.
+/// Begins an upload. An upload by the drive's owner reserves its whole size from the quota, so that
+/// it can finish.
 package struct BeginUpload: Message {
-    /// Absent if the size is unknown. Each page of chunks then reserves its own space.
+    /// The file's size. If it is absent, quota is reserved as each page of the chunk list is added.
     package var byteCount: UInt64?
     /// The upload's target folder or file.
     package var item: ItemReference
@@ -1585,7 +1590,8 @@ package struct BeginUpload: Message {
     package var label: String?
     /// The file's metadata, stored until the upload is completed.
     package var draft: FileDraft?
-    /// Chunks are declared before their bytes are sent. Those that the drive has need no space.
+    /// The client lists the chunks' hashes before it sends their bytes. Chunks that the drive already
+    /// has need no quota.
     package var declaresChunks: Bool?
     /// The bytes that the gateway has received and is about to store.
     package var byteCountStored: UInt64?
@@ -1643,8 +1649,8 @@ package struct BeginUpload: Message {
     }
 }
 
-/// Adds a page of chunks to an upload, which protects them from garbage collection. After that, a
-/// client may rely on a check of which chunks are stored.
+/// Appends a page to an upload's chunk list, which protects those chunks from garbage collection.
+/// Only then may a client rely on a check of which of them are stored.
 package struct AddChunks: Message {
     package var upload: UInt64
     /// The page's index, counted from 0. Pages must arrive in order.
@@ -1687,8 +1693,8 @@ package struct AddChunks: Message {
     }
 }
 
-/// Reserves space for more bytes of an upload, before they are stored. It also renews a reservation
-/// that has lapsed.
+/// Reserves quota for more bytes of an upload, before they are stored. Also renews the upload's
+/// reservation if it has expired.
 package struct ReserveSpace: Message {
     package var upload: UInt64
     package var byteCount: UInt64
@@ -1749,7 +1755,7 @@ package struct ReceiveChunk: Message {
 /// Cancels one of the actor's uploads. The drive's owner may cancel any upload.
 package struct CancelUpload: Message {
     package var upload: UInt64
-    /// A saved file has the upload's chunks, so they don't count as abandoned.
+    /// A saved file uses the upload's chunks, so cancelling doesn't count them as abandoned bytes.
     package var isSaved: Bool?
 
     package init(upload: UInt64, isSaved: Bool? = nil) {
@@ -1780,7 +1786,7 @@ package struct CancelUpload: Message {
 /// content is saved as "name (conflicted copy, device, date)".
 package struct SaveFile: Message {
     package var item: ItemReference
-    /// The version that was changed; 0 for none.
+    /// The file version that the client edited; 0 for none.
     package var baseVersion: UInt64
     package var content: Content
     package var modified: UInt64?
@@ -1817,10 +1823,11 @@ package struct SaveFile: Message {
     }
 }
 
-/// Saves content under a name or in a known file. An existing file gets a new version. Through an
-/// upload-only link, every name counts as absent, and a taken name gets a number.
+/// Saves content under a name in a folder, or in a file given by its id. An existing file gets a new
+/// version. Through an upload-only share link, no existing file is matched: a taken name gets a
+/// number appended.
 package struct WriteFile: Message {
-    /// The folder if there is a name, and otherwise the file.
+    /// The parent folder if `name` is set, and otherwise the file to write.
     package var item: ItemReference
     /// At most 1 KiB.
     package var name: String?
@@ -1830,11 +1837,11 @@ package struct WriteFile: Message {
     package var type: String?
     /// The media type of a new file, if the client has stated none. At most 127 bytes.
     package var defaultType: String?
-    /// The write is refused with `changed` unless all of these hold. At most 4 items.
+    /// The write is refused with `changed` unless all of these preconditions hold. At most 4 items.
     package var conditions: [FileCondition]
     /// If a condition fails for an existing file, the content becomes a conflicted copy instead.
     package var copiesOnConflict: Bool?
-    /// POSIX permission bits. Only those of 0777 are stored. If absent, a file keeps its own.
+    /// POSIX permission bits. Only those of 0777 are stored. If absent, a file keeps its permissions.
     package var mode: UInt32?
 
     package init(
@@ -1996,7 +2003,7 @@ package struct DeleteVersion: Message {
 
 package struct TrashItem: Message {
     package var item: ItemReference
-    /// An item that is directly in the trash already stays there, and isn't refused.
+    /// If true, trashing an item that was itself already trashed succeeds and changes nothing.
     package var acceptsTrashed: Bool?
 
     package init(item: ItemReference, acceptsTrashed: Bool? = nil) {
@@ -2098,9 +2105,9 @@ package struct GrantAccess: Message {
     package var principal: Principal
     package var role: AccessRole
     package var expires: UInt64?
-    /// The drive that lists items shared with the principal, as the control group says. An account has
-    /// its own drive. Groups and domains have a drive that is never created: it has no owner, and
-    /// members may read its list.
+    /// The drive to notify, which lists the items shared with the grantee, according to the control
+    /// group. For an account, that is its own drive. For a group or domain, it is a virtual drive
+    /// without an owner, whose list the members may read.
     package var tell: UInt64?
 
     package init(
@@ -2167,7 +2174,7 @@ package struct RevokeAccess: Message {
     }
 }
 
-/// Creates a link, or updates all of its fields except the download count.
+/// Creates a public share link, or updates all of its fields except the download count.
 package struct PutLink: Message {
     package var item: ItemReference
     /// SHA-256 of the token. Exactly 32 bytes.
@@ -2178,9 +2185,9 @@ package struct PutLink: Message {
     package var password: [UInt8]?
     package var downloadCountMax: UInt64?
     package var isDisabled: Bool
-    /// For a folder link: guests can upload files, but can't see any.
+    /// For a share link to a folder: guests can upload files, but can't see any.
     package var isUploadOnly: Bool?
-    /// The bytes and files that may be uploaded through the link. If absent, the defaults apply.
+    /// The bytes and files that may be uploaded through the share link. If absent, the defaults apply.
     package var uploadByteCountMax: UInt64?
     package var uploadFileCountMax: UInt64?
 
@@ -2303,7 +2310,7 @@ package struct UpdateGrant: Message {
     }
 }
 
-/// Changes a link, also a disabled or expired one. Absent fields keep their values.
+/// Changes a public share link, even a disabled or expired one. Absent fields keep their values.
 package struct UpdateLink: Message {
     package var item: ItemReference
     /// SHA-256 of the token. Exactly 32 bytes.
@@ -2450,19 +2457,29 @@ package struct RemoveLink: Message {
     }
 }
 
-/// Counts a download through the actor's link, unless the link's download limit is reached.
+/// Counts a download through the share link that the requester uses, unless the link's download
+/// limit is reached.
 package struct CountDownload: Message {
+    /// The downloaded file, for the link's log. If absent, the log names the link's own item.
+    package var item: UInt64?
 
-    package init() {
+    package init(item: UInt64? = nil) {
+        self.item = item
     }
 
     package static let layout = unsafe Layout(cairn__count_download__init)
 
     package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__CountDownload.self)
+        item = unsafe c.pointee.has_item != 0 ? c.pointee.item : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__count_download__init, for: "CountDownload")
+        if let item {
+            unsafe c.pointee.has_item = 1
+            unsafe c.pointee.item = item
+        }
         return unsafe Native(c)
     }
 }
@@ -2576,7 +2593,7 @@ package struct PutDevice: Message {
     }
 }
 
-/// Records how far a device has read the drive's feed.
+/// Records how far a device has read the drive's change feed.
 package struct RecordSync: Message {
     package var device: UInt64
     package var position: FeedPosition
@@ -2649,7 +2666,8 @@ package struct RequestAccess: Message {
 /// Marks the owner's notifications as seen, up to the given sequence.
 package struct SeeNotices: Message {
     package var last: UInt64
-    /// The time of that notification. If the stored time differs, the error is `rewound`.
+    /// The time of the notification at the given sequence number. If the stored time differs, the
+    /// drive was rolled back, and the error is `rewound`.
     package var time: UInt64?
 
     package init(last: UInt64, time: UInt64? = nil) {
@@ -2685,7 +2703,7 @@ package struct DriveAnswer: Message {
     package var changeLast: UInt64?
     /// The state of the affected slot after the command.
     package var slot: SlotRow?
-    /// The memo of the transaction. At most 512 bytes.
+    /// The opaque `memo` bytes of the transaction's first attempt. At most 512 bytes.
     package var memo: [UInt8]?
 
     package init(
@@ -2756,7 +2774,7 @@ package struct DriveResult: Message {
     /// actor may not see it. At most 65536 bytes.
     package var outcome: [UInt8]?
     package var written: WrittenFile?
-    /// In an independent transaction: why this operation had no effect.
+    /// Why this operation was refused, in a transaction whose operations fail independently.
     package var refused: DriveError?
 
     package init(
@@ -2920,9 +2938,9 @@ package struct DriveError: Message {
     /// The index of the refused operation in its transaction.
     package var operation: UInt32?
     package var item: UInt64?
-    /// The actual, required or requested value.
+    /// The value that caused the refusal: the actual, required or requested one.
     package var value: UInt64?
-    /// The allowed, expected or available value.
+    /// The limit, expected value or available amount that the refused request conflicts with.
     package var limit: UInt64?
     /// A name that was refused. At most 1 KiB.
     package var name: String?

@@ -261,7 +261,7 @@ package struct ReferencedChunksAnswer: Message {
     }
 }
 
-/// Whether the leader has to propose `SweepDrives`.
+/// Asks whether background cleanup is due, so that the leader has to propose `SweepDrives`.
 package struct DueQuery: Message {
 
     package init() {
@@ -279,9 +279,9 @@ package struct DueQuery: Message {
 }
 
 package struct DueAnswer: Message {
-    /// The earliest time at which a sweep is due; absent if none is scheduled.
+    /// The earliest time at which a drive's background cleanup is due; absent if none is scheduled.
     package var due: UInt64?
-    /// The drive whose sweep is due first.
+    /// The drive whose background cleanup is due first.
     package var drive: UInt64?
 
     package init(due: UInt64? = nil, drive: UInt64? = nil) {
@@ -311,8 +311,8 @@ package struct DueAnswer: Message {
     }
 }
 
-/// Lists the pending deliveries of the shard's drives. Those between two drives are listed in
-/// delivery order.
+/// Lists the undelivered messages from the shard's drives to other drives. Those between the same
+/// two drives are listed in delivery order.
 package struct DeliveriesQuery: Message {
     package var countMax: UInt32
     /// The cursor from the previous page. At most 32 bytes.
@@ -415,11 +415,11 @@ package struct Delivery: Message {
     }
 }
 
-/// Reads the next batch of an outgoing slot's rows, for the destination shard.
+/// Reads the next batch of rows of a hash slot that is moving away, for the destination shard.
 package struct ExportQuery: Message {
     package var slot: UInt32
     package var move: UInt64
-    /// The destination's current position.
+    /// How far the destination shard has imported the slot's rows.
     package var from: SlotPosition
     /// The size limit for keys and values. At least one row is returned regardless.
     package var byteCountMax: UInt32
@@ -452,13 +452,14 @@ package struct ExportQuery: Message {
 }
 
 package struct ExportAnswer: Message {
-    /// The slot's row in this shard. The other fields are empty unless the slot is leaving or frozen
-    /// in the requested move.
+    /// The hash slot's state in this shard. The other fields are empty unless the slot is in the state
+    /// `leaving` or `frozen` for the requested move.
     package var slot: SlotRow
     package var to: SlotPosition
     /// At most 4096 items.
     package var rows: [SlotPair]
-    /// The number of notes that remain after `to`.
+    /// The number of change notes left to copy after position `to`. A note records a row that changed
+    /// during the slot's move.
     package var noteCountLeft: UInt64
 
     package init(slot: SlotRow, to: SlotPosition, rows: [SlotPair] = [], noteCountLeft: UInt64) {
@@ -831,7 +832,7 @@ package struct DriveQueryAnswer: Message {
     }
 }
 
-/// Looks up the stored answer to a transaction of the same actor.
+/// Looks up the stored answer to an earlier transaction of the same user, by its idempotency key.
 package struct RequestQuery: Message {
     /// Exactly 16 bytes.
     package var request: FixedBytes<16>
@@ -865,7 +866,7 @@ package struct RequestQuery: Message {
 }
 
 package struct RequestAnswer: Message {
-    /// Absent if the drive doesn't know the request.
+    /// The stored answer. Absent if the drive doesn't know the request.
     package var answer: DriveAnswer?
 
     package init(answer: DriveAnswer? = nil) {
@@ -889,11 +890,12 @@ package struct RequestAnswer: Message {
 }
 
 package struct StatQuery: Message {
-    /// If absent, the root is used.
+    /// The item to look up, or to resolve `path` from. If absent, the drive's root folder is used.
     package var item: UInt64?
     /// A slash-separated path, relative to `item`. At most 32 KiB.
     package var path: String?
-    /// Requests an up-to-date `change_last` for the folders in the answer.
+    /// Requests that each folder in the answer has an up-to-date `change_last`, the latest change
+    /// inside it.
     package var wantsChanges: Bool?
     package var wantsAncestors: Bool?
     package var wantsCollaborators: Bool?
@@ -955,8 +957,8 @@ package struct StatAnswer: Message {
     package var isStarred: Bool
     /// The actor's role on the item.
     package var role: AccessRole
-    /// The folders above the item, from the top. They end below the first that the actor may not see.
-    /// At most 128 items.
+    /// The item's ancestor folders, outermost first. They include only those below the nearest
+    /// ancestor that the requester may not see. At most 128 items.
     package var ancestors: [AncestorInfo]
     package var collaborators: CollaboratorList?
 
@@ -1033,12 +1035,12 @@ package struct AncestorInfo: Message {
     }
 }
 
-/// The principals that grants give access to an item. An actor who may not share the item learns
-/// only about their own access.
+/// The users, groups and domains that have been granted access to an item. An actor who may not
+/// share the item learns only about their own access.
 package struct CollaboratorList: Message {
     /// At most 100 items.
     package var items: [CollaboratorInfo]
-    /// The list may be incomplete.
+    /// True if the list of collaborators may be incomplete.
     package var isCut: Bool
 
     package init(items: [CollaboratorInfo] = [], isCut: Bool) {
@@ -1099,7 +1101,7 @@ package struct ItemInfo: Message {
     /// At most 255 bytes.
     package var name: String
     package var entry: EntryRow
-    /// Set if the item is directly in the trash.
+    /// Set if the item itself was trashed, and not only one of its ancestors.
     package var trashed: TrashMark?
     /// In search results: the slash-separated path of the ancestors that the actor may see.
     /// At most 32 KiB.
@@ -1160,10 +1162,11 @@ package struct ListQuery: Message {
     package var countMax: UInt32
     /// The cursor from the previous page. At most 1 KiB.
     package var cursor: [UInt8]?
-    /// Requests an up-to-date `change_last` for the folders in the answer.
+    /// Requests that each folder in the answer has an up-to-date `change_last`, the latest change
+    /// inside it.
     package var wantsChanges: Bool?
-    /// Entries between the cursor and the page, including those that the actor may not see. Counts
-    /// above `Limits.skippedCountMax` are lowered to it.
+    /// An offset: the number of entries to skip after the cursor, including those that the actor may
+    /// not see. Counts above `Limits.skippedCountMax` are lowered to it.
     package var skippedCount: UInt32?
 
     package init(
@@ -1303,15 +1306,17 @@ package struct TrashedQuery: Message {
 }
 
 package struct ChangesQuery: Message {
-    /// The last sequence that the caller knows.
+    /// The sequence number of the last change that the caller knows.
     package var after: UInt64
     package var countMax: UInt32
-    /// The `time_seen` that came with that sequence. If the stored time differs, the error is
-    /// `rewound`.
+    /// The `time_seen` that an earlier answer gave for the change at `after`. If the stored time
+    /// differs, the drive was rolled back, and the error is `rewound`.
     package var timeSeen: UInt64?
-    /// An item that is shared with the actor. It spares the search for one of the actor's grants.
+    /// A hint: an item of this drive that is shared with the requester. It saves searching for a grant
+    /// that lets the requester read the change feed.
     package var sharedItem: UInt64?
-    /// Asks for no changes, but for the position before the first change at or after this time.
+    /// If set, the answer has no changes, only the feed position before the first change at or after
+    /// this time.
     package var since: UInt64?
     package var wantsPaths: Bool?
 
@@ -1366,9 +1371,10 @@ package struct ChangesQuery: Message {
 package struct ChangesAnswer: Message {
     /// At most 1000 items.
     package var changes: [Change]
-    /// The last sequence that this page covers, which is the next cursor.
+    /// The sequence number of the last change that this page covers, which is the next cursor.
     package var sequenceSeen: UInt64
-    /// The drive's latest sequence. More changes follow if it exceeds `sequence_seen`.
+    /// The sequence number of the drive's latest change. More changes follow if it exceeds
+    /// `sequence_seen`.
     package var sequenceLast: UInt64
     /// The time of the change at `sequence_seen`; before the first change, the drive's creation time.
     package var timeSeen: UInt64?
@@ -1418,7 +1424,7 @@ package struct Change: Message {
     /// The item's slash-separated path, as far as the actor may see it; for a trashed item, its former
     /// path. Absent if the folder is no longer in the tree. At most 32 KiB.
     package var path: String?
-    /// The file as it is now, in the answer to `ActivityQuery.wants_saved_files`.
+    /// The changed file's current metadata. Set if the query has `ActivityQuery.wants_saved_files`.
     package var info: ItemInfo?
 
     package init(sequence: UInt64, change: ChangeRow, path: String? = nil, info: ItemInfo? = nil) {
@@ -1589,7 +1595,7 @@ package struct Version: Message {
 /// download restarts if the file is saved meanwhile.
 package struct ManifestQuery: Message {
     package var item: UInt64
-    /// If absent, the current version is used.
+    /// The file version to read. If absent, the current version is used.
     package var version: UInt64?
     /// The page's index, counted from 0.
     package var page: UInt32
@@ -1758,7 +1764,7 @@ package struct UploadAnswer: Message {
     package var missing: [UInt8]?
     /// Where the requested page begins in the file.
     package var start: UInt64?
-    /// The first place of the requested chunk; absent if the upload doesn't have the chunk.
+    /// Where the requested chunk first occurs in the upload's chunk list; absent if it doesn't occur.
     package var found: ChunkPlace?
 
     package init(
@@ -1847,9 +1853,10 @@ package struct ChunkPlace: Message {
 package struct KnownChunksQuery: Message {
     /// 32 bytes for each id. At most 32768 bytes.
     package var chunks: [UInt8]
-    /// An upload of the actor. A chunk that one of its pages has gets 2, for any actor.
+    /// One of the requester's uploads. Chunks that it already lists are reported with the value 2,
+    /// even if the requester isn't the drive's owner.
     package var upload: UInt64?
-    /// The checksum of a whole file counts as known too.
+    /// If true, a hash also counts as known if it is the checksum of a whole file in the drive.
     package var includesFiles: Bool?
 
     package init(chunks: [UInt8], upload: UInt64? = nil, includesFiles: Bool? = nil) {
@@ -1884,7 +1891,7 @@ package struct KnownChunksQuery: Message {
 }
 
 package struct KnownChunksAnswer: Message {
-    /// A byte for each chunk, 1 if it is known. At most 1024 bytes.
+    /// A byte for each requested chunk, 1 if the drive already has it. At most 1024 bytes.
     package var areKnown: [UInt8]
 
     package init(areKnown: [UInt8]) {
@@ -2047,9 +2054,9 @@ package struct AccessAnswer: Message {
     package var owner: UInt64
     /// The grants on the item and its ancestors, nearest first. At most 1000 items.
     package var grants: [GrantInfo]
-    /// The links on the item and its ancestors. At most 1000 items.
+    /// The public share links on the item and its ancestors. At most 1000 items.
     package var links: [ShareLinkInfo]
-    /// The lists were truncated.
+    /// True if the lists of grants and share links were truncated.
     package var isCut: Bool
 
     package init(owner: UInt64, grants: [GrantInfo] = [], links: [ShareLinkInfo] = [], isCut: Bool)
@@ -2132,7 +2139,8 @@ package struct ShareLinkInfo: Message {
     /// Exactly 32 bytes.
     package var token: FixedBytes<32>
     package var link: LinkRow
-    /// The role that the link gives on the requested item, with its password. Absent if none.
+    /// The role that the share link gives on the requested item, to a guest who knows its password.
+    /// Absent if it gives none.
     package var role: AccessRole?
 
     package init(token: FixedBytes<32>, link: LinkRow, role: AccessRole? = nil) {
@@ -2164,8 +2172,8 @@ package struct ShareLinkInfo: Message {
     }
 }
 
-/// Looks up a link by its token. The answer has the link's item only if the link is usable.
-/// Otherwise it has the password hash to check, or a refusal.
+/// Looks up a public share link by its token. The answer has the link's item only if the link is
+/// usable. Otherwise it has the password hash to check, or a refusal.
 package struct LinkQuery: Message {
     /// Exactly 32 bytes.
     package var token: FixedBytes<32>
@@ -2395,11 +2403,11 @@ package struct SearchQuery: Message {
     package var cursor: [UInt8]?
     /// Searches only below this folder.
     package var folder: UInt64?
-    /// If absent, results come in index order: by word, or newest first.
+    /// If absent, results come in the search index's order: by matched word, or newest first.
     package var order: ListOrder?
     /// Reverses `order`.
     package var isDescending: Bool?
-    /// The end of the name, after a dot. Case is ignored. At most 127 bytes.
+    /// Matches only names with this extension. Case is ignored. At most 127 bytes.
     package var nameExtension: String?
 
     package init(
@@ -2600,8 +2608,9 @@ package struct SearchAnswer: Message {
     }
 }
 
-/// Lists items that other drives share with the owner, or, for a drive that is never created, with
-/// the actor and its groups. The list gives no access.
+/// Lists the items that other drives share with this drive's owner. For the virtual drive of a group
+/// or domain, lists those shared with the requester and the requester's groups. Being listed gives
+/// no access.
 package struct SharedQuery: Message {
     package var countMax: UInt32
     /// The cursor from the previous page. At most 32 bytes.
@@ -2705,7 +2714,8 @@ package struct SharedItem: Message {
 package struct SharesQuery: Message {
     /// The cursor from the previous page. Only items with lower numbers are listed.
     package var before: UInt64?
-    /// The page size, in grants and links. The last item is always returned with all of its own.
+    /// The page size, counted in grants and share links. The page's last item always comes with all of
+    /// its grants and links.
     package var countMax: UInt32
 
     package init(before: UInt64? = nil, countMax: UInt32) {
@@ -2819,9 +2829,11 @@ package struct ActivityQuery: Message {
     /// The cursor from the previous page. Only earlier changes are listed.
     package var before: UInt64?
     package var countMax: UInt32
-    /// An item that is shared with the actor, as in `ChangesQuery`.
+    /// A hint: an item of this drive that is shared with the requester. It saves searching for a grant
+    /// that lets the requester read the activity.
     package var sharedItem: UInt64?
-    /// Lists only the latest save of each file in the page, and only files in the tree.
+    /// Lists only the latest save of each file in the page, and only files that aren't trashed or
+    /// deleted.
     package var wantsSavedFiles: Bool?
 
     package init(
@@ -2914,7 +2926,7 @@ package struct ActivityAnswer: Message {
 package struct DriveAuditQuery: Message {
     package var before: UInt64?
     package var countMax: UInt32
-    /// Selects downloads through links. If absent, all other events are listed.
+    /// If true, lists the downloads through share links. If absent, all other events are listed.
     package var isAboutDownloads: Bool?
 
     package init(before: UInt64? = nil, countMax: UInt32, isAboutDownloads: Bool? = nil) {

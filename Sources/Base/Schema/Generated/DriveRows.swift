@@ -19,7 +19,7 @@ package enum ChangeKind: UInt32, CaseIterable, Sendable {
     case restored = 6
     /// The item was permanently deleted.
     case deleted = 7
-    /// A grant or a link was changed.
+    /// A grant or a public share link was changed.
     case access = 8
     case commented = 9
 }
@@ -29,7 +29,7 @@ package enum PrincipalKind: UInt32, CaseIterable, Sendable {
     case group = 2
     /// All accounts of a domain.
     case domain = 3
-    /// Any guest who uses a link.
+    /// Any guest who uses a public share link.
     case link = 4
 }
 
@@ -44,9 +44,10 @@ package enum AccessRole: UInt32, CaseIterable, Sendable {
 
 package enum SlotState: UInt32, CaseIterable, Sendable {
     case serving = 1
-    /// The slot is served while its rows are copied to another shard. Changed rows get notes.
+    /// The slot is served while its rows are copied to another shard. Rows that change meanwhile are
+    /// noted, to be copied again.
     case leaving = 2
-    /// No requests are served until the move continues or is aborted.
+    /// The slot serves no requests until its move to another shard continues or is aborted.
     case frozen = 3
     /// The slot's rows are being imported from another shard.
     case importing = 4
@@ -59,10 +60,10 @@ package enum SlotState: UInt32, CaseIterable, Sendable {
 package enum DriveAuditKind: UInt32, CaseIterable, Sendable {
     case granted = 1
     case revoked = 2
-    /// A link was created or changed.
+    /// A public share link was created or changed.
     case linkPut = 3
     case linkRemoved = 4
-    /// These events have a separate trail.
+    /// A share link was used. These events have a separate audit trail.
     case linkUsed = 5
     /// An item was permanently deleted.
     case deleted = 6
@@ -91,7 +92,7 @@ package struct DriveRow: Message {
     package var created: UInt64
     /// The next number for an item, upload or comment. They share one counter.
     package var numberNext: UInt64
-    /// The sequence of the next change, and of the oldest that is kept.
+    /// The sequence numbers of the change feed's next entry, and of the oldest one that is kept.
     package var changeNext: UInt64
     package var changeFirst: UInt64
     /// The quota, in bytes of content.
@@ -104,11 +105,11 @@ package struct DriveRow: Message {
     package var itemCount: UInt64
     /// The number of uploads in progress.
     package var uploadCount: UInt32
-    /// The time of the next sweep; absent if none is needed.
+    /// The time of the drive's next background cleanup; absent if none is needed.
     package var sweepDue: UInt64?
     /// The number of grants on all items.
     package var grantCount: UInt64?
-    /// The number of deliveries in the outbox that aren't cleared yet.
+    /// The number of messages to other drives that are still in this drive's outbox.
     package var deliveryCount: UInt64?
     /// The number of items that other drives share with the owner.
     package var sharedCount: UInt64?
@@ -120,24 +121,24 @@ package struct DriveRow: Message {
     package var noticeNext: UInt64?
     package var noticeFirst: UInt64?
     package var noticeSeen: UInt64?
-    /// The sequences of the next and the oldest audit row about downloads through links.
+    /// The sequences of the next and the oldest audit row about downloads through share links.
     package var downloadNext: UInt64?
     package var downloadFirst: UInt64?
-    /// The number of answers that are stored for retries.
+    /// The number of transaction answers that are stored for idempotent retries.
     package var requestCount: UInt64?
     /// The last change that was propagated to ancestor folders (`FolderShape.change_last`).
     package var changeRaised: UInt64?
-    /// The time at which the owner's account was deleted. All access is refused, and sweeps remove the
-    /// drive.
+    /// The time at which the owner's account was deleted. All access is refused, and background
+    /// cleanup removes the drive.
     package var deleted: UInt64?
-    /// The sum of the fees that versions, comments, details and links state. The fees of items, grants
-    /// and uploads follow from their counts.
+    /// The quota bytes charged for metadata: the sum of the `fee` fields of versions, comments,
+    /// details and share links. The charges for items, grants and uploads follow from their counts.
     package var fees: UInt64?
-    /// The bytes that the owner's and other users' uploads have stored without saving a file.
+    /// The bytes that uploads stored without ever saving a file, for the owner and for other users.
     package var abandonedByOwner: AbandonedBytes?
     package var abandonedByOthers: AbandonedBytes?
-    /// Set while sweeps check the uploaders' rights: the key of the last upload that was checked, or
-    /// no bytes before the first. At most 32 bytes.
+    /// Set while background cleanup rechecks whether uploaders still have access: the key of the last
+    /// upload that was checked, or empty before the first. At most 32 bytes.
     package var uploadCheck: [UInt8]?
 
     package init(
@@ -310,10 +311,10 @@ package struct DriveRow: Message {
     }
 }
 
-/// Bytes that wait for garbage collection, counted over a period.
+/// The bytes of abandoned uploads, which await garbage collection, counted over a period.
 package struct AbandonedBytes: Message {
     package var byteCount: UInt64
-    /// When the period ends, and the count with it.
+    /// When the counting period ends, and the count of abandoned bytes is reset.
     package var expires: UInt64
 
     package init(byteCount: UInt64, expires: UInt64) {
@@ -342,7 +343,7 @@ package struct ItemRow: Message {
     package var parent: UInt64
     /// At most 255 bytes.
     package var name: String
-    /// Set if the item is directly in the trash, and not if only an ancestor is.
+    /// Set if the item itself was trashed, and not only one of its ancestors.
     package var trashed: TrashMark?
     /// The number of grants on this item itself.
     package var grantCount: UInt32?
@@ -393,7 +394,7 @@ package struct ItemRow: Message {
 package struct TrashMark: Message {
     package var time: UInt64
     package var user: UInt64
-    /// The folder that the item was in.
+    /// The folder that the item was in before it was trashed.
     package var parent: UInt64
 
     package init(time: UInt64, user: UInt64, parent: UInt64) {
@@ -441,18 +442,19 @@ package struct EntryRow: Message {
     package var folder: FolderShape?
     /// The time at which a file's oldest version expires; absent if no version will.
     package var aging: UInt64?
-    /// Whether details and stars exist. Absent means no, and saves a look-up.
+    /// Whether the item has a details row, and whether it has stars. Absent means no, which saves a
+    /// lookup.
     package var hasDetails: Bool?
     package var hasStars: Bool?
     /// The number of comments; absent if there are none.
     package var commentCount: UInt32?
-    /// Whether the item has grants or links of its own.
+    /// Whether the item has grants or share links of its own.
     package var hasAccess: Bool?
     /// An image's placeholder, as described at https://blurha.sh. At most 64 bytes.
     package var blurHash: String?
     /// The checksum of a file's current version, repeated here for listings. Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
-    /// When a file's current version was saved, repeated here for its `FileTag`.
+    /// When a file's current version was saved. It is repeated here because it is part of the ETag.
     package var saved: UInt64?
     /// POSIX permission bits, at most 0777. Absent if no client has stated them.
     package var mode: UInt32?
@@ -583,10 +585,10 @@ package struct FolderShape: Message {
     /// An upper bound on the depth of the folder's subtree. It doesn't shrink when deep items are
     /// removed, unless the folder becomes empty.
     package var height: UInt32
-    /// The children have order rows.
+    /// Whether the folder's children have index rows for sorted listings.
     package var isOrdered: Bool
-    /// The latest change to a descendant, excluding changes that aren't propagated yet; absent if
-    /// there is none.
+    /// The sequence number of the latest change inside the folder, at any depth; absent if there is
+    /// none. Changes propagate to ancestors lazily, so recent ones may be missing.
     package var changeLast: UInt64?
 
     package init(childCount: UInt32, height: UInt32, isOrdered: Bool, changeLast: UInt64? = nil) {
@@ -790,13 +792,14 @@ package struct VersionRow: Message {
     package var user: UInt64
     package var device: UInt64?
     package var modified: UInt64
-    /// SHA-256 of the bytes. The gateway computes it, except that an upload in several chunks only
-    /// states it. So it must never serve to find content. Exactly 32 bytes.
+    /// SHA-256 of the version's content. The gateway computes it, except for an upload in several
+    /// chunks, where it is the client's unverified claim. So it must never serve to find content.
+    /// Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
-    /// For short content: 36 bytes for each chunk, its id and, little-endian, its length.
-    /// At most 288 bytes.
+    /// The chunk list, if it is short enough to be stored inline: 36 bytes for each chunk, its id and,
+    /// little-endian, its length. At most 288 bytes.
     package var chunks: [UInt8]?
-    /// For all other content: the manifest's number.
+    /// The number of the `ManifestRow` with the content, unless the chunk list is inline in `chunks`.
     package var manifest: UInt64?
     /// The bytes that earlier versions of the file hold too, and that cost no quota here.
     package var byteCountShared: UInt64?
@@ -875,14 +878,14 @@ package struct VersionRow: Message {
     }
 }
 
-/// Content that versions can share: a list of chunks, or the bytes of a small file. A list of chunks
-/// is an upload until it is complete.
+/// Content that file versions can share: a list of chunks, or the bytes of a small file. An upload
+/// in progress is stored as a manifest whose list is still incomplete.
 package struct ManifestRow: Message {
     /// The number of versions that use this manifest.
     package var versionCount: UInt64
     package var pageCount: UInt32
     package var byteCount: UInt64
-    /// Set while the manifest is an upload.
+    /// The upload's state. Set while the manifest belongs to an upload in progress.
     package var upload: UploadMark?
 
     package init(
@@ -921,28 +924,32 @@ package struct UploadMark: Message {
     package var expires: UInt64
     /// The bytes reserved from the drive's quota.
     package var byteCountReserved: UInt64
-    /// The link that the uploader used, if the uploader is a guest. Exactly 32 bytes.
+    /// The share link that the uploader used, if the uploader is a guest. Exactly 32 bytes.
     package var link: FixedBytes<32>?
     /// The upload's target folder or file.
     package var item: UInt64
     /// At most 255 bytes.
     package var label: String?
-    /// The size isn't known, so the reservation grows.
+    /// The upload's size isn't known, so its quota reservation grows as chunks are added.
     package var isOpen: Bool?
     /// The number of chunks whose bytes haven't arrived, over all pages.
     package var missingCount: UInt32?
     package var draft: FileDraft?
-    /// The drive has no space for the whole size, so the upload reserves only its stored bytes.
+    /// The drive's quota has no space for the whole file, so the upload reserves only the bytes stored
+    /// so far.
     package var isIncremental: Bool?
-    /// The file's size. If absent, an upload of known size has reserved exactly that size.
+    /// The file's size. If it is absent although the size is known, the size is `byte_count_reserved`.
     package var byteCount: UInt64?
-    /// The bytes that may have reached storage. They stay reserved until the upload ends.
+    /// The upload's bytes that may have reached storage nodes. Their quota stays reserved until the
+    /// upload ends.
     package var byteCountStored: UInt64?
-    /// When the rest of the reservation is released, unless the upload makes progress.
+    /// When the quota reserved for the upload's unsent bytes is released, unless the upload makes
+    /// progress.
     package var lapses: UInt64?
-    /// The uploader as an `Actor`, unless that is the owner. Sweeps check its rights. At most 16 KiB.
+    /// The uploader as an encoded `Actor`, unless it is the drive's owner. Background cleanup checks
+    /// that the uploader still has access. At most 16 KiB.
     package var actor: [UInt8]?
-    /// The link whose upload limits apply. Exactly 32 bytes.
+    /// The share link whose upload limits apply to this upload. Exactly 32 bytes.
     package var limitingLink: FixedBytes<32>?
     package var created: UInt64?
 
@@ -1069,8 +1076,8 @@ package struct FileDraft: Message {
     package var type: String?
     /// Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
-    /// The conditions are checked when the upload begins, and again when it is completed.
-    /// At most 2 items.
+    /// Preconditions on the target file. They are checked when the upload begins, and again when it is
+    /// completed. At most 2 items.
     package var conditions: [FileCondition]
     package var copiesOnConflict: Bool?
     /// POSIX permission bits.
@@ -1148,7 +1155,7 @@ package struct FileDraft: Message {
 /// HTTP's `If-Match`, or `If-None-Match` if it is negated.
 package struct FileCondition: Message {
     package var isNegated: Bool
-    /// Anything that exists matches.
+    /// The wildcard `*`: any existing item matches.
     package var isAny: Bool
     /// A file matches if its current version is one of these. At most 16 items.
     package var tags: [FileTag]
@@ -1185,7 +1192,8 @@ package struct FileCondition: Message {
 package struct FileTag: Message {
     package var item: UInt64
     package var version: UInt64
-    /// When the version was saved. After a restore or a rollback, its number is given out again.
+    /// When the version was saved. After a restore or a rollback, version numbers are reused, so the
+    /// number alone isn't unique.
     package var saved: UInt64
 
     package init(item: UInt64, version: UInt64, saved: UInt64) {
@@ -1249,7 +1257,7 @@ package struct ManifestPage: Message {
     }
 }
 
-/// The answer to a request with an id.
+/// The stored answer to a transaction with an idempotency key, for retries.
 package struct RequestRow: Message {
     package var time: UInt64
     /// A `DriveAnswer`. At most 131072 bytes.
@@ -1331,7 +1339,7 @@ package struct GrantRow: Message {
     package var expires: UInt64?
     package var grantedBy: UInt64
     package var granted: UInt64
-    /// The drive that was notified of the grant.
+    /// The grantee's drive, which was notified so that it lists the item as shared.
     package var told: UInt64?
     /// An owner made the grant, so it can restrict access. Grants by editors only add access.
     package var isFirm: Bool?
@@ -1436,7 +1444,7 @@ package struct SharedRow: Message {
 /// A message to another drive.
 package struct DeliveryRow: Message {
     package var item: UInt64
-    /// Absent if the item is no longer shared.
+    /// The shared item's description. Absent if the item is no longer shared.
     package var shared: SharedRow?
     /// The intended recipient. A drive ignores deliveries to other principals.
     package var principal: Principal?
@@ -1481,16 +1489,18 @@ package struct LinkRow: Message {
     package var isDisabled: Bool
     package var grantedBy: UInt64
     package var granted: UInt64
-    /// An owner created the link, so it works below a folder where links are denied.
+    /// An owner created the share link, so it works even inside a folder that denies access through
+    /// links.
     package var isFirm: Bool?
-    /// For a folder link: guests can upload files, but can't see any.
+    /// For a share link to a folder: guests can upload files, but can't see any.
     package var isUploadOnly: Bool?
     /// The quota that this row costs, in bytes.
     package var fee: UInt64?
-    /// The bytes and files that may be uploaded through the link. If absent, the defaults apply.
+    /// The bytes and files that may be uploaded through the share link. If absent, the defaults apply.
     package var uploadByteCountMax: UInt64?
     package var uploadFileCountMax: UInt64?
-    /// The bytes of saved files, and the stored bytes of unfinished and abandoned uploads.
+    /// The bytes uploaded through the share link: those of saved files, and the stored bytes of
+    /// unfinished and abandoned uploads.
     package var uploadedByteCount: UInt64?
     package var uploadedFileCount: UInt64?
     /// The number of uploads in progress.
@@ -1676,7 +1686,7 @@ package struct DeviceRow: Message {
     /// The operating system. At most 64 bytes.
     package var system: String?
     package var seen: UInt64
-    /// Absent if the device has never read the feed. The device last did so at `seen`.
+    /// How far the device has read the change feed, as of the time `seen`. Absent if it never has.
     package var synced: FeedPosition?
 
     package init(
@@ -1723,9 +1733,10 @@ package struct DeviceRow: Message {
 
 /// A place in a drive's change feed.
 package struct FeedPosition: Message {
-    /// The last change before the place.
+    /// The sequence number of the last change before this position in the feed.
     package var sequence: UInt64
-    /// The time of that change. It is absent at the start of the feed, which all histories share.
+    /// The time of the change at `sequence`, which reveals a rollback of the drive. Absent at the
+    /// start of the feed, which no rollback changes.
     package var time: UInt64?
 
     package init(sequence: UInt64, time: UInt64? = nil) {
@@ -1755,14 +1766,15 @@ package struct FeedPosition: Message {
 /// A slot's state in this shard. A shard has no row for a slot that never concerned it.
 package struct SlotRow: Message {
     package var state: SlotState
-    /// The latest move in which this shard took part; 0 for none.
+    /// The latest move of this slot in which this shard took part; 0 for none.
     package var move: UInt64
-    /// The other shard of that move.
+    /// The other shard of the slot's latest move: its source or its destination.
     package var other: UInt64?
-    /// The range of stored notes: the first, and one past the last. A note records a changed row.
+    /// The range of stored change notes: the first, and one past the last. A note records a row that
+    /// changed during the slot's move.
     package var noteFirst: UInt64
     package var noteNext: UInt64
-    /// The progress of the import.
+    /// How far the slot's rows have been imported from the source shard.
     package var position: SlotPosition?
 
     package init(
@@ -1807,13 +1819,14 @@ package struct SlotRow: Message {
     }
 }
 
-/// The progress of a slot's copy. All rows are copied in key order, and then the rows that have
-/// notes.
+/// The progress of copying a hash slot to another shard. All rows are copied in key order, and then
+/// the rows that changed meanwhile.
 package struct SlotPosition: Message {
     /// The last key that was copied; absent before the first. At most 4 KiB.
     package var key: [UInt8]?
     package var hasAllKeys: Bool
-    /// The last note whose change was copied; 0 before the first.
+    /// The last change note whose row was copied again; 0 before the first. A note records a row that
+    /// changed during the slot's move.
     package var note: UInt64
 
     package init(key: [UInt8]? = nil, hasAllKeys: Bool, note: UInt64) {
@@ -1891,7 +1904,7 @@ package struct DriveAuditRow: Message {
     package var name: String?
     package var principal: Principal?
     package var role: AccessRole?
-    /// SHA-256 of the link's token. Exactly 32 bytes.
+    /// SHA-256 of the share link's token. Exactly 32 bytes.
     package var link: FixedBytes<32>?
     /// The number of the affected version or device.
     package var number: UInt64?

@@ -8,8 +8,8 @@ package enum ExampleOneOrOther: Equatable, Sendable {
     case other(Nothing)
 }
 
-/// Every kind of field that the generator knows: the model for new messages, and what its tests go
-/// by. Neither sent nor stored.
+/// An example with every kind of field that the schema generator supports. It is a model for new
+/// messages and the input of the generator's tests, and is never sent or stored.
 package struct Example: Message {
     package var flag: Bool
     package var small: Int32

@@ -49,9 +49,9 @@ package struct Hello: Message {
     package var software: String
     /// The names of optional features that the caller supports. At most 64 items of at most 64 bytes.
     package var features: [String]
-    /// The position of the caller's journal when its process started.
+    /// How far the caller's journal (its Raft log on disk) was durable when its process started.
     package var found: JournalMark?
-    /// The position of the callee's journal, as last reported to the caller.
+    /// How far the callee's journal was durable, as last reported to the caller.
     package var remembered: JournalMark?
 
     package init(
@@ -202,7 +202,8 @@ package struct Accepted: Message {
     package var software: String
     /// The answering node's own features. At most 64 items of at most 64 bytes.
     package var features: [String]
-    /// The position of the answering node's journal when its process started.
+    /// How far the answering node's journal (its Raft log on disk) was durable when its process
+    /// started.
     package var found: JournalMark?
     /// The position of the caller's journal, as last reported to the answering node.
     package var remembered: JournalMark?

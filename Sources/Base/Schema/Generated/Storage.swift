@@ -30,7 +30,7 @@ package enum StorageCallCall: Equatable, Sendable {
     case problems(ListProblems)
 }
 
-/// A request to a storage node. These use separate connections, so that chunks never delay a
+/// A request to a storage node. Such requests use separate connections, so that chunks never delay a
 /// heartbeat. A message starts with the length of its head in two bytes, little-endian. Then come
 /// the head, which is a StorageCall or a StorageReply, and the raw bytes of a chunk.
 package struct StorageCall: Message {
@@ -113,8 +113,8 @@ package struct StorageCall: Message {
     }
 }
 
-/// A piece of a chunk, whose bytes follow. Pieces come in order under the same ticket. The reply comes
-/// when the whole chunk is on disk.
+/// A piece of a chunk, whose bytes follow. Pieces come in order, with the same request ID. The reply
+/// comes when the whole chunk is on disk.
 package struct StoreChunk: Message {
     /// SHA-256 of the chunk. Exactly 32 bytes.
     package var chunk: FixedBytes<32>
@@ -123,7 +123,7 @@ package struct StoreChunk: Message {
     package var offset: UInt32
     /// CRC-32C of the whole chunk.
     package var checksum: UInt32
-    /// The latest placement that the caller knows.
+    /// The epoch (version number) of the latest chunk placement that the caller knows.
     package var epoch: UInt64
     /// Whether this is a repair write instead of an upload.
     package var forMaintenance: Bool?
@@ -277,7 +277,8 @@ package struct ListChunks: Message {
     }
 }
 
-/// Hinted handoff: another owner missed the chunk, and this node must send it later.
+/// Hinted handoff: another node that should store the chunk missed the write, and this node must
+/// send it the chunk later.
 package struct OweChunk: Message {
     /// Exactly 32 bytes.
     package var chunk: FixedBytes<32>
@@ -349,11 +350,13 @@ package struct CondemnChunks: Message {
     }
 }
 
-/// Deletes unreferenced chunks, except those that were stored again since they were condemned.
+/// Deletes unreferenced chunks, except those that were stored again since they were marked for
+/// deletion.
 package struct DeleteChunks: Message {
     /// 32 bytes for each chunk. At most 32768 bytes.
     package var chunks: [UInt8]
-    /// The condemnation numbers: 8 bytes for each chunk, little-endian. At most 8192 bytes.
+    /// The numbers of the deletion marks, as returned for CondemnChunks: 8 bytes for each chunk,
+    /// little-endian. At most 8192 bytes.
     package var numbers: [UInt8]
     package var epoch: UInt64
 
@@ -622,7 +625,8 @@ package struct ChunkDigests: Message {
 }
 
 package struct ChunkNumbers: Message {
-    /// 8 bytes for each chunk, little-endian; 0 for those that aren't stored. At most 8192 bytes.
+    /// The number of each chunk's deletion mark: 8 bytes, little-endian; 0 if the chunk isn't stored.
+    /// At most 8192 bytes.
     package var numbers: [UInt8]
 
     package init(numbers: [UInt8]) {
@@ -696,16 +700,18 @@ package struct ChunkState: Message {
     }
 }
 
-/// A node's storage statistics. The first owner of each partition counts its replicas.
+/// A node's storage statistics. Each partition's chunk replicas are counted by the first of the
+/// nodes that store the partition.
 package struct StorageReport: Message {
     package var chunkCount: UInt64
     package var byteCount: UInt64
     package var byteCountFree: UInt64
-    /// The number of partitions that this node counts, and the time of the oldest check among them.
-    /// The time is 0 until all are checked under the current placement.
+    /// The number of partitions whose chunk replicas this node counts, and the time of the oldest
+    /// check among them. The time is 0 until all are checked under the current placement.
     package var partitionCount: UInt32
     package var checked: UInt64
-    /// The chunks in these partitions that an owner lacks or has not confirmed.
+    /// The number of under-replicated chunks in the counted partitions: a node that should store them
+    /// lacks them, or has not confirmed them.
     package var belowTargetCount: UInt64
     /// Chunks without a good replica, which only a backup can bring back.
     /// At most 100 items of at most 64 bytes.
@@ -718,18 +724,19 @@ package struct StorageReport: Message {
     /// The chunks that were scrubbed, and found damaged, since the node started.
     package var verifiedCount: UInt64
     package var damagedCount: UInt64
-    /// Garbage: chunks that are condemned, and chunks that are deleted but still retained.
+    /// Garbage: chunks that are marked for deletion, and chunks that are deleted but still retained.
     package var condemnedCount: UInt64
     package var deletedCount: UInt64
     package var deletedByteCount: UInt64
-    /// Partitions that this node is still to take over from former owners.
+    /// The number of partitions whose chunks this node has yet to take over from their former nodes.
     package var awaitedCount: UInt32
     /// Estimates of the chunks that this node must still fetch, and of the time that this will take.
     package var missingCount: UInt64?
     package var secondsLeft: UInt64?
-    /// When the counters above began at zero.
+    /// When this report's repair and scrub counters started from zero.
     package var started: UInt64?
-    /// The placement of the count, and how many replicas its latest table asks for. Absent without a count.
+    /// The epoch of the placement under which chunk replicas were counted, and how many replicas its
+    /// latest table requires. Absent if there was no count.
     package var epoch: UInt64?
     package var isPlacementChanging: Bool?
     package var replicaCount: UInt32?
@@ -887,7 +894,7 @@ package struct NodeProblems: Message {
     package var sentences: [String]
     /// Older releases send none of the following fields.
     package var storage: StorageReport?
-    /// The first of the groups that the node leads. At most 64 items.
+    /// The Raft groups that the node leads; the list may be truncated. At most 64 items.
     package var ledGroups: [LedGroup]
     package var ledGroupCount: UInt32?
 

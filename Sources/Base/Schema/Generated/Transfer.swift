@@ -10,7 +10,7 @@ package struct TransferState: Message {
     package var sourceDrive: UInt64
     package var source: UInt64
     package var targetDrive: UInt64
-    /// The folder that gets the copy.
+    /// The destination folder of the copy or move.
     package var parent: UInt64
     /// If absent, the copy gets the source's name. At most 1 KiB.
     package var name: String?
@@ -19,7 +19,7 @@ package struct TransferState: Message {
     /// Exactly 32 bytes.
     package var digest: FixedBytes<32>
     package var survey: TransferSurvey
-    /// The source's copy; absent until the survey is complete.
+    /// The new copy of the source item; absent until the initial scan of the source tree is complete.
     package var copy: UInt64?
     package var copied: TransferCounts
     /// The items that couldn't be copied, because the source or the copy was changed meanwhile.
@@ -99,10 +99,10 @@ package struct TransferState: Message {
     }
 }
 
-/// The source as it was when the transfer began.
+/// The state of the source item when the copy or move began.
 package struct TransferSurvey: Message {
     package var revision: UInt64
-    /// The latest change below a folder; 0 for none.
+    /// The sequence number of the latest change inside a source folder, at any depth; 0 for none.
     package var changeLast: UInt64
     package var total: TransferCounts
 
@@ -157,11 +157,11 @@ package struct TransferCounts: Message {
 
 package struct TransferFolder: Message {
     package var source: UInt64
-    /// The folder's copy; 0 during the survey.
+    /// The new copy of this source folder; 0 during the initial scan of the source tree.
     package var target: UInt64
-    /// The position in the source's listing. At most 1 KiB.
+    /// The pagination cursor in the source folder's listing. At most 1 KiB.
     package var cursor: [UInt8]?
-    /// The number of children before that position.
+    /// The number of the source folder's children before `cursor`.
     package var seenCount: UInt64
 
     package init(source: UInt64, target: UInt64, cursor: [UInt8]? = nil, seenCount: UInt64) {

@@ -97,8 +97,8 @@ struct BatchDirectory {
 struct CorruptBatchDirectory: Error, Equatable {}
 
 enum Record: Equatable {
-    case entries(EntryRun)
-    case restated(EntryRun)
+    case entries(ConsecutiveEntries)
+    case restated(ConsecutiveEntries)
     case hardState(HardState)
     case reset(group: UInt64, index: UInt64, term: UInt64)
     case truncate(group: UInt64, from: UInt64)
@@ -122,7 +122,7 @@ enum Record: Equatable {
 }
 
 /// Consecutive entries of one group that differ only in their payloads.
-struct EntryRun: Equatable {
+struct ConsecutiveEntries: Equatable {
     var group: UInt64
     var term: UInt64
     /// The index of the first entry.
@@ -155,7 +155,7 @@ private struct RecordReader {
     let bytes: [UInt8]
     private var offset = 0
     /// The previous run of log entries, whose group and term a `more` record reuses.
-    private var last: EntryRun?
+    private var last: ConsecutiveEntries?
 
     init(bytes: [UInt8]) {
         self.bytes = bytes
@@ -191,8 +191,8 @@ private struct RecordReader {
         }
     }
 
-    private mutating func entryRun() throws(CorruptBatchDirectory) -> EntryRun {
-        EntryRun(
+    private mutating func entryRun() throws(CorruptBatchDirectory) -> ConsecutiveEntries {
+        ConsecutiveEntries(
             group: try number(), term: try number(), index: try number(), kind: try byte(),
             byteCount: try count(), count: try count())
     }
@@ -265,7 +265,7 @@ extension [UInt8] {
         }
     }
 
-    mutating func append(_ run: EntryRun, tag: UInt8) {
+    mutating func append(_ run: ConsecutiveEntries, tag: UInt8) {
         append(tag)
         append(number: run.group)
         append(number: run.term)

@@ -80,7 +80,9 @@ struct GroupCatalog {
         }
     }
 
-    private mutating func append(_ run: EntryRun, at offset: Int, _ placement: BatchPlacement) {
+    private mutating func append(
+        _ run: ConsecutiveEntries, at offset: Int, _ placement: BatchPlacement
+    ) {
         update(run.group) { log, live in
             if run.index <= log.lastIndex { log.truncate(from: run.index, &live) }
             // A gap in a group's log occurs only after a whole batch was lost.
@@ -97,7 +99,9 @@ struct GroupCatalog {
         }
     }
 
-    private mutating func restate(_ run: EntryRun, at offset: Int, _ placement: BatchPlacement) {
+    private mutating func restate(
+        _ run: ConsecutiveEntries, at offset: Int, _ placement: BatchPlacement
+    ) {
         update(run.group) { log, live in
             for step in 0..<run.count {
                 let index = run.index + UInt64(step)
@@ -110,7 +114,7 @@ struct GroupCatalog {
     }
 
     private static func location(
-        of run: EntryRun, _ step: Int, at offset: Int, _ placement: BatchPlacement
+        of run: ConsecutiveEntries, _ step: Int, at offset: Int, _ placement: BatchPlacement
     ) -> EntryLocation {
         let offset = offset + step * run.byteCount
         guard placement.isIntact(offset: offset, byteCount: run.byteCount) else { return .lost }
@@ -159,12 +163,12 @@ struct GroupCatalog {
 /// Simulates a batch before it is written. A gap in a log is a bug, and is caught here before it
 /// becomes durable.
 struct BatchValidator {
-    private struct Bounds {
+    private struct LogIndexBounds {
         var base: UInt64
         var last: UInt64
     }
 
-    private var bounds: [UInt64: Bounds] = [:]
+    private var bounds: [UInt64: LogIndexBounds] = [:]
     /// An upper bound on how much the batch grows the checkpoint of all groups.
     private(set) var checkpointByteCount = 0
     /// Whether the batch creates groups that the catalog doesn't know yet.
@@ -186,7 +190,7 @@ struct BatchValidator {
                 let before = catalog.groups[state.group]?.hardState.opaque.count ?? 0
                 checkpointByteCount += max(0, state.opaque.count - before)
             case .reset(let group, let index, _):
-                update(group, catalog) { $0 = Bounds(base: index, last: index) }
+                update(group, catalog) { $0 = LogIndexBounds(base: index, last: index) }
             case .truncate(let group, let index):
                 update(group, catalog) {
                     precondition($0.base < index, "released entries can't be truncated")
@@ -198,7 +202,7 @@ struct BatchValidator {
                     $0.base = max($0.base, index - min(index, 1))
                 }
             case .removed(let group):
-                bounds[group] = Bounds(base: 0, last: 0)
+                bounds[group] = LogIndexBounds(base: 0, last: 0)
                 checkpointByteCount -= catalog.groups[group]?.checkpointByteCountMax ?? 0
             case .restated, .group, .checkpointEnd: break
             }
@@ -208,7 +212,7 @@ struct BatchValidator {
     }
 
     private mutating func update(
-        _ group: UInt64, _ catalog: GroupCatalog, _ body: (inout Bounds) -> Void
+        _ group: UInt64, _ catalog: GroupCatalog, _ body: (inout LogIndexBounds) -> Void
     ) {
         if bounds[group] == nil {
             let log = catalog.groups[group]
@@ -216,8 +220,8 @@ struct BatchValidator {
                 checkpointByteCount += GroupLog.checkpointByteCountMin
                 createsGroups = true
             }
-            bounds[group] = Bounds(base: log?.baseIndex ?? 0, last: log?.lastIndex ?? 0)
+            bounds[group] = LogIndexBounds(base: log?.baseIndex ?? 0, last: log?.lastIndex ?? 0)
         }
-        body(&bounds[group, default: Bounds(base: 0, last: 0)])
+        body(&bounds[group, default: LogIndexBounds(base: 0, last: 0)])
     }
 }

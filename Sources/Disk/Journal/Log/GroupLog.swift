@@ -26,19 +26,19 @@ struct EntryLocation: Equatable {
 
 /// The amount of live data in each segment.
 struct SegmentUsage {
-    struct Count: Equatable {
+    struct EntryAndByteCount: Equatable {
         var entries = 0
         var bytes = 0
     }
 
-    private(set) var ofSegment: [UInt32: Count] = [:]
+    private(set) var ofSegment: [UInt32: EntryAndByteCount] = [:]
     private(set) var entryCount = 0
     private(set) var byteCount = 0
 
     mutating func add(_ location: EntryLocation, _ sign: Int = 1) {
         guard !location.isLost else { return }
-        ofSegment[location.segment, default: Count()].entries += sign
-        ofSegment[location.segment, default: Count()].bytes += sign * location.byteCount
+        ofSegment[location.segment, default: EntryAndByteCount()].entries += sign
+        ofSegment[location.segment, default: EntryAndByteCount()].bytes += sign * location.byteCount
         entryCount += sign
         byteCount += sign * location.byteCount
     }
@@ -47,8 +47,8 @@ struct SegmentUsage {
         add(location, -1)
     }
 
-    subscript(segment: UInt32) -> Count {
-        ofSegment[segment] ?? Count()
+    subscript(segment: UInt32) -> EntryAndByteCount {
+        ofSegment[segment] ?? EntryAndByteCount()
     }
 
     mutating func forget(_ segment: UInt32) {

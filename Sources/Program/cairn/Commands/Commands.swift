@@ -3,11 +3,11 @@ internal import CommandLine
 internal import Commands
 
 /// The action that a `cairn` command performs.
-enum Job: Sendable {
+enum Subcommand: Sendable {
     case initCluster
     case server
     case client(CommandAction)
-    case admin(AdminJob)
+    case admin(AdminSubcommand)
     case completion(Shell)
     case manual
 
@@ -24,7 +24,7 @@ enum Job: Sendable {
     }
 }
 
-let program = Program<Job>(
+let program = Program<Subcommand>(
     "cairn",
     summary: "A file storage and sharing cluster on your own machines.",
     discussion: "File commands use the login of `cairn login`, or CAIRN_URL and CAIRN_TOKEN. "
@@ -32,16 +32,16 @@ let program = Program<Job>(
         + "folder, and elsewhere --address and --admin-token. Exit codes: 0 success; 1 failure, with the reason on standard error; "
         + "64 wrong usage or configuration, in which case nothing was changed.",
     variablePrefix: "CAIRN_",
-    commands: clientCommands.map { $0.map(Job.client) } + clusterCommands
+    commands: clientCommands.map { $0.map(Subcommand.client) } + clusterCommands
         + [CompletionCommands.command, ManualCommand.command].map {
             $0.listed(under: "Other commands")
         })
 
-private let clusterCommands: [Command<Job>] =
-    ([initCommand, serverCommand] + AdminJob.commands.map { $0.map(Job.admin) })
+private let clusterCommands: [Command<Subcommand>] =
+    ([initCommand, serverCommand] + AdminSubcommand.commands.map { $0.map(Subcommand.admin) })
     .map { $0.listed(under: "Cluster commands") }
 
-private let initCommand = Command<Job>(
+private let initCommand = Command<Subcommand>(
     "init",
     summary: "Create a single-node cluster without starting it.",
     discussion: "Creates the cluster's certificate authority, its first node and an admin token "
@@ -56,7 +56,7 @@ private let initCommand = Command<Job>(
     ],
     action: .initCluster)
 
-private let serverCommand = Command<Job>(
+private let serverCommand = Command<Subcommand>(
     "server",
     summary: "Start a node.",
     discussion: "If the data folder is empty or missing, creates a single-node cluster and prints "

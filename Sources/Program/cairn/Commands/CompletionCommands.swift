@@ -2,7 +2,7 @@ internal import CommandLine
 
 /// The commands that print shell completion scripts.
 enum CompletionCommands {
-    static let command = Command<Job>(
+    static let command = Command<Subcommand>(
         group: "completion", summary: "Generate shell completion scripts.",
         discussion: "For bash: source <(cairn completion bash). For zsh: source <(cairn completion "
             + "zsh). For fish: cairn completion fish | source.",

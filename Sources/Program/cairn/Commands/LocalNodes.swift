@@ -6,7 +6,7 @@ internal import Schema
 internal import World
 
 /// The data folders of this machine's nodes, for administrators' commands.
-struct LocalNodes: NodeFolders {
+struct LocalNodes: NodeDataFolders {
     /// The addresses of a newly created node. When it starts, it reports its real addresses to the
     /// cluster.
     static let addresses = [7401, 7402].map { Endpoint(host: "127.0.0.1", port: $0) }

@@ -6,7 +6,7 @@ enum ManualCommand {
     private static let folder = Key(
         required: "folder", .path, help: "The folder to write the pages to.")
 
-    static let command = Command<Job>(
+    static let command = Command<Subcommand>(
         "manual", summary: "Write a manual page for each command into a folder.",
         examples: [
             Example("cairn manual /usr/local/share/man/man1", "Then `man cairn-admin` shows one.")

@@ -15,7 +15,7 @@ extension FieldTable {
 
     static var descriptions: [FieldDescription] { fields.map(\.description) }
 
-    /// Sets the properties that travel in the body.
+    /// Sets the properties that are sent in the HTTP body, from the body's JSON.
     package mutating func read(body json: JSONValue, _ unknownFields: UnknownFields) throws {
         guard case .object(let members) = json.content else {
             throw FieldError("must be a JSON object")
@@ -29,7 +29,7 @@ extension FieldTable {
         }
     }
 
-    /// The properties that travel in the body.
+    /// The JSON object of the properties that are sent in the HTTP body.
     package var body: JSONValue {
         var members: [JSONMember] = []
         for field in Self.fields where field.description.location == .body {
@@ -53,7 +53,7 @@ extension FieldTable {
 
 /// A JSON object that has a schema of its own in the OpenAPI document.
 package protocol APIObject: APIValue, FieldTable {
-    /// Defaults to the name of the type.
+    /// The name of the object's OpenAPI schema. Defaults to the name of the type.
     static var schemaName: String { get }
 }
 

@@ -30,7 +30,7 @@ package struct OperationDefinition: Sendable {
     }
 
     /// A response besides the usual one that isn't an error, such as 206 or 304.
-    package struct OtherResponse: Sendable {
+    package struct AlternativeResponse: Sendable {
         let status: Int
         let summary: String
         let schema: ValueSchema
@@ -47,17 +47,18 @@ package struct OperationDefinition: Sendable {
     package let path: String
     package let summary: String
     package let access: Access
-    /// Nil means 200, or 204 if the response has no body.
+    /// The HTTP status of a success. Nil means 200, or 204 if the response has no body.
     let status: Int?
-    /// Empty if the body is the JSON object that the operation's fields describe.
+    /// The raw request bodies that the operation accepts. Empty if the body is the JSON object that
+    /// the operation's fields describe.
     package let rawBodies: [RawBody]
-    let otherResponses: [OtherResponse]
+    let otherResponses: [AlternativeResponse]
     /// For an operation that ignores `Idempotency-Key`: the effect of a retry.
     package let retryWithoutKey: String?
 
     package init(
         _ method: Method, _ path: String, _ summary: String, access: Access, status: Int? = nil,
-        rawBodies: [RawBody] = [], otherResponses: [OtherResponse] = [],
+        rawBodies: [RawBody] = [], otherResponses: [AlternativeResponse] = [],
         retryWithoutKey: String? = nil
     ) {
         self.method = method
@@ -79,21 +80,22 @@ package struct OperationDefinition: Sendable {
 /// Who may call an operation. Every operation has to choose, and all other callers are refused.
 /// The drive then checks the caller's role on the item.
 package enum Access: Sendable {
-    /// Anybody. Credentials aren't looked at.
+    /// Anybody may call the operation. Credentials are ignored.
     case anonymous
-    /// Any session or API token, also a session that must still set up two-factor authentication.
+    /// Accepts any session or API token, even a session that must still set up two-factor
+    /// authentication.
     case anyLogin
-    /// A session, also one that must still set up two-factor authentication.
+    /// Accepts a login session, even one that must still set up two-factor authentication.
     case twoFactorSetup
-    /// A session, but no API token. These operations manage credentials.
+    /// Accepts a login session, but no API token. For operations that manage credentials.
     case session
-    /// A session or an API token.
+    /// Accepts a login session or an API token.
     case read
-    /// A session, or an API token that isn't read-only.
+    /// Accepts a login session, or an API token that isn't read-only.
     case write
-    /// Like `read`, or a public link.
+    /// Accepts a login session, an API token or a public link.
     case readOrLink
-    /// Like `write`, or a public link.
+    /// Accepts a login session, an API token that isn't read-only, or a public link.
     case writeOrLink
     /// An administrator's session or API token. Read-only tokens may only use GET.
     case administrator
@@ -102,7 +104,8 @@ package enum Access: Sendable {
 }
 
 extension APIOperation {
-    /// The name in the OpenAPI document, in metrics and in the access log, such as `createFolder`.
+    /// The operation's name in the OpenAPI document, in metrics and in the access log, such as
+    /// `createFolder`.
     package static var name: String {
         let type = "\(Self.self)"
         return type.prefix(1).lowercased() + type.dropFirst()

@@ -11,9 +11,9 @@ package protocol APIValue: Sendable {
 
 /// What a reader does with a field that it doesn't know.
 package enum UnknownFields: Sendable {
-    /// Servers reject them, since a misspelled condition or expiry must not be ignored.
+    /// Servers reject unknown fields, since a misspelled condition or expiry must not be ignored.
     case reject
-    /// Clients ignore them, since a newer server may have more fields.
+    /// Clients ignore unknown fields, since a newer server may send more fields.
     case ignore
 }
 

@@ -21,7 +21,7 @@ package struct Field<Root: Sendable>: Sendable {
 
     package private(set) var description: FieldDescription
     private var reader: @Sendable (inout Root, JSONValue, UnknownFields) throws -> Void
-    /// Returns nil if the field is left out.
+    /// Returns the field's JSON value, or nil if the field is left out.
     let write: @Sendable (Root) -> JSONValue?
 
     // MARK: Kinds of fields
@@ -118,7 +118,7 @@ package struct Field<Root: Sendable>: Sendable {
         return field
     }
 
-    /// The fields of a part that several types share, as if they were fields of `Root`.
+    /// Flattens the fields of a nested struct that several types share into the fields of `Root`.
     package static func embedding<Part>(_ property: Property<Part>, _ fields: [Field<Part>])
         -> [Field]
     {

@@ -3,7 +3,7 @@ package struct FieldError: Error, Equatable, Sendable, CustomStringConvertible {
     /// The field's name, such as `chunk_sizes[3]`. Empty for the value as a whole.
     package var name: String
     package var location: FieldLocation
-    /// The rest of the sentence, such as "must be a string".
+    /// The part of the error message that follows the field's name, such as "must be a string".
     package let problem: String
 
     package init(_ problem: String, name: String = "", in location: FieldLocation = .body) {

@@ -1,7 +1,7 @@
 internal import JSON
 
-/// A list that takes `limit`, `cursor`, `page`, `sort` and `order`, also if its handler doesn't.
-/// The gateway serves the parameters that the operation's own fields lack.
+/// A list operation that accepts `limit`, `cursor`, `page`, `sort` and `order`. The gateway
+/// implements those parameters that the operation's own handler lacks.
 package protocol ListOperation: APIOperation {
     static var order: API.ListOrder { get }
 }
@@ -10,7 +10,8 @@ extension API {
     package enum ListOrder: Sendable {
         /// The gateway sorts the whole list by one of these keys.
         case sortable([Sorting.Key])
-        /// `text` completes the sentence "This list is always ordered".
+        /// The list has a fixed order. In its documentation, `text` completes the sentence "This
+        /// list is always ordered".
         case fixed(Sorting.Key?, Sorting.Order, text: String)
 
         static let items = sortable(Sorting.Key.allCases)
@@ -48,7 +49,7 @@ extension ListOperation {
         return API.ListParameters.descriptions.filter { !own.contains($0.name) }
     }
 
-    /// Nil if the handler returns the whole list.
+    /// The default page size. Nil if the handler returns the whole list.
     package static var defaultLimit: Int? {
         fields.first { $0.description.name == "limit" }?.write(Self())?.integer
     }

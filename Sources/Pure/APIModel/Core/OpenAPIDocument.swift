@@ -179,13 +179,14 @@ package struct OpenAPIDocument {
         return [("$ref", .string("#/components/schemas/\(name)"))]
     }
 
-    /// In a request, null is another way to leave out a field.
+    /// Builds an object's schema from its fields. In a request, null is the same as an absent
+    /// field.
     private mutating func schema(of fields: [FieldDescription], isRequest: Bool) -> Members {
         let properties = fields.map { field in
             var members = schema(field.schema)
             let isNullable = field.isNullable || isRequest && !field.isRequired
             if isNullable { members = Self.allowingNull(members) }
-            // Readers ignore the siblings of a reference.
+            // OpenAPI readers ignore keys beside a `$ref`, so a reference gets no description.
             if members.first?.0 != "$ref" { members += Self.description(field.summary) }
             return (field.name, object(members).content)
         }

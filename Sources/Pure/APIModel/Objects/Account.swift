@@ -139,7 +139,8 @@ extension API {
         ]
     }
 
-    /// The fields with which an older session may create or remove credentials.
+    /// The fields with which a session whose login isn't recent authenticates again, in order to
+    /// create or remove credentials.
     package struct Confirmation: FieldTable {
         package var password: String?
         package var code: String?

@@ -12,7 +12,7 @@ extension API {
     package struct ErrorInfo: APIObject {
         package var code = ""
         package var message = ""
-        package var details = FreeForm()
+        package var details = FreeFormObject()
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -23,7 +23,7 @@ extension API {
     }
 
     /// A JSON object with arbitrary members.
-    package struct FreeForm: APIValue {
+    package struct FreeFormObject: APIValue {
         package let json: JSONValue
 
         package static var schema: ValueSchema { .freeForm }

@@ -7,7 +7,8 @@ extension API {
     /// A level of access. Each includes the ones before it.
     package enum Permission: String, APIEnumeration { case read, comment, write, owner }
 
-    /// A file or folder. Lists leave out the fields from `description` on.
+    /// A file or folder. List responses omit `description` and the fields that are declared after
+    /// it.
     package struct Item: APIObject {
         package var kind = ItemKind.file
         package var id = ""
@@ -60,7 +61,8 @@ extension API {
             .optional("blur_hash", \.blurHash, "A placeholder for an image: https://blurha.sh"),
             .required("is_shared", \.isShared, "Whether the item has shares of its own."),
             .required("starred", \.isStarred), .required("comment_count", \.commentCount),
-            .optional("path", \.path, "From the topmost folder that you can see, with the name."), .optional("trashed_at", \.trashed),
+            .optional("path", \.path, "From the topmost folder that you can see, with the name."),
+            .optional("trashed_at", \.trashed),
             .optional("trashed_from", \.trashedFrom, "The folder that the item was in."),
             .optional("is_conflict", \.isConflict, "Set if a save made a conflicted copy."),
             .optional("description", \.description), .optional("tags", \.tags),

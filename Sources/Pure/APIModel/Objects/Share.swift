@@ -7,7 +7,7 @@ extension API {
         case read, comment, write, owner, upload
         case denied = "none"
 
-        /// The name of the role in the web page.
+        /// The role name that the web interface shows for this permission.
         package var roleName: String? {
             switch self {
             case .read: "viewer"
@@ -17,7 +17,7 @@ extension API {
             }
         }
 
-        /// Also accepts the names of roles.
+        /// Parses a permission. The web interface's role names are accepted too.
         package init(json: JSONValue, _: UnknownFields) throws {
             guard let text = json.string,
                 let found = Self.allCases.first(where: {
@@ -79,7 +79,8 @@ extension API {
         ]
     }
 
-    /// The share of the first recipient, and those of all recipients.
+    /// The response to sharing an item: the first recipient's share, and the list of all
+    /// recipients' shares.
     package struct NewShares: APIObject {
         package var first = Share()
         package var items: [Share] = []
@@ -166,7 +167,8 @@ extension API {
             ]
     }
 
-    /// A link, as a guest sees it. The fields from `file_id` on need the password's key.
+    /// A public link, as a guest sees it. If the link has a password, `file_id` and the later
+    /// fields appear only once the guest has unlocked it.
     package struct LinkDescription: APIObject {
         package var needsPassword = false
         package var permission = SharePermission.read

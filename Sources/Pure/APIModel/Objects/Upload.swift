@@ -5,8 +5,9 @@ package import World
 extension API {
     package enum OnConflict: String, APIEnumeration { case fail, copy }
 
-    /// The conditions of a save, for bodies. Headers and the query may state them too.
-    package struct ConditionFields: FieldTable {
+    /// The preconditions for saving a file, as fields of a request body. Headers and the query may
+    /// state them too.
+    package struct PreconditionFields: FieldTable {
         package var ifMatch: String?
         package var ifNoneMatch: String?
         package var onConflict: OnConflict?
@@ -22,16 +23,16 @@ extension API {
         ]
     }
 
-    /// The conditions of a save, in headers and the query.
-    package struct ConditionParameters: FieldTable {
-        package var headers = ConditionHeaders()
+    /// The preconditions for saving a file, as headers and query parameters.
+    package struct PreconditionParameters: FieldTable {
+        package var headers = PreconditionHeaders()
         package var onConflict: OnConflict?
 
         package init() {}
         package static let fields: [Field<Self>] =
-            Field.embedding(\.headers, ConditionHeaders.fields) + [
+            Field.embedding(\.headers, PreconditionHeaders.fields) + [
                 .optional(
-                    "on_conflict", \.onConflict, in: .query, ConditionFields.onConflictSummary)
+                    "on_conflict", \.onConflict, in: .query, PreconditionFields.onConflictSummary)
             ]
     }
 
@@ -56,7 +57,7 @@ extension API {
         package var modified: WallTime?
         package var mode: Mode?
         package var checksum = BodyChecksum()
-        package var conditions = ConditionParameters()
+        package var conditions = PreconditionParameters()
 
         package init() {}
         package static let fields: [Field<Self>] =
@@ -64,7 +65,7 @@ extension API {
                 .optional("modified_at", \.modified, in: .query),
                 .optional("mode", \.mode, in: .query, FileFields.modeSummary),
             ] + Field.embedding(\.checksum, BodyChecksum.fields)
-            + Field.embedding(\.conditions, ConditionParameters.fields)
+            + Field.embedding(\.conditions, PreconditionParameters.fields)
     }
 
     /// The fields that describe a file. They are the same in a form, a batch and a chunked upload.
@@ -76,7 +77,7 @@ extension API {
         package var mediaType: MediaType?
         package var mode: Mode?
         package var checksum: Digest?
-        package var conditions = ConditionFields()
+        package var conditions = PreconditionFields()
 
         static let mediaTypeSummary =
             "A symbolic link is a file of the type `inode/symlink`, whose content is its target."
@@ -96,7 +97,7 @@ extension API {
                 .optional("mime_type", \.mediaType, mediaTypeSummary),
                 .optional("mode", \.mode, modeSummary),
                 .optional("checksum", \.checksum, "SHA-256 of the file, in hex digits."),
-            ] + Field.embedding(\.conditions, ConditionFields.fields)
+            ] + Field.embedding(\.conditions, PreconditionFields.fields)
     }
 
     /// The line of JSON that precedes each file of a batch.
@@ -109,7 +110,8 @@ extension API {
             Field.embedding(\.file, FileFields.fields) + [.required("size", \.size)]
     }
 
-    /// The parts of a form. Only the document uses this type, because forms are streamed.
+    /// The parts of a multipart upload form. Only the OpenAPI document uses this type, because the
+    /// server streams forms.
     package struct UploadForm: APIObject {
         package var file = FileFields()
         package var description: String?
@@ -138,7 +140,7 @@ extension API {
             ]
     }
 
-    /// The fields of a form, together with those in its `metadata`.
+    /// The fields of a multipart upload form, together with those in its `metadata` part.
     package struct FormMetadata: FieldTable {
         package var file = FileFields()
         package var description: String?
@@ -168,7 +170,7 @@ extension API {
     }
 
     /// The body that starts a chunked upload.
-    package struct UploadStart: APIObject {
+    package struct StartUploadBody: APIObject {
         package var file = FileFields()
         package var size = 0
         package var chunks = ChunkFields()
@@ -201,8 +203,8 @@ extension API {
         ]
     }
 
-    /// The answer to a completion that has more chunks to check.
-    package struct UnfinishedCompletion: APIObject {
+    /// The response to a request to complete an upload, when the server has more chunks to check.
+    package struct UploadVerificationCursor: APIObject {
         package var cursor = ""
 
         package init() {}
@@ -211,8 +213,8 @@ extension API {
         ]
     }
 
-    /// An empty object, in place of a file that the caller may not see.
-    package struct Hidden: APIObject {
+    /// An empty object that a response has in place of a file that the caller may not see.
+    package struct RedactedFile: APIObject {
         package init() {}
         package static let fields: [Field<Self>] = []
     }
@@ -221,7 +223,7 @@ extension API {
     package struct SavedFile: APIValue {
         package let item: Item?
 
-        package static var schema: ValueSchema { .anyOf([Item.schema, Hidden.schema]) }
+        package static var schema: ValueSchema { .anyOf([Item.schema, RedactedFile.schema]) }
 
         package init(_ item: Item?) { self.item = item }
 
@@ -229,7 +231,7 @@ extension API {
             item = json["id"] == nil ? nil : try Item(json: json, unknownFields)
         }
 
-        package var json: JSONValue { item?.json ?? Hidden().json }
+        package var json: JSONValue { item?.json ?? RedactedFile().json }
     }
 
     package struct BatchError: APIObject {
@@ -244,8 +246,9 @@ extension API {
         ]
     }
 
-    /// A file of a batch that has failed, or that was saved through an upload-only link.
-    package struct BatchNote: APIObject {
+    /// The result for one file of a batch upload, if that file failed or was saved through an
+    /// upload-only link.
+    package struct BatchFileNotice: APIObject {
         package var name: String?
         package var error: BatchError?
 
@@ -257,19 +260,19 @@ extension API {
 
     package enum BatchResult: APIValue {
         case saved(Item)
-        case note(BatchNote)
+        case note(BatchFileNotice)
 
         package var item: Item? { if case .saved(let item) = self { item } else { nil } }
         package var error: BatchError? {
             if case .note(let note) = self { note.error } else { nil }
         }
 
-        package static var schema: ValueSchema { .anyOf([Item.schema, BatchNote.schema]) }
+        package static var schema: ValueSchema { .anyOf([Item.schema, BatchFileNotice.schema]) }
 
         package init(json: JSONValue, _ unknownFields: UnknownFields) throws {
             self =
                 json["id"] == nil
-                ? .note(try BatchNote(json: json, unknownFields))
+                ? .note(try BatchFileNotice(json: json, unknownFields))
                 : .saved(try Item(json: json, unknownFields))
         }
 
@@ -288,7 +291,7 @@ extension API {
         package static let fields: [Field<Self>] = [.required("results", \.results)]
     }
 
-    package struct KnownContent: APIObject {
+    package struct HashCheckResult: APIObject {
         package var exists: Bool?
         package var missing: [Digest]?
 

@@ -126,7 +126,7 @@ extension API {
     }
 
     package struct ListTokens: APIOperation {
-        package typealias Output = Page<Token>
+        package typealias Output = ResultPage<Token>
         package static let definition = OperationDefinition(
             .get, "me/tokens", "List active sessions and API tokens.", access: .anyLogin)
 

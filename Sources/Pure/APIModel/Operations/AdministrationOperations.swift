@@ -3,7 +3,7 @@ package import World
 // Operations on the cluster, its accounts, groups and domains.
 extension API {
     package struct GetClusterStatus: APIOperation {
-        package typealias Output = FreeForm
+        package typealias Output = FreeFormObject
         package static let definition = OperationDefinition(
             .get, "admin/status",
             "The cluster's health: `healthy`, nodes with disk usage and led groups, replicas, "
@@ -14,7 +14,7 @@ extension API {
     }
 
     package struct ListAccounts: PagedOperation {
-        package typealias Output = Page<Account>
+        package typealias Output = ResultPage<Account>
         package static let definition = OperationDefinition(
             .get, "admin/users", "List all accounts.", access: .administrator)
 
@@ -82,7 +82,7 @@ extension API {
     }
 
     package struct ListGroups: APIOperation {
-        package typealias Output = Page<Group>
+        package typealias Output = ResultPage<Group>
         package static let definition = OperationDefinition(
             .get, "admin/groups", "List groups.", access: .administrator)
 
@@ -150,7 +150,7 @@ extension API {
     }
 
     package struct ListDomains: APIOperation {
-        package typealias Output = Page<Domain>
+        package typealias Output = ResultPage<Domain>
         package static let definition = OperationDefinition(
             .get, "admin/domains", "List the email domains allowed for sharing.",
             access: .administrator)
@@ -221,7 +221,8 @@ extension API {
         ]
     }
 
-    /// An account, with its first login if it was created or its password was reset.
+    /// An account, with its temporary login credentials if it was just created or its password was
+    /// reset.
     package struct Invitation: APIObject {
         package var id = ""
         package var name: String?

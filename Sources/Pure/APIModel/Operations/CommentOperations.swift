@@ -29,7 +29,7 @@ extension API {
     }
 
     package struct ListComments: PagedOperation {
-        package typealias Output = Page<Comment>
+        package typealias Output = ResultPage<Comment>
         package static let definition = OperationDefinition(
             .get, "files/{file_id}/comments",
             "List comments, oldest first, and at most 200 in a page. A link alone isn't enough.",

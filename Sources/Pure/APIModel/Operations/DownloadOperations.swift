@@ -103,7 +103,7 @@ extension API {
         package var size = 0
         package var etag = ""
         package var checksum: Digest?
-        package var chunks = Page<FileChunk>()
+        package var chunks = ResultPage<FileChunk>()
 
         package init() {}
         package static let fields: [Field<Self>] =
@@ -111,6 +111,6 @@ extension API {
                 .required("version", \.version), .required("size", \.size),
                 .required("etag", \.etag),
                 .nullable("checksum", \.checksum, "The SHA-256 of the whole file, if it is known."),
-            ] + Field.embedding(\.chunks, Page<FileChunk>.fields)
+            ] + Field.embedding(\.chunks, ResultPage<FileChunk>.fields)
     }
 }

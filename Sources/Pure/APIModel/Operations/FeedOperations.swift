@@ -1,7 +1,7 @@
 // Operations on the change feed, activity, devices and notifications.
 extension API {
     /// The parameters that select changes.
-    package struct FeedSelection: FieldTable {
+    package struct ChangeFeedFilter: FieldTable {
         package var cursor: String?
         package var since: String?
         package var device: String?
@@ -34,11 +34,11 @@ extension API {
                 + "410 `resync` means that the cursor is too old, and 410 `rewound` that the "
                 + "cluster was restored to an earlier state since.", access: .read)
 
-        package var selection = FeedSelection()
+        package var selection = ChangeFeedFilter()
 
         package init() {}
         package static let fields: [Field<Self>] = Field.embedding(
-            \.selection, FeedSelection.fields)
+            \.selection, ChangeFeedFilter.fields)
     }
 
     package struct WaitForChanges: APIOperation {
@@ -46,12 +46,12 @@ extension API {
         package static let definition = OperationDefinition(
             .get, "sync/changes/wait", "Wait for changes (long poll).", access: .read)
 
-        package var selection = FeedSelection()
+        package var selection = ChangeFeedFilter()
         package var timeout = 60
 
         package init() {}
         package static let fields: [Field<Self>] =
-            Field.embedding(\.selection, FeedSelection.fields) + [
+            Field.embedding(\.selection, ChangeFeedFilter.fields) + [
                 .defaulted("timeout", \.timeout, in: .query, "Seconds. Defaults to 60.").limited(
                     to: 1...480)
             ]
@@ -67,12 +67,12 @@ extension API {
 
         package init() {}
         package static let fields: [Field<Self>] = [
-            .optional("drive", \.drive, in: .query, FeedSelection.driveSummary)
+            .optional("drive", \.drive, in: .query, ChangeFeedFilter.driveSummary)
         ]
     }
 
     package struct ListActivity: PagedOperation {
-        package typealias Output = Page<Change>
+        package typealias Output = ResultPage<Change>
         package static let definition = OperationDefinition(
             .get, "activity", "List your drive's activity, newest first.", access: .read)
 
@@ -83,7 +83,7 @@ extension API {
     }
 
     package struct ListItemActivity: PagedOperation {
-        package typealias Output = Page<Change>
+        package typealias Output = ResultPage<Change>
         package static let definition = OperationDefinition(
             .get, "files/{file_id}/activity", "List an item's activity, newest first.",
             access: .read)
@@ -117,7 +117,7 @@ extension API {
     }
 
     package struct ListDevices: APIOperation {
-        package typealias Output = Page<Device>
+        package typealias Output = ResultPage<Device>
         package static let definition = OperationDefinition(
             .get, "devices", "List your devices.", access: .read)
 
@@ -139,7 +139,7 @@ extension API {
     // MARK: Notifications
 
     package struct ListNotifications: PagedOperation {
-        package typealias Output = Page<Notification>
+        package typealias Output = ResultPage<Notification>
         package static let definition = OperationDefinition(
             .get, "notifications", "List your notifications, newest first.", access: .read)
 

@@ -40,7 +40,7 @@ extension API {
     }
 
     /// The response to a change after which the caller can't see the item.
-    private static let itemHidden = OperationDefinition.OtherResponse(
+    private static let itemHidden = OperationDefinition.AlternativeResponse(
         204, "Success, but you have no access to the item in its new place.")
 
     package struct UpdateItem: APIOperation {
@@ -50,7 +50,7 @@ extension API {
             access: .writeOrLink, otherResponses: [itemHidden, Transfer.accepted])
 
         package var id = ""
-        package var conditions = ConditionHeaders()
+        package var conditions = PreconditionHeaders()
         package var name: String?
         package var parent: String?
         package var description: String?
@@ -74,7 +74,7 @@ extension API {
                 .optional("modified_at", \.modified),
                 .optional("mime_type", \.mediaType, FileFields.mediaTypeSummary),
                 .optional("mode", \.mode, FileFields.modeSummary),
-            ] + Field.embedding(\.conditions, ConditionHeaders.fields)
+            ] + Field.embedding(\.conditions, PreconditionHeaders.fields)
     }
 
     package struct CreateFolder: APIOperation {
@@ -98,7 +98,7 @@ extension API {
     private static let pageSummary = "A page number, from 1. Slower than a cursor."
 
     package struct ListFolder: PagedOperation {
-        package typealias Output = Page<Item>
+        package typealias Output = ResultPage<Item>
         package static let definition = OperationDefinition(
             .get, "folders/{folder_id}/contents",
             "List a folder's contents. `total` may be missing if the owner hides items from users.",
@@ -129,7 +129,7 @@ extension API {
 
         package var id = ""
         package var isPermanent: Bool?
-        package var conditions = ConditionHeaders()
+        package var conditions = PreconditionHeaders()
 
         package init() {}
         package static let fields: [Field<Self>] =
@@ -138,7 +138,7 @@ extension API {
                 .optional(
                     "permanent", \.isPermanent, in: .query,
                     "Delete permanently, even from the trash."),
-            ] + Field.embedding(\.conditions, ConditionHeaders.fields)
+            ] + Field.embedding(\.conditions, PreconditionHeaders.fields)
     }
 
     package struct RestoreItem: APIOperation {
@@ -158,7 +158,7 @@ extension API {
     }
 
     package struct ListTrash: PagedOperation {
-        package typealias Output = Page<Item>
+        package typealias Output = ResultPage<Item>
         package static let definition = OperationDefinition(
             .get, "trash", "List the trash of your drive.", access: .read)
 
@@ -173,7 +173,7 @@ extension API {
     }
 
     package struct ListSharedTrash: PagedOperation {
-        package typealias Output = Page<Item>
+        package typealias Output = ResultPage<Item>
         package static let definition = OperationDefinition(
             .get, "trash/shared",
             "List the items that you have trashed in other users' folders, and can restore.",

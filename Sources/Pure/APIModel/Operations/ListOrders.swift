@@ -1,4 +1,5 @@
-// The order of each list. Folders and the trash are missing, because their shard sorts and pages them.
+// The sort order of each list operation. Listings of folders and the trash aren't here, because the
+// shard sorts and pages them itself.
 
 extension API.Search: ListOperation {
     package static let order = API.ListOrder.items

@@ -64,7 +64,7 @@ extension API {
     }
 
     package struct ListStarred: PagedOperation {
-        package typealias Output = Page<Item>
+        package typealias Output = ResultPage<Item>
         package static let definition = OperationDefinition(
             .get, "starred", "List your starred items.", access: .read)
 
@@ -75,7 +75,7 @@ extension API {
     }
 
     package struct ListRecent: APIOperation {
-        package typealias Output = Page<RecentFile>
+        package typealias Output = ResultPage<RecentFile>
         package static let definition = OperationDefinition(
             .get, "recent", "List the files that you saved recently.", access: .read)
 

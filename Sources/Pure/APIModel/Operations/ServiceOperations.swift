@@ -1,7 +1,7 @@
 // Operations that describe the service itself.
 extension API {
     package struct GetOpenAPIDocument: APIOperation {
-        package typealias Output = FreeForm
+        package typealias Output = FreeFormObject
         package static let definition = OperationDefinition(
             .get, "openapi.json", "Get this document.", access: .anonymous)
 

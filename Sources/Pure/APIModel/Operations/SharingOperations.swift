@@ -115,7 +115,7 @@ extension API {
     }
 
     package struct ListSharedWithMe: PagedOperation {
-        package typealias Output = Page<IncomingShare>
+        package typealias Output = ResultPage<IncomingShare>
         package static let definition = OperationDefinition(
             .get, "shared-with-me", "List the items that are shared with you.", access: .read)
 
@@ -126,7 +126,7 @@ extension API {
     }
 
     package struct ListSharedByMe: PagedOperation {
-        package typealias Output = Page<OutgoingShare>
+        package typealias Output = ResultPage<OutgoingShare>
         package static let definition = OperationDefinition(
             .get, "shared-by-me",
             "List the items that you share, each with its `shares`, newest first. `limit` is the "
@@ -175,7 +175,7 @@ extension API {
     // MARK: Trails
 
     package struct ListAuditTrail: PagedOperation {
-        package typealias Output = Page<AuditEvent>
+        package typealias Output = ResultPage<AuditEvent>
         package static let definition = OperationDefinition(
             .get, "audit",
             "List the changes of access and the permanent deletions in your drive, newest first.",
@@ -188,7 +188,7 @@ extension API {
     }
 
     package struct ListLinkLog: PagedOperation {
-        package typealias Output = Page<AuditEvent>
+        package typealias Output = ResultPage<AuditEvent>
         package static let definition = OperationDefinition(
             .get, "shares/{share_id}/log",
             "List the downloads through a link into your drive, newest first.", access: .read)
@@ -204,7 +204,7 @@ extension API {
     // MARK: For administrators
 
     package struct ListAllLinks: PagedOperation {
-        package typealias Output = Page<Share>
+        package typealias Output = ResultPage<Share>
         package static let definition = OperationDefinition(
             .get, "admin/links",
             "List all links, without their secrets. A page may be empty and have a cursor.",

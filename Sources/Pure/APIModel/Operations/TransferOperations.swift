@@ -10,7 +10,7 @@ extension API {
         package var item: Item?
 
         /// The response of an operation that has begun a transfer.
-        package static let accepted = OperationDefinition.OtherResponse(
+        package static let accepted = OperationDefinition.AlternativeResponse(
             202, "There is more to do. Send the token to `POST transfers/continue`.", schema)
 
         package init() {}

@@ -42,15 +42,15 @@ extension API {
             access: .writeOrLink, status: 201,
             rawBodies: [
                 .init("multipart/form-data", UploadForm.schema),
-                .init("application/json", UploadStart.schema),
+                .init("application/json", StartUploadBody.schema),
             ],
             otherResponses: [.init(200, "A chunked upload has started.", ResumableUpload.schema)])
 
-        package var conditions = ConditionParameters()
+        package var conditions = PreconditionParameters()
 
         package init() {}
         package static let fields: [Field<Self>] = Field.embedding(
-            \.conditions, ConditionParameters.fields)
+            \.conditions, PreconditionParameters.fields)
     }
 
     package struct StartUpload: APIOperation {
@@ -63,13 +63,13 @@ extension API {
             access: .writeOrLink,
             retryWithoutKey: "The same request finds the same upload again.")
 
-        package var upload = UploadStart()
-        package var conditions = ConditionParameters()
+        package var upload = StartUploadBody()
+        package var conditions = PreconditionParameters()
 
         package init() {}
         package static let fields: [Field<Self>] =
-            Field.embedding(\.upload, UploadStart.fields)
-            + Field.embedding(\.conditions, ConditionParameters.fields)
+            Field.embedding(\.upload, StartUploadBody.fields)
+            + Field.embedding(\.conditions, PreconditionParameters.fields)
     }
 
     package struct DeclareChunks: APIOperation {
@@ -118,15 +118,15 @@ extension API {
             otherResponses: [
                 .init(
                     202, "A file of more than 16 pages can take several requests.",
-                    UnfinishedCompletion.schema)
+                    UploadVerificationCursor.schema)
             ])
 
         package var upload = ""
         package var chunkOrder: [Digest]?
         package var checksum: Digest?
         package var cursor: String?
-        package var conditionFields = ConditionFields()
-        package var conditions = ConditionParameters()
+        package var conditionFields = PreconditionFields()
+        package var conditions = PreconditionParameters()
 
         package init() {}
         package static let fields: [Field<Self>] =
@@ -134,8 +134,8 @@ extension API {
                 .required("upload_id", \.upload), .optional("chunk_order", \.chunkOrder),
                 .optional("checksum", \.checksum, "SHA-256 of the file, in hex digits."),
                 .optional("cursor", \.cursor, "The cursor from a response with status 202."),
-            ] + Field.embedding(\.conditionFields, ConditionFields.fields)
-            + Field.embedding(\.conditions, ConditionParameters.fields)
+            ] + Field.embedding(\.conditionFields, PreconditionFields.fields)
+            + Field.embedding(\.conditions, PreconditionParameters.fields)
     }
 
     package struct UploadBatch: APIOperation {
@@ -154,7 +154,7 @@ extension API {
     }
 
     package struct CheckHash: APIOperation {
-        package typealias Output = KnownContent
+        package typealias Output = HashCheckResult
         package static let definition = OperationDefinition(
             .post, "files/check-hash",
             "Check whether your drive already has a file's content, or which chunks it lacks.",
@@ -171,7 +171,7 @@ extension API {
     }
 
     package struct ListUploads: PagedOperation {
-        package typealias Output = Page<Upload>
+        package typealias Output = ResultPage<Upload>
         package static let definition = OperationDefinition(
             .get, "uploads",
             "List unfinished uploads: all uploads to your drive, or your own to another drive.",

@@ -30,12 +30,12 @@ extension API {
     }
 
     package struct VersionPage: APIObject {
-        package var page = Page<Version>()
+        package var page = ResultPage<Version>()
 
         package init() {}
         package static let fields: [Field<Self>] =
             [.required("versions", \.page.items, "The same as `items`.")]
-            + Field.embedding(\.page, Page<Version>.fields)
+            + Field.embedding(\.page, ResultPage<Version>.fields)
     }
 
     package struct ListVersions: PagedOperation {
@@ -60,12 +60,12 @@ extension API {
 
         package var file = ""
         package var version = ""
-        package var conditions = ConditionHeaders()
+        package var conditions = PreconditionHeaders()
 
         package init() {}
         package static let fields: [Field<Self>] =
             [.path("file_id", \.file), .path("version_id", \.version)]
-            + Field.embedding(\.conditions, ConditionHeaders.fields)
+            + Field.embedding(\.conditions, PreconditionHeaders.fields)
     }
 
     package struct UpdateVersion: APIOperation {

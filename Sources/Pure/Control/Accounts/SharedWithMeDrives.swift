@@ -4,15 +4,17 @@
 /// The number of such a drive follows from its account, group or domain, so no table of them has to
 /// agree with the shards. Drives with several owners have random numbers.
 package enum SharedWithMeDrives {
-    /// An odd multiplier, so that no two numbers collide. It also gives neighbouring numbers
-    /// different upper bits, and so different slots.
+    /// The odd multiplier that turns an account number into a drive number, so no two collide. It
+    /// also gives neighbouring numbers different upper bits, which spreads their drives over the
+    /// slots.
     private static let spread: UInt64 = 0x9E37_79B9_7F4A_7C15
 
     package static func drive(ofAccount number: UInt64) -> UInt64 { number &* spread }
 
-    /// The account whose own drive this would be.
+    /// Maps a personal drive's number back to its account's number.
     package static func account(ofDrive drive: UInt64) -> UInt64 {
-        // Newton's method for the inverse: each step doubles how many of its bits are right.
+        // Compute the multiplier's inverse modulo 2^64 by Newton's method. Each step doubles the
+        // number of correct bits.
         var inverse = spread
         for _ in 0..<5 { inverse = inverse &* (2 &- spread &* inverse) }
         return drive &* inverse

@@ -104,8 +104,8 @@ extension Transaction {
         return tokens
     }
 
-    /// A token that hasn't expired. Queries have no time of their own, so gateways compare the
-    /// expiry as well.
+    /// Looks up a token that hasn't expired. A query doesn't know the current time, so gateways
+    /// check the expiry as well.
     func accountToken(
         _ hash: FixedBytes<32>
     ) throws(Failure) -> (account: UInt64, item: AccountTokenInfo) {

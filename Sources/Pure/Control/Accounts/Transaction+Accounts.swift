@@ -78,7 +78,7 @@ extension Transaction {
             .accountStatus, set.account, name: account.name, value: UInt64(set.status.rawValue))
     }
 
-    /// Removes the data of a deleted account (invariant 4).
+    /// Removes a deleted account's credentials, tokens, email address and groups (invariant 4).
     private func erase(_ account: inout AccountRow, _ number: UInt64) throws(Failure) {
         account.email = nil
         account.isAdministrator = false
@@ -114,7 +114,7 @@ extension Transaction {
         return account
     }
 
-    /// The account's index rows (invariant 1).
+    /// The index rows that keep the account's name and email address unique (invariant 1).
     func indexes(of account: AccountRow?, _ number: UInt64) -> [Pair] {
         guard let account, account.status != .deleted else { return [] }
         let value = [UInt8](fixed: number)

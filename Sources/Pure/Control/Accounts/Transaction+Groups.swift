@@ -62,7 +62,7 @@ extension Transaction {
                 throw refusal(
                     .groupFull, add.group, limit: UInt64(limits.memberCountOfGroupMax))
             }
-            // Invariant 2: an account's groups are limited.
+            // Invariant 2: an account may belong to only a limited number of groups.
             guard try groups(of: account).count < limits.membershipCountMax else {
                 throw refusal(
                     .tooManyMemberships, account, limit: UInt64(limits.membershipCountMax))
@@ -101,7 +101,8 @@ extension Transaction {
         return answer
     }
 
-    /// Removes an account that is being deleted. The group's revision doesn't change.
+    /// Removes an account that is being deleted from a user group. The group's revision doesn't
+    /// change.
     func removeMember(_ account: UInt64, of number: UInt64) throws(Failure) {
         var group = try group(number)
         remove(ControlKeys.member(account, of: number))

@@ -68,7 +68,8 @@ extension Transaction {
         return answer
     }
 
-    /// Counts a login from a network. Returns the end of the lock that it causes.
+    /// Records a login attempt from a network. If the attempt locks the account, returns when the
+    /// lock ends.
     private func count(
         _ hasSucceeded: Bool, from name: String, in login: inout LoginRow
     ) throws(Failure) -> UInt64? {
@@ -101,7 +102,7 @@ extension Transaction {
         return sharedLock ?? network.lockedUntil
     }
 
-    /// Counts a login whose network the command doesn't name.
+    /// Records a login attempt whose command doesn't name the client's network.
     private func count(_ hasSucceeded: Bool, in login: inout LoginRow) throws(Failure) -> UInt64? {
         let lockTime = try number(of: .lockTime)
         if hasSucceeded || login.failed + lockTime <= time { login.failureCount = 0 }
@@ -196,7 +197,7 @@ extension Transaction {
 }
 
 extension LoginRow {
-    /// The time until which logins from the network are refused. It may have passed.
+    /// The time until which logins from the network are refused. This time may be in the past.
     package func lockEnd(for name: String?) -> UInt64? {
         let network = networks.first { $0.name == name }
         return [network?.lockedUntil, network?.isKnown == true ? nil : lockedUntil]
@@ -214,7 +215,7 @@ extension LoginNetwork {
 enum RecoveryCodes {
     static let byteCount = 32
 
-    /// Returns whether the code was found.
+    /// Removes a recovery code from the list, and returns whether it was found.
     static func remove(_ code: [UInt8], from codes: inout [UInt8]) -> Bool {
         for start in stride(from: 0, to: codes.count, by: byteCount)
         where codes[start..<(start + byteCount)] == code[...] {

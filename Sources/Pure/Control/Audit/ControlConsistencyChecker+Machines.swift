@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// Nodes and tokens; shards, slots and placement.
+// Consistency checks for nodes, join tokens, shards, slots and chunk placement.
 extension ControlConsistencyChecker {
     func auditNodes() throws(Failure) {
         var counts: [String: UInt32] = [:]

@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// Accounts and their groups.
+// Consistency checks for accounts and user groups.
 extension ControlConsistencyChecker {
     func auditAccounts() throws(Failure) {
         var administratorCount = 0

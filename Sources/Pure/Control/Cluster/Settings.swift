@@ -136,7 +136,7 @@ package struct Setting: Sendable {
 }
 
 extension SettingsAnswer {
-    /// The default value, if the cluster doesn't have the setting yet.
+    /// Returns a setting's value, or its default if the cluster doesn't have the setting yet.
     package subscript(setting: Setting) -> SettingValue {
         settings.first { $0.name == setting.name }?.value ?? setting.defaultValue
     }

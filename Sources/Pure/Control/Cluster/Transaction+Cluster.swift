@@ -22,7 +22,8 @@ extension Transaction {
         return try record(.clusterMade, node, name: identity.name)
     }
 
-    /// The first key wins (invariant 2).
+    /// Stores the cluster's secret key unless it has one already: the key never changes (invariant
+    /// 2).
     func createClusterKey(_ create: CreateClusterKey) throws(Failure) -> ControlAnswer {
         if try bytes(at: ControlKeys.clusterKey) == nil {
             try put(ClusterKeyRow(key: create.key), at: ControlKeys.clusterKey)
@@ -84,7 +85,7 @@ extension Transaction {
         return setting
     }
 
-    /// The effective value: the stored one, or else the default.
+    /// A setting's effective value: the stored one, or else the default.
     func value(of setting: Setting) throws(Failure) -> SettingValue {
         try row(SettingRow.self, at: ControlKeys.setting(setting.name))?.value
             ?? setting.defaultValue
@@ -119,7 +120,7 @@ extension Transaction {
         return ControlAnswer()
     }
 
-    /// The time at which the next sweep has work to do.
+    /// The time at which the next cleanup sweep has expired rows to remove.
     func due() throws(Failure) -> UInt64? {
         if auditRowCount > (try number(of: .auditCount)) { return 0 }
         var due: UInt64?

@@ -55,7 +55,8 @@ extension Transaction {
         }
         for token in tokens { try removeToken(token) }
         var accounts: [UInt64] = []
-        // A restore runs once, before the cluster serves requests, and has to visit every account.
+        // Lift the limit on rows read: a restore runs once, before the cluster serves requests, and
+        // has to visit every account.
         hasBudget = false
         try forEach(in: .account) { (number, _: AccountRow) throws(Failure) in
             accounts.append(number)

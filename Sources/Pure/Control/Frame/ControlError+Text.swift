@@ -260,7 +260,8 @@ extension ControlError: CustomStringConvertible {
         }
     }
 
-    /// The name of the state whose raw value is in `value`.
+    /// Interprets the error's `value` as the raw value of a state enum, and returns that state's
+    /// name.
     private func found<State: RawRepresentable<UInt32>>(_ type: State.Type) -> String {
         Self.name(type, value)
     }

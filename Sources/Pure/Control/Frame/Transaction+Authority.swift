@@ -23,7 +23,8 @@ extension Transaction {
         case .revokeSessions(let revoke) where revoke.account == actor: return
         case .revokeAccountToken(let revoke) where revoke.account == actor: return
         case .createAccountToken(let create):
-            // A session follows a login, which only a gateway can check.
+            // No account may create a session token directly: that takes a login, which only a
+            // gateway can check.
             let isAllowed =
                 switch create.kind {
                 case .session: false

@@ -30,7 +30,8 @@ extension Transaction {
         time > answered && time - answered > limits.requestTime
     }
 
-    /// Removes up to two old requests for each new one, so that an excess shrinks.
+    /// Evicts up to two old stored answers for each new request, so that a table above its limit
+    /// shrinks.
     private func evictOldRequests() throws(Failure) {
         let prefix = ControlKeys.table(.answered)
         var old: [(key: [UInt8], time: UInt64)] = []

@@ -16,7 +16,7 @@ final class Transaction: TypedRows {
 
     let actor: UInt64
     let limits: ControlLimits
-    /// The group's time, in nanoseconds since 1970.
+    /// The Raft group's time for this command, in nanoseconds since 1970.
     let time: UInt64
     var cluster: ClusterRow
     let origin: String?
@@ -31,7 +31,7 @@ final class Transaction: TypedRows {
     var hasBudget = true
     private var readRowCount = 0
 
-    /// Refused if there is no cluster yet.
+    /// Starts a transaction. Throws a refusal if the cluster hasn't been created yet.
     init(
         actor: UInt64, origin: String? = nil, time: UInt64, _ limits: ControlLimits,
         on state: any StoreReader
@@ -68,7 +68,7 @@ final class Transaction: TypedRows {
         self.cluster.formatVersion = version
     }
 
-    /// Everything that has changed, to be put into the state.
+    /// Returns all changed rows, for the caller to write to the state.
     func finish() throws(Failure) -> ChangedRows {
         if cluster != clusterBefore { try put(cluster, at: ControlKeys.cluster) }
         return changes
@@ -79,7 +79,8 @@ final class Transaction: TypedRows {
     /// The revision of every row that the command writes.
     var revision: UInt64 { revisionOfPart ?? clusterBefore?.changeNext ?? 1 }
 
-    /// Begins the next part of a command. Each part has a record and a revision of its own.
+    /// Begins the next part of a compound command. Each part gets its own audit record and
+    /// revision.
     func beginPart() {
         isRecorded = false
         revisionOfPart = cluster.changeNext
@@ -153,8 +154,8 @@ final class Transaction: TypedRows {
 }
 
 extension ClusterRow {
-    /// A placeholder until the row is read or created. The first shard is the control group, number
-    /// 0.
+    /// A placeholder for the cluster row until it is read or created. The first shard is the
+    /// control group, number 0.
     fileprivate static let missing = ClusterRow(
         cluster: FixedBytes { _ in 0 }, created: 0, formatVersion: 0, changeNext: 1,
         changeFirst: 1, nodeNext: 1, tokenNext: 1, shardNext: 0, moveNext: 1, accountNext: 1,

@@ -173,7 +173,8 @@ enum ControlKeys {
         key(.request, actor) + [UInt8](id)
     }
 
-    /// `request` is the part of the request's own key after the table.
+    /// The key that indexes a stored answer by time. `request` is the key of the request's row,
+    /// without the table byte.
     static func answered(_ time: UInt64, _ request: ArraySlice<UInt8>) -> [UInt8] {
         key(.answered, time) + request
     }

@@ -16,11 +16,13 @@ extension Transaction {
                 throw damaged("a key", keyIndex)
             }
             guard node.state != .removed else { throw refusal(.nodeRemoved, known) }
-            // Invariant 2: this is a retry.
+            // Invariant 2: a known node key with its original join token is a retry, and gets the
+            // first answer.
             if node.token == register.tokenHash { return ControlAnswer(number: known) }
         }
         var (number, token) = try usableToken(register.tokenHash)
-        // The same node registers with another token, because its first answer was lost.
+        // A registered node is retrying with another join token, because the answer to its first
+        // attempt was lost.
         if let known { return ControlAnswer(number: known) }
         guard register.node.roles.areWithin(token.roles) else { throw refusal(.roleNotAllowed) }
         let identity = try checked(register.node)
@@ -131,7 +133,7 @@ extension Transaction {
         return try record(.zoneRemoved, name: name)
     }
 
-    /// The name as it is stored.
+    /// Returns the stored form of an existing zone's name.
     func existingZone(_ name: String) throws(Failure) -> String {
         let folded = Names.lowercased(name)
         _ = try zone(folded)

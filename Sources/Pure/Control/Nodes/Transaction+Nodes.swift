@@ -12,8 +12,8 @@ internal import Schema
 // 4. A zone row counts its nodes.
 // 5. Every node has a certificate, except joining and removed ones.
 extension Transaction {
-    /// Validates an identity and returns its stored form. The caller has checked that its key is
-    /// new.
+    /// Validates a node's identity and returns its stored form. The caller has checked that the
+    /// node's key is new.
     func checked(_ identity: NodeIdentity) throws(Failure) -> NodeIdentity {
         var checked = identity
         checked.name = try Names.checked(identity.name)
@@ -186,7 +186,7 @@ extension Transaction {
         return node
     }
 
-    /// The node's index rows (invariant 2).
+    /// The index rows that keep the node's name, key and certificates unique (invariant 2).
     func indexes(of node: ClusterNodeRow?, _ number: UInt64) -> [Pair] {
         guard let node else { return [] }
         let value = [UInt8](fixed: number)

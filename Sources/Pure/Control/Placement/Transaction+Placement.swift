@@ -23,7 +23,7 @@ extension Transaction {
         }
         let epoch = latest + 1
         if cluster.placementEpoch == 0 {
-            // This is the first table, so no chunk has to move.
+            // This is the cluster's first placement table, so no chunk has to move.
             cluster.placementEpoch = epoch
         } else {
             guard try placement(latest).members != members else {
@@ -43,8 +43,8 @@ extension Transaction {
         return answer
     }
 
-    /// Whether the members are sorted, and match the current storage nodes. The leader leaves out
-    /// nodes that have been silent for long.
+    /// Whether a proposed placement's members are sorted, and match the current storage nodes. The
+    /// leader leaves out nodes that have long been unreachable.
     private func areCurrent(_ members: [Schema.PlacementMember]) throws(Failure) -> Bool {
         var rest = members[...]
         try forEach(in: .node) { (number, node: ClusterNodeRow) throws(Failure) in
@@ -55,8 +55,8 @@ extension Transaction {
         return rest.isEmpty
     }
 
-    /// Creates the record of a placement change. A node that already holds a partition has its
-    /// chunks, and needn't confirm them.
+    /// Creates the row that tracks a placement change. A node that already owns a partition has its
+    /// chunks, so it needn't confirm that it has fetched them.
     private static func change(
         from current: PlacementTable, to next: PlacementTable
     ) -> PlacementChangeRow {
@@ -92,7 +92,7 @@ extension Transaction {
         return ControlAnswer(epoch: confirm.epoch, count: change.placeCount)
     }
 
-    /// Makes the next epoch current (invariant 2).
+    /// Makes the pending chunk placement the current one (invariant 2).
     func finishPlacement(_ finish: FinishPlacement) throws(Failure) -> ControlAnswer {
         guard try isNext(finish.epoch) else { return ControlAnswer(epoch: finish.epoch) }
         let count = Int(try placementChange().placeCount)
@@ -114,7 +114,8 @@ extension Transaction {
 
     private static let placeCount = PlacementTable.partitionCount * PlacementTable.copyCountMax
 
-    /// Whether this is the next epoch (invariant 4). Refused if the epoch never existed.
+    /// Whether this is the epoch of the pending placement (invariant 4). Throws a refusal if the
+    /// epoch never existed.
     private func isNext(_ epoch: UInt64) throws(Failure) -> Bool {
         let latest = cluster.placementNext ?? cluster.placementEpoch
         guard 1...max(1, latest) ~= epoch, latest > 0 else { throw refusal(.noPlacement, epoch) }

@@ -21,7 +21,7 @@ extension Transaction {
             below: ControlKeys.members(of: query.group), after: query.after, query.countMax)
     }
 
-    /// The accounts whose numbers follow `prefix` in keys.
+    /// Lists the accounts of an index, whose keys consist of `prefix` and an account number.
     private func accounts(
         below prefix: [UInt8], after start: UInt64, _ countMax: UInt32
     ) throws(Failure) -> AccountsAnswer {

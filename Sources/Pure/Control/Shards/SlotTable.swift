@@ -9,7 +9,7 @@ struct SlotTable: Equatable {
         shards = Array(repeating: shard, count: Int(ControlLimits.slotCount))
     }
 
-    /// Nil if the runs are malformed.
+    /// Decodes the slot table from its run-length encoding. Returns nil if the runs are malformed.
     init?(_ runs: [SlotRun]) {
         shards = []
         for run in runs {

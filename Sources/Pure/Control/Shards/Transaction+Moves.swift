@@ -26,7 +26,7 @@ extension Transaction {
                 throw refusal(
                     .slotsMalformed, value: end, limit: UInt64(ControlLimits.slotCount))
             }
-            // Ranges that overlap would plan a slot twice.
+            // Overlapping slot ranges would plan two moves for one slot.
             guard slots.count + Int(range.slotCount) <= ControlLimits.slotCount else {
                 throw refusal(.slotsMalformed, limit: UInt64(ControlLimits.slotCount))
             }
@@ -91,8 +91,8 @@ extension Transaction {
         if move.state == .aborting, advance.state == .aborted {
             return try end(advance.move, move, .aborted)
         }
-        // Invariant 2: a passed step changes nothing. An aborted move has passed all steps that
-        // lead to the switch.
+        // Invariant 2: repeating a step that the slot move has already passed changes nothing. An
+        // aborted move counts as past all steps that lead to the switch of shards.
         let isPassed = advance.state.rawValue <= move.state.rawValue
         if isPassed, advance.state.isOnTheWay {
             return ControlAnswer(number: advance.move, moveState: move.state)
@@ -127,7 +127,7 @@ extension Transaction {
         }
     }
 
-    /// Counts a move that begins, within the limit (invariant 3).
+    /// Counts a starting slot move against the limit on concurrent moves (invariant 3).
     private func countActive() throws(Failure) {
         let countMax = try number(of: .concurrentMovesMax)
         guard cluster.moveActiveCount < countMax else {
@@ -180,7 +180,7 @@ extension Transaction {
 
     // MARK: Rows
 
-    /// Nil if the move is finished. Refused if it never existed.
+    /// Loads a slot move. Returns nil if it is finished, and throws a refusal if it never existed.
     private func move(_ number: UInt64) throws(Failure) -> SlotMoveRow? {
         guard 1..<cluster.moveNext ~= number else { throw refusal(.noMove, number) }
         return try row(SlotMoveRow.self, at: ControlKeys.move(number))
@@ -203,6 +203,7 @@ extension Transaction {
 }
 
 extension MoveState {
-    /// Whether the state is on the normal path, as opposed to an abort.
+    /// Whether this state belongs to a slot move that proceeds normally, as opposed to an aborted
+    /// one.
     fileprivate var isOnTheWay: Bool { self != .aborting && self != .aborted }
 }

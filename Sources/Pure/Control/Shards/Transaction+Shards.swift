@@ -17,7 +17,8 @@ internal import Schema
 // 6. If an operator has chosen nodes for a shard, its replicas move there. Any further replicas are
 //    placed on other nodes. The choice survives a node's absence, but not its removal.
 extension Transaction {
-    /// Adds a shard, and records the store of its founder (invariant 5).
+    /// Adds a shard, and records which store on its first voter is to create the first replica
+    /// (invariant 5).
     func addShard(_ add: AddShard) throws(Failure) -> ControlAnswer {
         let members = try checked(add.members, after: [])
         guard cluster.shardCount < limits.shardCountMax else {
@@ -53,7 +54,7 @@ extension Transaction {
         return try record(.shardPlaced, place.shard, value: UInt64(shard.homes.count))
     }
 
-    /// Drops a removed node from the chosen nodes of all shards (invariant 6).
+    /// Drops a removed node from each shard's list of operator-chosen nodes (invariant 6).
     func unpinShards(_ node: UInt64) throws(Failure) {
         var left: [(number: UInt64, shard: ShardRow)] = []
         try forEach(in: .shard) { (number, shard: ShardRow) throws(Failure) in
@@ -122,8 +123,8 @@ extension Transaction {
         try put(shard, at: ControlKeys.shard(number))
     }
 
-    /// Updates the slot count (invariant 3). The revision stays, because plans for the shard don't
-    /// depend on the count.
+    /// Updates a shard's count of slots (invariant 3). The shard row's revision stays the same,
+    /// because planned changes to the shard don't depend on the count.
     func count(_ change: Int, slotsOf number: UInt64) throws(Failure) {
         var shard = try shard(number)
         shard.slotCount = UInt32(Int(shard.slotCount) + change)
@@ -132,7 +133,7 @@ extension Transaction {
 
     // MARK: Checks
 
-    /// Checks the members (invariant 2), and returns them sorted by node.
+    /// Validates a shard's members (invariant 2), and returns them sorted by node.
     private func checked(
         _ members: [ShardMember], after before: [ShardMember]
     ) throws(Failure) -> [ShardMember] {

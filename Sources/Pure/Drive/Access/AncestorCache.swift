@@ -17,8 +17,8 @@ package final class AncestorCache {
 
     private struct Path: Hashable {
         let drive: UInt64
-        /// Changes on the events in invariant 3 and when the drive is evicted, so that older cached
-        /// paths no longer match.
+        /// A generation number for the drive's cached paths. It changes when a folder is moved,
+        /// renamed or deleted, and when the drive is evicted, so that older paths no longer match.
         let era: UInt64
         let path: String
     }
@@ -44,7 +44,8 @@ package final class AncestorCache {
     /// The limit on cached names per folder.
     private static let nameCountMax = 1_000
 
-    /// The size of one generation, so up to twice as many rows of each kind are cached.
+    /// The capacity of one cache generation. There are two generations, so up to twice as many rows
+    /// of each kind are cached.
     private var countMax: Int
     private let budget: AncestorCacheBudget
 
@@ -69,7 +70,7 @@ package final class AncestorCache {
     /// The number of folders whose names are cached.
     private static func folderCount(_ countMax: Int) -> Int { max(1, countMax / 100) }
 
-    /// Adapts to the budget, which changes when shards are added or removed.
+    /// Resizes the cache to its memory budget, which changes when shards are added or removed.
     private func adaptToBudget() {
         guard budget.countMaxOfShard != countMax else { return }
         countMax = budget.countMaxOfShard
@@ -165,7 +166,7 @@ package final class AncestorCache {
     /// Updates the cache with a command's changes, which must already be in the state.
     func take(_ changed: TransactionWorkspace, of drive: UInt64) {
         changedDrive = drive
-        // `items` holds no files.
+        // Skip files: the `items` cache holds only folders.
         for (number, item) in changed.items where changed.entries[number]??.kind != .file {
             let place = ItemKey(drive: drive, item: number)
             if let item {

@@ -2,7 +2,8 @@ internal import Synchronization
 
 /// The memory budget for the `AncestorCache` of a server's shards. Each shard gets an equal part.
 package final class AncestorCacheBudget: Sendable {
-    /// Decoded folders get one part in this many of the memory. Encoded rows get the rest.
+    /// The cache of decoded folders gets the memory budget divided by this number. The cache of
+    /// encoded rows gets the rest.
     private static let messagesShare = 8
     /// The approximate memory for one folder, over all caches and both generations.
     private static let messageByteCount = 2 << 10

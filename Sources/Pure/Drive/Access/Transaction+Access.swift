@@ -50,13 +50,13 @@ extension Transaction {
         return try role(on: walk(from: number)) != nil
     }
 
-    /// The actor must be able to see the folder.
+    /// Whether the actor may see a child of a folder. Requires that the actor can see the folder.
     func isVisible(_ child: UInt64, in folder: AncestorWalk) throws(Failure) -> Bool {
         guard !isOwner else { return true }
         guard let item = try row(ItemRow.self, at: keys.item(child)) else {
             throw damaged("a child", keys.item(child))
         }
-        // Only a grant can hide a child.
+        // Only a denying grant can hide a child of a visible folder.
         if folder.isInTree, item.grantCount == nil, item.accessOf == nil { return true }
         let step = AncestorWalk.Step(number: child, item: item)
         return try role(on: AncestorWalk(steps: [step] + folder.steps)) != nil
@@ -89,8 +89,8 @@ extension Transaction {
         var expires: UInt64?
     }
 
-    /// The actor's right from grants; nil if there is none, or a denial. Ignores the account's own
-    /// grant on the item `except`.
+    /// The access that grants give the actor; nil if there is none, or it is denied. Ignores the
+    /// grant to the actor's account on the item `except`.
     func grantedRight(on walk: AncestorWalk, exceptOwnOn except: UInt64? = nil) throws(Failure)
         -> AccessRight?
     {
@@ -123,7 +123,7 @@ extension Transaction {
         return .higher(firm, added)
     }
 
-    /// An item whose grants count.
+    /// An item whose grants take part in a permission check.
     struct GrantSource {
         let number: UInt64
         /// The item is deleted, and only its grants remain.
@@ -144,9 +144,9 @@ extension Transaction {
     /// The rights that one item's grants give the actor.
     struct ItemRights {
         var firm: [(Principal, AccessRight)] = []
-        /// The highest right that editors granted.
+        /// The highest access that the actor has from grants made by editors rather than owners.
         var added: AccessRight?
-        /// The search for grants ends at this item.
+        /// Whether the upward search for grants stops at this item and ignores its ancestors.
         var isLast = false
         var isClosed: Bool { isLast && firm.isEmpty }
         var isEmpty: Bool { firm.isEmpty && added == nil && !isLast }
@@ -229,7 +229,8 @@ extension Transaction {
         return try role(of: link, on: walk)
     }
 
-    /// Whether the actor's link lets them add files to the folder, which they may not see.
+    /// Whether the actor's upload-only link lets them add files to the folder without seeing its
+    /// contents.
     func hasUploadLink(to folder: ItemReference) throws(Failure) -> Bool {
         guard let token = actor.link?.token, let link = try usableLink(token),
             link.isUploadOnly == true, folder.number == link.item
@@ -265,7 +266,8 @@ extension Transaction {
         return link
     }
 
-    /// Whether the link's creator could still create it. The gateway supplies the creator's groups.
+    /// Whether the link's creator still has the rights to create it. The gateway supplies the
+    /// creator's groups.
     private func isBacked(_ link: LinkRow) throws(Failure) -> Bool {
         guard link.isFirm != true, link.grantedBy != drive.owner else { return true }
         let maker = Actor(
@@ -278,7 +280,7 @@ extension Transaction {
 }
 
 extension AncestorWalk {
-    /// The mark of the item or ancestor that is directly in the trash.
+    /// The trash record of this item, or of the ancestor with which it was trashed.
     var trashed: TrashMark? { steps.count > 1 ? steps[steps.count - 2].item.trashed : nil }
 }
 

@@ -3,8 +3,8 @@ internal import Schema
 
 // The summary of an item's access that comes with its metadata.
 extension Transaction {
-    /// Users who may share the item get all principals, nearest grant first. Other accounts get
-    /// only themselves, and a link reveals nobody.
+    /// Lists the principals with access to an item. A user who may share the item sees all, nearest
+    /// grant first. Other accounts see only themselves, and guests of a link see nobody.
     func collaborators(on walk: AncestorWalk) throws(Failure) -> CollaboratorList {
         var list = CollaboratorList(isCut: false)
         guard walk.isInTree, let own = isOwner ? .owner : try grantedRight(on: walk)?.role else {

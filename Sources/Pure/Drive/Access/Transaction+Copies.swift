@@ -18,8 +18,8 @@ extension Transaction {
         return item.grantCount ?? 0 > 0 ? GrantSource(number: number) : nil
     }
 
-    /// Updates the count of copies (invariant 3). The last copy of a deleted file takes the file's
-    /// grants with it (invariant 2).
+    /// Updates a file's count of conflicted copies (invariant 3). Removing the last copy of a
+    /// deleted file also removes the file's grants (invariant 2).
     func countCopy(of original: UInt64, _ change: Int) throws(Failure) {
         let key = keys.copied(original)
         let count = Int(try counter(key)) + change

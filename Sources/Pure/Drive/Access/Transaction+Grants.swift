@@ -19,7 +19,8 @@ extension Transaction {
         guard let principalKey = grant.principal.keyBytes else {
             throw refusal(.principalMalformed)
         }
-        // A link's role is stored in the link. A grant on an item can only deny links.
+        // A public link's role is stored in the link's own row, so a grant to the link principal
+        // can only be a denial.
         guard grant.principal.kind != .link || grant.role == .denied && grant.tell == nil
         else { throw refusal(.principalMalformed) }
         if let domain = grant.principal.domain, UnicodeFolding.hasTooNewCharacter(domain) {
@@ -99,7 +100,8 @@ extension Transaction {
         }
     }
 
-    /// Adds a copy of an item with these grants of the original. Other drives aren't notified.
+    /// Adds a copied item, and gives it these grants from the original. The grantees' drives aren't
+    /// notified.
     func add(
         _ item: ItemRow, _ entry: EntryRow, grants: [GrantRow]
     ) throws(Failure) -> DriveResult {
@@ -162,7 +164,8 @@ extension Transaction {
         return own
     }
 
-    /// Checks that the actor may grant this access. Returns whether the grant is firm.
+    /// Checks that the actor may grant this access. Returns whether the grant counts as an owner's
+    /// ("firm") rather than an editor's.
     private func requireMayAdmit(
         _ principal: Principal, _ role: AccessRole, until expires: UInt64?, on walk: AncestorWalk
     ) throws(Failure) -> Bool {
@@ -178,7 +181,8 @@ extension Transaction {
         return false
     }
 
-    /// Whether the nearest grant by an owner to exactly this principal is a denial.
+    /// Whether an owner has denied access to exactly this principal, judging by the nearest owner's
+    /// grant on the item or its ancestors.
     private func isDeniedByOwner(_ principal: Principal, of walk: AncestorWalk) throws(Failure)
         -> Bool
     {
@@ -198,7 +202,8 @@ extension Transaction {
         }
     }
 
-    /// Whether the actor may give up this grant (invariant 3).
+    /// Whether the actor may give up their own grant, which must not leave them with more access
+    /// (invariant 3).
     private func mayGiveUp(_ grant: GrantRow, on walk: AncestorWalk) throws(Failure) -> Bool {
         guard grant.principal == .user(actor.user), grant.role != .denied else { return false }
         guard grant.isFirm == true else { return true }
@@ -255,8 +260,8 @@ extension Transaction {
     ) throws(Failure) -> DriveResult {
         var item = walk.item
         let count = Int(item.grantCount ?? 0) + change
-        // A copied item inherits the denials of two items, so it may start above the limit on
-        // grants.
+        // A copied item inherits denials from two items, so it may start above the limit on grants.
+        // Removing a grant must still work then.
         guard count <= limits.grantCountMax || change < 0 else {
             throw refusal(
                 .tooManyGrants, item: walk.number, limit: UInt64(limits.grantCountMax))
@@ -457,7 +462,8 @@ extension Transaction {
         drive.grantCount = UInt64(Int(drive.grantCount ?? 0) - count)
     }
 
-    /// Returns the number of removed grants. The caller subtracts it from both counts.
+    /// Removes an item's grants, and returns how many. The caller subtracts that from the stored
+    /// grant counts.
     private func removeGrants(on number: UInt64, onlyExpired: Bool) throws(Failure) -> Int {
         let prefix = keys.grants(on: number)
         var removed: [(key: [UInt8], grant: GrantRow)] = []

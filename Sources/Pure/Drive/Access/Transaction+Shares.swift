@@ -32,7 +32,7 @@ extension Transaction {
         return answer
     }
 
-    /// The highest number of an item with grants or links.
+    /// The highest item number that has grants or links.
     private func lastShared(before: UInt64?) throws(Failure) -> UInt64? {
         let start = before.map { (number) -> [UInt8] in
             var bytes: [UInt8] = []

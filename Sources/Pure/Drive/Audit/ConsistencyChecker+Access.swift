@@ -2,7 +2,8 @@ internal import KeyValue
 internal import Schema
 
 extension ConsistencyChecker {
-    /// Checks the counts of grants, and that each link has both of its rows.
+    /// Checks the stored counts of grants, and that each link has both its own row and its row in
+    /// the index by item.
     func auditAccess() throws(Failure) {
         var counted: UInt64 = 0
         var linkCount = 0
@@ -52,7 +53,8 @@ extension ConsistencyChecker {
         return count
     }
 
-    /// Checks that the last waiting delivery for each drive has the latest sequence.
+    /// Checks the outbox of sharing messages to other drives: the last pending message to each
+    /// drive must have the latest sequence number.
     func auditOutbox() throws(Failure) {
         var count: UInt64 = 0
         let prefix = rows.keys.deliveries

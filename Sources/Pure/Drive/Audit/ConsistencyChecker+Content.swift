@@ -2,8 +2,8 @@ internal import KeyValue
 internal import Schema
 
 extension ConsistencyChecker {
-    /// Checks versions, manifests and uploads against the quota, and adds their chunks to
-    /// `references`.
+    /// Checks versions, manifests and uploads against the quota counters, and adds their chunks to
+    /// the tally of expected references.
     func auditContent() throws(Failure) {
         var manifests = UnorderedChecksum()
         try auditVersions(&manifests)
@@ -16,7 +16,8 @@ extension ConsistencyChecker {
                 try rows.bytes(at: rows.keys.version(file, number)) != nil
             else { return report("kept for ever, but not there: \(fullKey)") }
         }
-        // Versions from before this table existed have no row in it.
+        // Every row of the checksum index must match a version. The reverse doesn't hold, because
+        // older versions predate the index.
         try forEach(.checksum) { (key, _, fullKey) throws(Failure) in
             guard let checksum = key.bytes(32), let file = key.ordered(),
                 let number = key.ordered(),
@@ -58,7 +59,7 @@ extension ConsistencyChecker {
             if number == entry.version, let saved = entry.saved, saved != version.created {
                 report("\(file) has another time of saving than its version")
             }
-            // Entries that older releases wrote have no checksum.
+            // File entries that older releases wrote have no checksum.
             if number == entry.version, let listed = entry.checksum, listed != version.checksum {
                 report("\(file) has another checksum than its version")
             }
@@ -97,8 +98,8 @@ extension ConsistencyChecker {
         try expect(count, rowsIn: .aging)
     }
 
-    /// Whether the item is deleted. Its versions may be missing, because a sweep removes them
-    /// first.
+    /// Whether the item is deleted. A deleted item may lack its versions, because the cleanup sweep
+    /// removes them before the item.
     func isDoomed(_ item: UInt64) throws(Failure) -> Bool {
         try rows.walk(from: item).isDoomed
     }
@@ -141,7 +142,8 @@ extension ConsistencyChecker {
                 if try rows.bytes(at: rows.keys.expiring(mark.due, number)) == nil {
                     report("upload \(number) never expires")
                 }
-                // Older releases charged no fee for an upload's chunks, and so didn't count them.
+                // Older releases charged no quota for an upload's list of chunks, so their uploads
+                // have no chunk count.
                 let counted = try rows.declaredCount(at: rows.keys.expiring(mark.due, number))
                 if counted > chunkCount || counted < chunkCount && mark.created != nil {
                     report("upload \(number) has \(chunkCount) chunks, counted \(counted)")
@@ -212,12 +214,13 @@ extension ConsistencyChecker {
         if found != count { report("\(found) rows of \(table), expected \(count)") }
     }
 
-    /// A chunk that occurs twice in the list has only one row.
+    /// Adds a list's chunks to the expected references. A chunk that occurs twice has only one
+    /// reference row.
     private func expectReferences(to chunks: ChunkList, from key: [UInt8]) {
         for id in chunks.ids { references.add(DriveKeys.reference(to: id, from: key)[...]) }
     }
 
-    /// The tally of the shard's reference rows for each drive.
+    /// An order-independent checksum of the shard's chunk reference rows, for each drive.
     static func references(
         in state: some StoreReader
     ) throws(StoreError) -> [UInt64: UnorderedChecksum] {

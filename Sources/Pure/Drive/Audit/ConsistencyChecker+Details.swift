@@ -2,7 +2,8 @@ internal import KeyValue
 internal import Schema
 
 extension ConsistencyChecker {
-    /// Checks that each tag and star has both of its rows, and that its item exists.
+    /// Checks that each tag and star is stored in both directions (by item, and by tag or user),
+    /// and that its item exists.
     func auditDetails() throws(Failure) {
         var tagCount = 0
         try forEach(.details) { (key, value, fullKey) throws(Failure) in
@@ -70,8 +71,8 @@ extension ConsistencyChecker {
         if typeCount != 0 { report("\(-typeCount) type rows too many") }
     }
 
-    /// Deleted items aren't counted, because a sweep removes their comments without updating the
-    /// count.
+    /// Checks each item's comment count. Deleted items are skipped, because the cleanup sweep
+    /// removes their comments without updating the count.
     private func auditComments() throws(Failure) {
         var commentCount = 0
         try forEach(.comment) { (key, _, fullKey) throws(Failure) in

@@ -2,7 +2,8 @@ internal import KeyValue
 internal import Schema
 
 extension ConsistencyChecker {
-    /// Each sweep belongs to a drive of this shard, whose row names its time.
+    /// Checks that each scheduled cleanup sweep belongs to a drive of this shard, and that the
+    /// drive's row has the same due time.
     static func sweepProblems(in state: some StoreReader) throws(StoreError) -> [String] {
         var waiting: [(due: UInt64, drive: UInt64)] = []
         try state.scan(KeyRange(prefix: [DriveKeys.sweepSpace])) { key, _ in
@@ -20,7 +21,7 @@ extension ConsistencyChecker {
         return problems
     }
 
-    /// The slots of this shard, with problems in their rows.
+    /// Returns this shard's slots, and the inconsistencies in their rows.
     static func slots(
         in state: some StoreReader
     ) throws(StoreError) -> (slots: [UInt32: SlotRow], problems: [String]) {

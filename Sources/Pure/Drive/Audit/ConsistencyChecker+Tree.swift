@@ -7,7 +7,7 @@ extension ConsistencyChecker {
     func auditTree() throws(Failure) {
         let itemCount = try auditItems()
         let entryCount = try auditEntries()
-        // The drive's count excludes the root, the trash and the folder of deleted items.
+        // The drive's item count excludes the root, the trash and the folder of deleted items.
         if itemCount != rows.drive.itemCount + 3 {
             report("\(itemCount) items, counted \(rows.drive.itemCount) of its own")
         }
@@ -91,8 +91,8 @@ extension ConsistencyChecker {
         }
     }
 
-    /// Checks that each order row has its entry, and that a folder has either three order rows per
-    /// child or none.
+    /// Checks the sort index: each of its rows has a folder entry, and a folder has either three
+    /// index rows per child or none.
     private func auditOrderRows() throws(Failure) {
         var orderRowCount = 0
         try forEach(.order) { (key, _, fullKey) throws(Failure) in

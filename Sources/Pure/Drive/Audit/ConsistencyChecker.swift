@@ -8,7 +8,7 @@ package final class ConsistencyChecker {
     /// The report is truncated after this many problems.
     private static let problemCountMax = 100
 
-    /// The references to chunks that should exist.
+    /// A checksum of the chunk reference rows that should exist.
     var references = UnorderedChecksum()
     let rows: Transaction
     let drive: UInt64
@@ -26,7 +26,8 @@ package final class ConsistencyChecker {
                 if slot == nil || slot?.state == .moved {
                     problems.append("drive \(drive) has rows here, and its slot is elsewhere")
                 }
-                // The drive may be only partly in this shard.
+                // While a slot moves between shards, this shard may have only some of a drive's
+                // rows.
                 if slot?.state == .importing || slot?.state == .clearing {
                     references[drive] = nil
                     continue

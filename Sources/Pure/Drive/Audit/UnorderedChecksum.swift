@@ -1,4 +1,4 @@
-/// An order-independent checksum of many items. Two tallies are equal if they counted the same
+/// An order-independent checksum of many items. Two checksums are equal if they counted the same
 /// items, and almost never otherwise.
 struct UnorderedChecksum: Equatable {
     private var sum: UInt64 = 0

@@ -37,7 +37,7 @@ struct ChunkList {
         return ids
     }
 
-    /// The first place of a chunk in the list, and its length there.
+    /// The index of a chunk's first occurrence in the list, and the length that is listed there.
     func first(_ id: ArraySlice<UInt8>) -> (place: Int, byteCount: UInt32)? {
         for place in 0..<count {
             let item = bytes[(place * Self.itemByteCount)...].prefix(Self.itemByteCount)

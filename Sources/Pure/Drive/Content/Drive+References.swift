@@ -3,7 +3,8 @@ internal import Schema
 
 // The chunks that files consist of, for garbage collection and for backups.
 extension Drive {
-    /// Reports references for garbage collection, which must not miss any.
+    /// Reports which chunks are referenced. Garbage collection relies on this, so no reference may
+    /// be missed.
     func references(
         _ query: ReferencesQuery, in state: some StoreReader
     ) throws(Failure) -> ReferencesAnswer {
@@ -58,9 +59,9 @@ extension Drive {
         return isFound
     }
 
-    /// Whether a version has the chunk. Running uploads don't count, because the chunk's bytes may
-    /// not have arrived yet. But any number of uploads may name a chunk, so past the budget of rows
-    /// every reference counts.
+    /// Whether a saved file version contains the chunk. Uploads in progress don't count, because
+    /// the chunk's bytes may not have arrived yet. But any number of uploads may list a chunk, so
+    /// once the read budget is spent, every reference counts.
     private func isInFile(
         _ chunk: ArraySlice<UInt8>, in state: some StoreReader, _ rowCountLeft: inout Int
     ) throws(Failure) -> Bool {
@@ -95,7 +96,8 @@ extension Drive {
     /// The prefix of reference keys. The id of the chunk follows.
     package static let referencePrefix = [DriveKeys.referenceSpace]
 
-    /// 32 bytes for each chunk that a command names. The command may have been refused.
+    /// The concatenated 32-byte ids of the chunks that a command lists. The command may have been
+    /// refused.
     package static func chunks(in operation: ArraySlice<UInt8>) -> [UInt8] {
         guard let command = decoded(DriveCommand.self, operation),
             case .transaction(let transaction) = command.body

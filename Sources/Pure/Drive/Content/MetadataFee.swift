@@ -6,12 +6,13 @@ package import Schema
 /// stored format. Other rows state the fee that was charged for them, and their removal refunds
 /// exactly that. Rows from before there were fees state none.
 package enum MetadataFee {
-    /// The fee of a file or folder covers its name and its index rows.
+    /// The bytes of quota that a file or folder costs, for its name and its index rows.
     package static let item: UInt64 = 512
     package static let upload: UInt64 = 1_024
-    /// The fee of a version, a comment, a grant, a link or an item's details, without their text.
+    /// The bytes of quota that a version, a comment, a grant, a link or an item's details cost, not
+    /// counting their text.
     package static let row: UInt64 = 128
-    /// The fee of each chunk that a version or an upload lists.
+    /// The bytes of quota charged for each entry in the chunk list of a version or an upload.
     static let chunk = UInt64(ChunkList.itemByteCount)
 
     static func version(chunkCount: Int) -> UInt64 { row + UInt64(chunkCount) * chunk }

@@ -20,7 +20,8 @@ extension Transaction {
         version.user == drive.owner ? .owner : .other
     }
 
-    /// Nil unless the manifest is doomed, and was the content of a version.
+    /// Who created the version that used this manifest. Nil unless the manifest awaits deletion and
+    /// belonged to a version.
     func maker(ofDoomed manifest: UInt64) throws(Failure) -> VersionCreator? {
         try bytes(at: keys.doomed(manifest))?.first.flatMap { VersionCreator(rawValue: $0) }
     }
@@ -34,7 +35,8 @@ extension Transaction {
         if byOwner { drive.abandonedByOwner = count } else { drive.abandonedByOthers = count }
     }
 
-    /// Counts the chunks of a removed version, after their references are dropped (invariant 4).
+    /// Counts a removed version's chunks as abandoned bytes, which await garbage collection. Call
+    /// it after dropping their references (invariant 4).
     func abandon(_ chunks: ChunkList, of maker: VersionCreator) throws(Failure) {
         guard drive.deleted == nil else { return }
         var seen: Set<ArraySlice<UInt8>> = []
@@ -47,7 +49,7 @@ extension Transaction {
         abandon(byteCount, byOwner: maker == .owner)
     }
 
-    /// Enforces invariant 2.
+    /// Refuses an upload if too many bytes were recently left for garbage collection (invariant 2).
     func requireFewAbandoned() throws(Failure) {
         guard let count = abandoned(byOwner: isOwner),
             count.byteCount / Limits.abandonedQuotaCount >= drive.byteCountMax,
@@ -62,9 +64,9 @@ extension Transaction {
         return isOver(count?.expires) ? nil : count
     }
 
-    /// Whether a version has the chunk, or a page that will count it when it is swept. Uploads don't
-    /// hold a chunk, because cancelling them wouldn't count it. The search gives up rather than make
-    /// a deletion exceed its budget of rows.
+    /// Whether a version still has the chunk, or a manifest page whose deletion will count it as
+    /// abandoned. Uploads are ignored, because cancelling them wouldn't count the chunk. The search
+    /// gives up rather than make a deletion exceed its read budget.
     private func isHeld(_ chunk: ArraySlice<UInt8>) throws(Failure) -> Bool {
         guard hasPageBudget else { return false }
         var prefix = DriveKeys.references(to: chunk)

@@ -54,7 +54,7 @@ extension Transaction {
         return version
     }
 
-    /// The versions that the file's next version is compared with.
+    /// The file's latest versions. A new version costs no quota for bytes that it shares with them.
     func latestVersions(of file: EntryRow?) throws(Failure) -> [VersionRow] {
         guard let file, let current = file.version else { return [] }
         return try versions(of: file.item, before: current + 1).map(\.row)

@@ -29,7 +29,8 @@ extension Transaction {
         drive.byteCountReserved += byteCount
     }
 
-    /// Replaces the fee that a row was charged. Nil stands for no row, or one without a fee.
+    /// Replaces a row's metadata fee in the drive's quota usage. Nil stands for no row, or a row
+    /// without a fee.
     func replaceFee(_ old: UInt64?, with new: UInt64?) {
         let fees = (drive.fees ?? 0) + (new ?? 0)
         drive.fees = fees > old ?? 0 ? fees - (old ?? 0) : nil

@@ -9,7 +9,7 @@ internal import Schema
 //    needs no knowledge of other references. That saves a mostly useless read for each chunk of
 //    each file.
 extension Transaction {
-    /// Adds references from the version or page at `key`.
+    /// Adds a reference row for each chunk of the version or manifest page at `key`.
     func addReferences(_ chunks: ChunkList, from key: [UInt8]) throws(Failure) {
         try chunks.forEachID { (id) throws(Failure) in
             try put(bytes: [], at: DriveKeys.reference(to: id, from: key), isNew: true)

@@ -27,7 +27,8 @@ extension Transaction {
         return DriveResult(upload: request.upload)
     }
 
-    /// Counts more bytes as stored (invariants 1 and 2). The caller writes the mark.
+    /// Reserves quota for more bytes of an upload, and counts them as stored (invariants 1 and 2).
+    /// The caller persists the changed `UploadMark`.
     func reserve(_ byteCount: UInt64, for mark: inout UploadMark, fee: UInt64) throws(Failure) {
         let (size, before) = (mark.size, mark.byteCountStored ?? 0)
         let sum = before + min(byteCount, Limits.fileByteCountMax + 1)
@@ -51,13 +52,13 @@ extension Transaction {
         mark.byteCountStored = stored
     }
 
-    /// Checks that the bytes could be reserved, and reserves nothing.
+    /// Checks that the drive has enough unreserved quota for the bytes, without reserving them.
     func requireUnreserved(_ byteCount: UInt64) throws(Failure) {
         try reserve(byteCount)
         drive.byteCountReserved -= byteCount
     }
 
-    /// Writes an upload that has made progress, which postpones its lapse and its expiry.
+    /// Saves an upload that has made progress, and extends its quota reservation and its expiry.
     func putProgress(
         of number: UInt64, _ manifest: ManifestRow, _ mark: UploadMark, dueBefore: UInt64?
     ) throws(Failure) {
@@ -75,7 +76,8 @@ extension Transaction {
         try put(upload: number, manifest, mark, dueBefore: dueBefore)
     }
 
-    /// Releases the space that an idle upload has reserved for bytes to come (invariant 2).
+    /// Releases the quota that an idle upload has reserved for bytes that it hasn't sent yet
+    /// (invariant 2).
     func lapse(_ number: UInt64, _ manifest: ManifestRow, _ before: UploadMark) throws(Failure) {
         var mark = before
         mark.byteCountReserved = min(mark.byteCountStored ?? 0, before.byteCountReserved)
@@ -84,8 +86,8 @@ extension Transaction {
         try put(upload: number, manifest, mark, dueBefore: before.due)
     }
 
-    /// Writes an upload's rows. A sweep that was scheduled for an earlier time still runs, and
-    /// finds nothing to do.
+    /// Writes an upload's manifest and its row in the expiry index. If the expiry moves later, the
+    /// cleanup sweep scheduled for the old time still runs, harmlessly.
     private func put(
         upload number: UInt64, _ manifest: ManifestRow, _ mark: UploadMark, dueBefore: UInt64?
     ) throws(Failure) {
@@ -121,7 +123,7 @@ extension Transaction {
 
     // MARK: The fee of declared chunks
 
-    /// The fee that an upload has paid for its chunks (invariant 5).
+    /// The bytes of quota that an upload was charged for its list of chunks (invariant 5).
     func chunkFee(of number: UInt64, _ mark: UploadMark) throws(Failure) -> UInt64 {
         chunkFee(count: try declaredCount(at: keys.expiring(mark.due, number)))
     }
@@ -130,7 +132,8 @@ extension Transaction {
         (count - min(count, limits.freeChunkCount)) * MetadataFee.chunk
     }
 
-    /// The chunks that a row of the table `expiring` counts. An empty row counts none.
+    /// Reads an upload's number of declared chunks from its row in the expiry index. An empty row
+    /// means zero.
     func declaredCount(at key: [UInt8]) throws(Failure) -> UInt64 {
         guard let value = try bytes(at: key), !value.isEmpty else { return 0 }
         var reader = KeyReader(value[...])
@@ -140,7 +143,8 @@ extension Transaction {
         return count
     }
 
-    /// Charges an upload for more chunks. Call it before `putProgress`, which moves the row.
+    /// Charges quota for more entries in an upload's chunk list. Call it before `putProgress`,
+    /// because the chunk count is stored under the upload's due time, which that call changes.
     func chargeChunks(_ added: Int, to number: UInt64, _ mark: UploadMark) throws(Failure) {
         let key = keys.expiring(mark.due, number)
         let before = try declaredCount(at: key)
@@ -180,7 +184,8 @@ extension Transaction {
         }
     }
 
-    /// Counts an upload for a link (invariant 4). `fileCount` is 0 or 1.
+    /// Counts uploaded bytes and files against a public link's upload limits (invariant 4).
+    /// `fileCount` is 0 or 1.
     func chargeLink(_ token: FixedBytes<32>?, byteCount: UInt64, fileCount: UInt64) throws(Failure)
     {
         guard let token, var link = try row(LinkRow.self, at: keys.link(token)) else { return }
@@ -190,7 +195,7 @@ extension Transaction {
         try put(link, at: keys.link(token))
     }
 
-    /// Does nothing if the link has been removed.
+    /// Updates a link's row. Does nothing if the link has been removed.
     func changeLink(_ token: FixedBytes<32>?, _ change: (inout LinkRow) -> Void) throws(Failure) {
         guard let token, var link = try row(LinkRow.self, at: keys.link(token)) else { return }
         change(&link)
@@ -202,6 +207,7 @@ extension UploadMark {
     /// The file's size; nil if it isn't known.
     package var size: UInt64? { isOpen == true ? nil : byteCount ?? byteCountReserved }
 
-    /// When a sweep has to look at the upload.
+    /// When the cleanup sweep must next visit the upload: the end of its quota reservation, or its
+    /// expiry if that is earlier.
     var due: UInt64 { min(lapses ?? .max, expires) }
 }

@@ -16,16 +16,19 @@ extension Transaction {
     private struct ContentSegment: Hashable {
         let id: SIMD4<UInt64>
         let byteCount: UInt64
-        /// A file's size counts a repeated chunk each time, so each repetition is a piece of its own.
+        /// Distinguishes the occurrences of a chunk that repeats within a file, since the file's
+        /// size counts each of them.
         var repetition = 0
     }
 
-    /// The versions that a version with this number is compared with, oldest first.
+    /// The preceding versions with which the given version can share bytes at no quota cost, oldest
+    /// first.
     func versions(of file: UInt64, before number: UInt64) throws(Failure) -> [StoredVersion] {
         try versions(of: file, beyond: number, descending: true, laterThan: .max).reversed()
     }
 
-    /// Reads versions until `comparedVersionCount` of them are beyond both numbers.
+    /// Scans a file's versions from `start`, until it has read `comparedVersionCount` versions that
+    /// lie past `end` too.
     private func versions(
         of file: UInt64, beyond start: UInt64, descending: Bool, laterThan end: UInt64
     ) throws(Failure) -> [StoredVersion] {
@@ -59,7 +62,8 @@ extension Transaction {
         return counts
     }
 
-    /// Compares the versions again that follow removed ones (invariant 2).
+    /// Recomputes the quota charge of the versions that follow removed ones, since they may have
+    /// shared bytes with them (invariant 2).
     func recharge(_ file: UInt64, afterRemoving removed: [UInt64]) throws(Failure) {
         guard let first = removed.min(), let last = removed.max() else { return }
         let earlier = try versions(of: file, before: first)
@@ -83,7 +87,8 @@ extension Transaction {
             }
         }
         let count = chunks.count / ChunkList.itemByteCount
-        // Comparing four chunks takes about as long as one lookup.
+        // Charge the comparison to the command's lookup budget: four chunks take about as long as
+        // one lookup.
         try countLookups(count / 4)
         func integer(at start: Int, byteCount: Int) -> UInt64 {
             chunks[start..<(start + byteCount)].reversed().reduce(0) { $0 << 8 | UInt64($1) }

@@ -39,7 +39,8 @@ extension Transaction {
     }
 
     func upload(_ query: UploadQuery) throws(Failure) -> UploadAnswer {
-        // A gateway looks for a chunk before it accepts the chunk's bytes.
+        // A gateway queries a chunk before it accepts the chunk's bytes, so such a query needs the
+        // right to add to the upload.
         let manifest =
             try query.chunk == nil ? upload(query.upload).0 : extendableUpload(query.upload).0
         var answer = UploadAnswer(upload: manifest)
@@ -63,7 +64,8 @@ extension Transaction {
         return answer
     }
 
-    /// Finds a chunk by its references, so the cost doesn't grow with the upload.
+    /// Finds the upload's first page that lists a chunk. It uses the chunk's reference rows, so the
+    /// cost doesn't grow with the upload.
     private func firstPage(
         with chunk: ArraySlice<UInt8>, of upload: UInt64
     ) throws(Failure) -> UInt32? {
@@ -107,8 +109,8 @@ extension Transaction {
     }
 
     /// Whether a saved file has the chunk. Incomplete uploads don't count, because a client can
-    /// name any chunk in one. Past the budget of rows a chunk may count as unknown, and the client
-    /// sends it again.
+    /// name any chunk in one. Once the read budget is spent, a chunk may count as unknown, and the
+    /// client sends it again.
     private func isSaved(
         _ chunk: ArraySlice<UInt8>, _ rowCountLeft: inout Int
     ) throws(Failure) -> Bool {

@@ -31,7 +31,7 @@ extension Transaction {
         return DriveResult(upload: number)
     }
 
-    /// Checks rights, conditions and space. Returns the upload's target.
+    /// Checks an upload's permissions, preconditions and quota. Returns the upload's target.
     @discardableResult
     func checkMayBegin(_ begin: BeginUpload) throws(Failure) -> AncestorWalk {
         let walk = try extendable(begin.item)
@@ -158,8 +158,8 @@ extension Transaction {
         mark.user == actor.user && mark.link == anonymousLink
     }
 
-    /// Ends an upload and removes its mark (invariant 3). With `isSaved`, a file has the upload's
-    /// chunks although it doesn't use the manifest.
+    /// Ends an upload and removes its `UploadMark` (invariant 3). `isSaved` means that a file was
+    /// saved with the upload's chunks, though not with its manifest.
     func end(
         _ number: UInt64, _ manifest: ManifestRow, _ mark: UploadMark, versionCount: UInt64,
         isSaved: Bool = false
@@ -179,8 +179,8 @@ extension Transaction {
 
     // MARK: Uploads that have lost their right
 
-    /// Has sweeps check all uploads (invariant 5). The command itself doesn't check them, because
-    /// an uploader could then make a revocation too large to apply.
+    /// Schedules background sweeps to check that each uploader still has access (invariant 5).
+    /// Checking in this command would let an uploader make a revocation too large to apply.
     func requestUploadCheck() {
         guard drive.uploadCount > 0 else { return }
         drive.uploadCheck = []

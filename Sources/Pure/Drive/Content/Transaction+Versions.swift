@@ -19,7 +19,7 @@ internal import Schema
 extension Transaction {
     // MARK: Contents
 
-    /// Creates another version with the same content. The caller charges the quota.
+    /// Creates another version with the same content as `original`. The caller charges the quota.
     func shared(_ original: VersionRow) throws(Failure) -> VersionRow {
         var version = original
         version.created = time
@@ -30,7 +30,8 @@ extension Transaction {
         return version
     }
 
-    /// Unless the whole file is removed, the caller then calls `recharge`.
+    /// Removes one version of a file. Unless the whole file is removed, the caller must then call
+    /// `recharge` to update the quota charges of later versions.
     func drop(version number: UInt64, of file: UInt64) throws(Failure) {
         let version = try storedVersion(number, of: file)
         drive.byteCountUsed -= version.byteCountCharged
@@ -52,7 +53,7 @@ extension Transaction {
         return version
     }
 
-    /// Makes a version current. The caller writes the entry.
+    /// Makes a version the file's current one. The caller persists the changed entry.
     func setCurrent(_ version: VersionRow, in entry: inout EntryRow) throws(Failure) {
         var version = version
         version.fee = MetadataFee.version(chunkCount: try chunkCount(of: version))
@@ -165,7 +166,8 @@ extension Transaction {
             item: takeNumber(), kind: .file, created: time, modified: version.modified,
             user: actor.user, revision: 0, type: original.type, mode: original.mode)
         try setCurrent(version, in: &copy)
-        // Principals that are denied the original stay denied after it is deleted.
+        // Principals that are denied the original file stay denied its conflicted copy, even after
+        // the original is deleted.
         var result = try add(
             ItemRow(
                 parent: walk.item.parent, name: name,
@@ -180,7 +182,7 @@ extension Transaction {
 
     // MARK: Retention
 
-    /// Removes expired versions (invariant 3). The caller writes the entry.
+    /// Removes a file's expired versions (invariant 3). The caller persists the changed entry.
     func prune(_ entry: inout EntryRow) throws(Failure) {
         guard try !isAgingKnown(&entry) else { return }
         let (old, next) = try agingVersions(of: entry, countMax: limits.prunedVersionCount)
@@ -189,9 +191,9 @@ extension Transaction {
         try setAging(next, of: &entry)
     }
 
-    /// Whether the entry's time of the next expiry is still right. While a file has few versions, a
-    /// save only starts the age of the previous version and changes no other. This spares most
-    /// saves two scans.
+    /// Whether the stored time at which the file's next version expires is still right after a
+    /// save. While a file has few versions, a save affects only the previous version's expiry. This
+    /// spares most saves two scans.
     private func isAgingKnown(_ entry: inout EntryRow) throws(Failure) -> Bool {
         let current = entry.version ?? 0
         guard current <= limits.versionCount else { return false }
@@ -213,8 +215,8 @@ extension Transaction {
         entry.aging = time
     }
 
-    /// Up to `countMax` versions that are too old, and when the next one will be. Versions with
-    /// lower numbers expire sooner.
+    /// Returns up to `countMax` expired versions of a file, and the time at which the next one
+    /// expires. Versions with lower numbers expire sooner.
     func agingVersions(
         of entry: EntryRow, countMax: Int
     ) throws(Failure) -> (old: [UInt64], next: UInt64?) {
@@ -247,7 +249,8 @@ extension Transaction {
         return (old, next)
     }
 
-    /// Recomputes the next expiry after versions were removed or are no longer kept.
+    /// Recomputes when a file's next version expires, after versions were removed or lost their
+    /// keep-forever flag.
     private func updateAging(of walk: AncestorWalk, _ entry: EntryRow) throws(Failure) {
         var changed = entry
         try setAging(agingVersions(of: entry, countMax: 0).next, of: &changed)
@@ -332,7 +335,7 @@ extension Transaction {
         return answer
     }
 
-    /// The last page that begins at or before a byte of the file.
+    /// Finds the manifest page for a byte offset: the last page that begins at or before it.
     private func pageNumber(
         at offset: UInt64, of manifest: UInt64, _ pageCount: UInt32
     ) throws(Failure) -> UInt32 {

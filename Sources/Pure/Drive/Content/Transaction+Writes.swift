@@ -12,7 +12,7 @@ extension Transaction {
     private enum Destination {
         case absent(name: String, OnClash)
         case file(AncestorWalk, EntryRow)
-        /// A folder has the name, or a file that the actor can't see.
+        /// The name is taken by a folder, or by a file that the actor can't see.
         case taken(name: String)
     }
 

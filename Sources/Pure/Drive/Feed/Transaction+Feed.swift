@@ -13,7 +13,7 @@ package import Schema
 // 5. A restore or a rollback makes the feed reuse sequences, but at later times. So a cursor names
 //    the time of its change, and a cursor from a discarded history is refused as `rewound`.
 extension Transaction {
-    /// Returns the change's sequence, which is the item's new revision.
+    /// Appends a change to the feed. Returns its sequence number, which is the item's new revision.
     func record(
         _ kind: ChangeKind, _ number: UInt64, _ item: ItemRow, parentBefore: UInt64? = nil,
         version: UInt64? = nil, principal: Principal? = nil
@@ -35,7 +35,7 @@ extension Transaction {
     /// Trims the feed and propagates changes to ancestors at the end of a command (invariants 2 and
     /// 3).
     func finishFeed() throws(Failure) {
-        // Changes must be raised before they leave the feed.
+        // A change must be propagated to its ancestor folders before it is trimmed from the feed.
         let countMax = min(limits.raisedChangeCount, limits.changeCountMax / 2)
         if drive.changeNext - 1 - (drive.changeRaised ?? 0) >= countMax {
             for (folder, change) in try changesToRaise().sorted(by: { $0.key < $1.key }) {
@@ -52,8 +52,8 @@ extension Transaction {
         }
     }
 
-    /// The latest unraised change below each folder. If an item has left a folder since, that
-    /// folder has a later change of its own.
+    /// For each folder, the latest change below it that hasn't been propagated to it yet. If an
+    /// item has since left a folder, that folder has a later change of its own.
     func changesToRaise() throws(Failure) -> [UInt64: UInt64] {
         var latest: [UInt64: UInt64] = [:]
         var sequence = drive.changeNext - 1
@@ -76,7 +76,8 @@ extension Transaction {
         return latest
     }
 
-    /// Adds the unraised changes to the items of an answer (invariant 3).
+    /// Updates the folders in an answer with changes below them that haven't been propagated to
+    /// their rows yet (invariant 3).
     func raiseChanges(in items: inout [ItemInfo]) throws(Failure) {
         let latest = try changesToRaise()
         for place in items.indices {
@@ -122,7 +123,7 @@ extension Transaction {
             timeSeen: try timeOfChange(sequence - 1))
     }
 
-    /// A page ends early once its paths have this size.
+    /// A page of changes ends early once its item paths total this many bytes.
     private static let pathsByteCountMax = 512 << 10
 
     private func path(of change: ChangeRow, _ known: inout [UInt64: String]) throws(Failure)
@@ -150,7 +151,8 @@ extension Transaction {
         return max(low, 1) - 1
     }
 
-    /// Nil if the change hasn't happened, or has left the feed. Sequence 0 is the drive's creation.
+    /// The time of a change. Nil if it hasn't happened yet, or was trimmed from the feed. Sequence
+    /// 0 is the drive's creation.
     private func timeOfChange(_ sequence: UInt64) throws(Failure) -> UInt64? {
         sequence == 0 ? drive.created : try row(ChangeRow.self, at: keys.change(sequence))?.time
     }
@@ -162,7 +164,7 @@ extension Transaction {
             guard found == seen else { throw refusal(.rewound) }
             return
         }
-        // A change that has left the feed can't be later than the oldest one in it.
+        // A change that was trimmed from the feed can't be later than the oldest remaining change.
         guard sequence < drive.changeFirst, let oldest = try timeOfChange(drive.changeFirst),
             seen <= oldest
         else { throw refusal(.rewound) }
@@ -218,7 +220,7 @@ extension Transaction {
     }
 
     /// Whether the actor could see the item before this change and can't any more: the item was
-    /// theirs, or was in a folder that they still see.
+    /// shared with them, or was in a folder that they still see.
     private func hasLostAccess(of change: ChangeRow, _ item: ItemRow?) throws(Failure) -> Bool {
         switch change.kind {
         case .moved, .trashed:

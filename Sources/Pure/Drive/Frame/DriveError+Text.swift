@@ -74,7 +74,7 @@ extension DriveErrorCode {
 }
 
 extension DriveError: CustomStringConvertible {
-    /// Writes a size for people: `14.2 MB`.
+    /// Formats a byte count for display, such as `14.2 MB`.
     private func size(_ byteCount: UInt64?) -> String {
         guard let byteCount, byteCount >= 1_000 else { return "\(byteCount ?? 0) bytes" }
         var (tenths, unit) = (byteCount / 100, "kB")
@@ -84,7 +84,7 @@ extension DriveError: CustomStringConvertible {
         return "\(tenths / 10).\(tenths % 10) \(unit)"
     }
 
-    /// What failed, with which values, and what to do.
+    /// The error message: what failed, with which values, and what to do.
     package var description: String {
         let value = value.map { "\($0)" } ?? "?"
         let limit = limit.map { "\($0)" } ?? "?"

@@ -2,10 +2,11 @@ internal import KeyValue
 internal import Schema
 
 // The outcome of an operation is the share or item that it has changed, as a query would show it. A
-// gateway that asked afterwards could see a later change, or find nothing. A retry gets the outcome
-// of the first attempt.
+// gateway that sent a separate query could see a later change, or find nothing. A retry gets the
+// outcome of the first attempt.
 extension Transaction {
-    /// Returns an encoded `DriveQueryAnswer`, or nil if the actor may not see the item.
+    /// Returns an operation's changed item or share as an encoded `DriveQueryAnswer`, or nil if the
+    /// actor may not see the item.
     func outcome(
         of action: DriveOperationAction, _ result: DriveResult
     ) throws(Failure) -> [UInt8]? {

@@ -8,7 +8,7 @@ internal import Schema
 // 2. The lookup comes before every check. So a retry is never refused because its first attempt
 //    took the name, changed the revision or filled the quota.
 // 3. An answer is kept for `requestTime`, and as long as it is one of its user's last
-//    `requestCountMax`. So nobody can displace another user's answers. Visitors count as one user.
+//    `requestCountMax`. So nobody can displace another user's answers. Guests count as one user.
 // 4. An id belongs to one request, which its digest identifies. Another request under it is refused.
 // 5. A command whose answer is too large to keep is refused, because a retry would repeat it.
 extension Transaction {
@@ -42,7 +42,7 @@ extension Transaction {
 
     private static let answerByteCountMax = 128 << 10
 
-    /// The acting user, unless that is the owner.
+    /// The acting user's id, or nil if the actor is the drive's owner.
     private var guest: UInt64? { isOwner ? nil : actor.user }
 
     /// The number of answers stored for the retries of a user. `guest` is nil for the drive's
@@ -61,7 +61,8 @@ extension Transaction {
         if count > 0 { try putCounter(count, at: key) } else { try remove(key) }
     }
 
-    /// Removes up to two old requests for each new one, so that an excess shrinks.
+    /// Evicts up to two old stored answers for each new request, so that a table above its limit
+    /// shrinks.
     private func evictOldRequests() throws(Failure) {
         let prefix = keys.answered(guest: guest)
         let count = try requestCount(guest: guest)

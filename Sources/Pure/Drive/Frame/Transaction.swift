@@ -15,28 +15,29 @@ final class Transaction: TypedRows {
     let keys: DriveKeys
     var actor: Actor { didSet { knownRights = [:] } }
     let limits: Limits
-    /// The group's time, in nanoseconds since 1970.
+    /// The Raft group's time for this command, in nanoseconds since 1970.
     let time: UInt64
     var drive: DriveRow
     /// The id that each operation has created, if any, for references from later operations.
     var made: [UInt64?] = []
-    /// Grants examined so far. Moves count those above the old and new places, and copies those on
-    /// the copied items.
+    /// The number of grants that this transaction has examined. Moving an item counts the grants on
+    /// its old and new ancestors, and copying counts those on the copied items.
     var comparedGrantCount = 0
     /// Whether the limits on changed and read rows apply. Sweeps and auditors are exempt: a
     /// sweep limits its own work, and a refused one would block all later sweeps of the shard.
     var hasBudget = true
     /// The time at which the gateway verified that the command's chunks are stored.
     var checked: UInt64?
-    /// The earliest time at which this command needs a sweep.
+    /// The earliest time for which this command has requested a cleanup sweep.
     var sweepWanted: UInt64?
-    /// The last row of the drive is removed.
+    /// Whether this command has removed the last row of a deleted drive.
     var isDriveGone = false
     let ancestors: AncestorCache?
     private var driveBefore: DriveRow?
     /// The row of the drive's slot.
     private var slot: SlotRow
-    /// The changed keys. Collected only while the slot is leaving.
+    /// The keys that this command has changed. Collected only while the drive's slot is moving to
+    /// another shard.
     private var changedKeys: [[UInt8]] = []
     let state: any StoreReader
     private let workspace: TransactionWorkspace
@@ -53,11 +54,13 @@ final class Transaction: TypedRows {
         /// The drive isn't created yet.
         static let unmade = RestrictedDriveStates(rawValue: 1)
         static let deleted = RestrictedDriveStates(rawValue: 2)
-        /// This shard doesn't serve the drive's slot. Only auditors allow that.
+        /// This shard doesn't serve the drive's slot. Only consistency checks may open such a
+        /// drive.
         static let notServed = RestrictedDriveStates(rawValue: 4)
     }
 
-    /// Refused if the drive doesn't exist or its slot is in another shard.
+    /// Starts a transaction. Throws a refusal if the drive doesn't exist or its slot is in another
+    /// shard.
     init(
         drive id: UInt64, actor: Actor, time: UInt64, _ limits: Limits, on state: any StoreReader,
         _ ancestors: AncestorCache?, even others: RestrictedDriveStates = []
@@ -154,7 +157,8 @@ final class Transaction: TypedRows {
             self.ancestors = ancestors
         }
 
-        /// Changes to slots, which invalidate the whole `AncestorCache` cache.
+        /// Wraps the changed rows of a slot command. Applying them invalidates the whole
+        /// `AncestorCache`.
         init(_ rows: ChangedRows, _ ancestors: AncestorCache?) {
             self.rows = .slots(rows)
             self.ancestors = ancestors
@@ -175,7 +179,8 @@ final class Transaction: TypedRows {
         }
     }
 
-    /// Writes a note for each changed row, for the running move (`SlotTransaction`).
+    /// Logs the key of each changed row, so that the slot move in progress copies the row again
+    /// (`SlotTransaction`).
     private func noteChanges() throws(Failure) {
         guard !changedKeys.isEmpty else { return }
         let number = HashSlots.slot(of: keys.id)
@@ -193,7 +198,8 @@ final class Transaction: TypedRows {
 
     private func noteChange(of key: [UInt8]) {
         guard slot.state == .leaving else { return }
-        // The destination rebuilds references and sweeps, so they need no notes.
+        // The destination shard rebuilds chunk references and scheduled sweeps, so changes to those
+        // rows needn't be logged.
         if key[0] == DriveKeys.space || key[0] == DriveKeys.deliverySpace {
             changedKeys.append(key)
         }
@@ -232,7 +238,7 @@ final class Transaction: TypedRows {
         }
     }
 
-    /// `isNew` says that the row doesn't exist yet, which spares a read.
+    /// Writes a row. `isNew` says that the row doesn't exist yet, which saves a read.
     func put(_ row: some Message, at key: [UInt8], isNew: Bool = false) throws(Failure) {
         try put(bytes: encode(row), at: key, isNew: isNew)
     }
@@ -251,8 +257,8 @@ final class Transaction: TypedRows {
 
     // MARK: Items and entries
 
-    /// `isOnTheWay` marks an ancestor of another item. Ancestors are read often, so they are cached
-    /// in decoded form.
+    /// Loads an item. `isOnTheWay` says that it is read as an ancestor of another item. Ancestors
+    /// are read often, so they are cached in decoded form.
     func item(_ number: UInt64, isOnTheWay: Bool = false) throws(Failure) -> ItemRow? {
         if let changed = workspace.items[number] { return changed }
         if let known = ancestors?.item(number, in: keys.id) { return known }
@@ -285,14 +291,15 @@ final class Transaction: TypedRows {
         return entry
     }
 
-    /// Whether the name is free in the folder; nil if only the store can tell.
+    /// Whether the name is free in the folder, according to the cache. Nil if the store must be
+    /// read to find out.
     func isNewName(_ name: NameKey, in folder: UInt64, at key: [UInt8]) -> Bool? {
         if let changed = workspace.rows.known(key) { return changed == nil }
         guard let ancestors, ancestors.isFree(name, in: folder, of: keys.id) else { return nil }
         return true
     }
 
-    /// `isNew` says that this call adds the entry to its folder.
+    /// Writes an item's folder entry. `isNew` says that the folder didn't have the entry before.
     func putEntry(
         _ entry: EntryRow, _ item: ItemRow, isNew: Bool = false
     ) throws(Failure) {
@@ -329,8 +336,8 @@ final class Transaction: TypedRows {
         }
     }
 
-    /// Counts lookups against the budget. Cached rows count too, because all replicas must refuse
-    /// the same commands.
+    /// Counts lookups against the command's work limit. Cached rows count too, because all replicas
+    /// must refuse the same commands.
     func countLookups(_ count: Int) throws(Failure) {
         lookupCount += count
         guard lookupCount <= limits.lookupCountMax || !hasBudget else {
@@ -346,14 +353,15 @@ final class Transaction: TypedRows {
         }
     }
 
-    /// Whether a query may examine another item for its page. Otherwise it returns a cursor. The
-    /// rest of the budget is for the last item, and for completing the answer.
+    /// Whether enough of the read budget remains for a query to examine another item. If not, the
+    /// query ends its page with a cursor. A margin is kept for the last item and for completing the
+    /// answer.
     var hasPageBudget: Bool {
         readRowCount < limits.readRowCountMax / 2 && lookupCount < limits.lookupCountMax / 2
     }
 
-    /// Allocates the next number. It is unique in the drive even after a move to another shard,
-    /// which log indexes would not be.
+    /// Allocates the next id from the drive's counter. Unlike a Raft log index, it stays unique
+    /// after the drive moves to another shard.
     func takeNumber() -> UInt64 { takeUniqueNumber(from: &drive.numberNext, at: time) }
 }
 
@@ -361,7 +369,7 @@ extension DriveRow {
     /// Whether the drive has been created, and so has an owner.
     var isCreated: Bool { owner != 0 }
 
-    /// A placeholder until the row is read, or if there is no row.
+    /// A placeholder for the drive's row until it is read, or if the drive has no row.
     fileprivate static let unmade = DriveRow(
         owner: 0, created: 0, numberNext: 0, changeNext: 0, changeFirst: 0, byteCountMax: 0,
         byteCountUsed: 0, byteCountReserved: 0, itemCount: 0, uploadCount: 0)

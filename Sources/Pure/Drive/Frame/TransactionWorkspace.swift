@@ -21,7 +21,8 @@ final class TransactionWorkspace {
     /// A folder was renamed, moved or deleted, so cached paths are invalid.
     var isPathChanged = false
 
-    /// Enough rows for most commands. After a larger command, the memory is freed.
+    /// The workspace keeps its memory for up to this many rows, enough for most commands. After a
+    /// larger command, the memory is freed.
     private static let countKept = 256
 
     func clear() {

@@ -209,12 +209,13 @@ package struct DriveKeys: Sendable {
         key(.request, of: user) + id.array
     }
 
-    /// The prefix for one user's requests in the order of time. `guest` is nil for the owner.
+    /// The key prefix of the index of one user's answered requests, ordered by time. `guest` is nil
+    /// for the drive's owner.
     func answered(guest: UInt64?) -> [UInt8] {
         guest.map { key(.guestAnswered, of: $0) } ?? table(.answered)
     }
 
-    /// `request` is the request's own key.
+    /// The key that indexes a stored answer by time. `request` is the key of the request's row.
     func answered(_ time: UInt64, _ request: [UInt8], guest: UInt64?) -> [UInt8] {
         answered(guest: guest) + [UInt8](fixed: time) + request[Self.prefixByteCount...]
     }
@@ -223,7 +224,7 @@ package struct DriveKeys: Sendable {
 
     func grants(on item: UInt64) -> [UInt8] { key(.grant, item) }
 
-    /// The principal must be valid: its `keyBytes` is not nil.
+    /// The key of a grant's row. The principal must be valid: its `keyBytes` is not nil.
     func grant(_ item: UInt64, _ principal: Principal) -> [UInt8] {
         grants(on: item) + (principal.keyBytes ?? [])
     }
@@ -267,7 +268,8 @@ package struct DriveKeys: Sendable {
         return key
     }
 
-    /// The key of a reference from the version or page at `key`.
+    /// The key of the row that records that the version or manifest page at `key` refers to a
+    /// chunk.
     static func reference(to chunk: ArraySlice<UInt8>, from key: [UInt8]) -> [UInt8] {
         var reference: [UInt8] = []
         reference.reserveCapacity(chunk.count + key.count)
@@ -332,7 +334,7 @@ package struct DriveKeys: Sendable {
         [noteSpace, UInt8(slot >> 8 & 0xff), UInt8(slot & 0xff)]
     }
 
-    /// All rows that move with a slot.
+    /// The key ranges of all rows that are copied when a slot moves to another shard.
     static func ranges(of slot: UInt32) -> [KeyRange] {
         [space, deliverySpace].map { space in
             KeyRange(from: start(of: slot, in: space), to: start(of: slot + 1, in: space))
@@ -346,7 +348,7 @@ package struct DriveKeys: Sendable {
         return key
     }
 
-    /// The drive and table of a row that moves with its slot.
+    /// The drive and table of a row that is copied when its slot moves to another shard.
     struct RowLocation {
         let drive: UInt64
         /// The row's table, or nil if the row is an outbox delivery.
@@ -376,14 +378,14 @@ package struct DriveKeys: Sendable {
 
     package func table(_ table: Table) -> [UInt8] {
         var key: [UInt8] = []
-        // Reserve enough for the rest of most keys.
+        // Reserve enough capacity that most keys need no reallocation.
         key.reserveCapacity(48)
         key += prefix
         key.append(table.rawValue)
         return key
     }
 
-    /// All rows of the drive.
+    /// The key range of all rows of the drive.
     package var all: KeyRange { KeyRange(prefix: prefix) }
 
     private func key(_ table: Table, _ number: UInt64) -> [UInt8] {

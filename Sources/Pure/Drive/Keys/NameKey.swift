@@ -33,7 +33,8 @@ struct NameKey: Hashable {
         self.bytes = Array(bytes)
     }
 
-    /// The name in a key outside the trash. Nil if the key is malformed.
+    /// The item's name, decoded from the key. Not for keys in the trash, which hold no name. Nil if
+    /// the key is malformed.
     var name: String? {
         guard let end = bytes.firstIndex(of: 0) else { return nil }
         let own = bytes[(end + 1)...]

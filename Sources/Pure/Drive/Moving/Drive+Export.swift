@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// The rows that the source of a move exports, batch by batch (`SlotTransaction`).
+// Exports a slot's rows in batches, for a move to another shard (`SlotTransaction`).
 extension Drive {
     func export(_ query: ExportQuery, from state: some StoreReader) throws(Failure) -> ExportAnswer
     {
@@ -58,8 +58,9 @@ extension Drive {
     ) throws(Failure) {
         var left = Int(query.byteCountMax)
         var seen: Set<[UInt8]> = []
-        // Either the destination has notes that this shard has lost, or the request is late and its
-        // notes were already copied and cleared.
+        // Refuse a position outside the slot's log of changed rows. Either the destination has log
+        // entries that this shard has lost, or the request is late and its entries were already
+        // copied and cleared.
         guard query.from.note < slot.noteNext, query.from.note + 1 >= slot.noteFirst else {
             throw refusal(.cursorInvalid)
         }

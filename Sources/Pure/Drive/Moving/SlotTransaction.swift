@@ -42,7 +42,8 @@ final class SlotTransaction: TypedRows {
     private let limits: Limits
     private let ancestors: AncestorCache?
 
-    /// A step of a move must never be refused. It limits its own work to one batch of rows.
+    /// Reads aren't limited, because a step of a slot move must never be refused. Each step limits
+    /// its own work to one batch of rows.
     func countRead() {}
     private var row: SlotRow?
     let state: any StoreReader
@@ -89,7 +90,8 @@ final class SlotTransaction: TypedRows {
                 row.state = .serving
                 row.other = nil
             }
-        // Invariant 4: an aborted move keeps its number.
+        // Invariant 4: remember an aborted slot move's number, so that a delayed step can't restart
+        // it.
         case (.keep, .serving) where step.move > known: try change { $0.move = step.move }
         case (.takeIn, nil),
             (.takeIn, .moved) where step.move > known:
@@ -106,7 +108,8 @@ final class SlotTransaction: TypedRows {
                 row.state = .clearing
                 row.position = nil
             }
-        // Invariant 4: an aborted move keeps its number.
+        // Invariant 4: remember an aborted slot move's number, so that a delayed step can't restart
+        // it.
         case (.giveUp, nil):
             try put(
                 SlotRow(
@@ -130,7 +133,8 @@ final class SlotTransaction: TypedRows {
 
     // MARK: Clearing
 
-    /// Removes notes first. Removing the other rows creates no new notes.
+    /// Deletes a batch of the slot's rows, beginning with its log of changed rows. These deletions
+    /// aren't logged.
     private func clear(_ step: StepSlot) throws(Failure) {
         guard var row else { return }
         let end: UInt64
@@ -149,7 +153,7 @@ final class SlotTransaction: TypedRows {
         if row.state == .clearing, !row.hasNotes, left > 0 {
             var keys = try keys(countMax: left)[...]
             let isLast = keys.count < left
-            // Removing a page of chunks also removes up to a thousand references.
+            // Removing a manifest page also removes up to a thousand chunk reference rows.
             while changes.count < limits.clearedRowCount, let key = keys.popFirst() {
                 try replace(key, with: nil)
             }
@@ -174,7 +178,8 @@ final class SlotTransaction: TypedRows {
 
     // MARK: Importing
 
-    /// Imports a batch if it continues the copy (invariant 2).
+    /// Imports a batch of a moving slot's rows, if it starts where the previous batch ended
+    /// (invariant 2).
     func take(_ piece: ImportRows) throws(Failure) {
         guard var row, row.state == .importing, row.move == piece.move,
             row.position == piece.from

@@ -1,6 +1,6 @@
 package import KeyValue
 
-/// The number of deliveries that a drive has sent to, and accepted from, each other drive.
+/// The number of sharing messages that a drive has sent to, and accepted from, each other drive.
 package struct OutboxDeliveryCounts: Equatable, Sendable {
     package private(set) var sent: [UInt64: UInt64] = [:]
     package private(set) var heard: [UInt64: UInt64] = [:]

@@ -50,7 +50,7 @@ extension Transaction {
         if isSameSeries, next.sequence <= last.sequence { return }
         let isNext = next.sequence &- 1 == last.sequence && (isSameSeries || last.sequence == 0)
         guard isNext || delivery.after == last else {
-            // Invariant 7: the refusal carries the target's position.
+            // Invariant 7: the refusal tells the sender which delivery this drive accepted last.
             throw refusal(.deliveryGap, value: last.series, limit: last.sequence)
         }
         try put(next, at: key)
@@ -68,7 +68,8 @@ extension Transaction {
         let wasThere = try bytes(at: key) != nil
         var count = drive.sharedCount ?? 0
         if let shared = delivery.shared {
-            // Past the limit the item isn't listed, but it can still be opened.
+            // Past the limit, the item is left out of the "shared with me" list, but it can still
+            // be opened.
             guard wasThere || count < limits.sharedCountMax else { return }
             try put(shared, at: key)
             if !wasThere {
@@ -85,7 +86,7 @@ extension Transaction {
         drive.sharedCount = count == 0 ? nil : count
     }
 
-    /// Keeps a delivery for a drive that isn't created yet (invariant 4).
+    /// Stores a sharing message for a drive that isn't created yet (invariant 4).
     private func keep(_ delivery: DeliveryRow, from source: UInt64) throws(Failure) {
         let key = keys.early(source, delivery.item)
         let wasThere = try bytes(at: key) != nil
@@ -97,8 +98,8 @@ extension Transaction {
             let early = try early()
             let over = early.filter { isOver($0.delivery.shared?.expires) }
             guard early.count - over.count < limits.earlyCountMax else { return }
-            // Expired deliveries are removed here, because a group's drive is never created to do
-            // that.
+            // Remove messages about expired shares here. That otherwise happens when the drive is
+            // created, and a user group's drive never is.
             for (source, delivery) in over where early.count >= limits.earlyCountMax {
                 try remove(keys.early(source, delivery.item))
             }
@@ -127,8 +128,8 @@ extension Transaction {
         return found
     }
 
-    /// Clears the first waiting delivery for a drive. Clearing a later one is refused, because the
-    /// first would then never arrive.
+    /// Removes the oldest pending message for a target drive from the outbox. Removing a later one
+    /// is refused, because the oldest would then never arrive.
     func clear(_ clear: ClearDelivery) throws(Failure) {
         var first: [UInt8]?
         try scan(keys.deliveries(to: clear.target)) { (rest, _) throws(Failure) in

@@ -85,7 +85,7 @@ extension Transaction {
         return walk
     }
 
-    /// Updates the comment count in the entry. Devices aren't notified.
+    /// Updates the comment count in the item's entry. Sync devices aren't notified.
     private func count(on walk: AncestorWalk, _ change: Int) throws(Failure) {
         var entry = try entry(of: walk)
         let count = Int(entry.commentCount ?? 0) + change

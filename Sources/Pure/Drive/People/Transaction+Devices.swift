@@ -10,7 +10,8 @@ extension Transaction {
         if isNew, try devices(DevicesQuery()).devices.count >= limits.deviceCountMax {
             throw refusal(.tooManyDevices, limit: UInt64(limits.deviceCountMax))
         }
-        // The device name becomes part of file names.
+        // Validate the device's name like a file name, because it appears in the names of
+        // conflicted copies.
         let name = try Names.checked(put.name)
         try self.put(
             DeviceRow(

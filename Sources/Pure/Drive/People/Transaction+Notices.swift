@@ -26,7 +26,7 @@ extension Transaction {
         try notify(NoticeRow(kind: .quota, time: time))
     }
 
-    /// The limit on one account's unseen requests among the last `searchedNoticeCount`
+    /// The limit on one account's unseen access requests among the last `searchedNoticeCount`
     /// notifications.
     private static let requestCountMax = 10
     private static let searchedNoticeCount: UInt64 = 100

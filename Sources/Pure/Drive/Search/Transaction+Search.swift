@@ -12,7 +12,8 @@ internal import Schema
 // 5. Each image, video and audio file has a row for its type. So a few photos among a million other
 //    files are found at once.
 extension Transaction {
-    /// Updates the words of an item. `before` is nil for a new item, `after` for a deleted one.
+    /// Updates an item's words in the search index. `before` is nil for a new item, `after` for a
+    /// deleted one.
     func index(_ number: UInt64, _ before: ItemRow?, _ after: ItemRow?) throws(Failure) {
         let (old, new) = (indexedWords(of: before), indexedWords(of: after))
         for word in old where !new.contains(word) { try remove(keys.word(word, number)) }
@@ -26,7 +27,7 @@ extension Transaction {
         return SearchTokenizer.words(of: item.name)
     }
 
-    /// Updates an item's type row (invariant 5).
+    /// Updates an item's row in the media type index (invariant 5).
     func indexType(of number: UInt64, _ before: String?, _ after: String?) throws(Failure) {
         let (old, new) = (before.flatMap(Self.indexedStart), after.flatMap(Self.indexedStart))
         guard old != new else { return }
@@ -114,7 +115,7 @@ extension Transaction {
                 info: { (_, number, item) throws(Failure) in try found(number, item, query) })
         }
         guard query.hasFilter else { throw refusal(.searchEmpty) }
-        // A query with filters only returns the newest items first.
+        // A search that has filters but no words returns the newest items first.
         if let start = query.type.flatMap(Self.indexedStart) {
             return try page(
                 keys.typed(start), query, descending: true,
@@ -127,7 +128,8 @@ extension Transaction {
             })
     }
 
-    /// Searches by words. The cursor begins with the position of the word that was looked up.
+    /// Searches by words. The cursor begins with the index of the query word whose rows are being
+    /// scanned.
     private func found(_ query: SearchQuery, _ words: [String]) throws(Failure) -> SearchAnswer {
         var query = query
         let place: Int
@@ -158,8 +160,8 @@ extension Transaction {
         return answer
     }
 
-    /// The position of the rarest word (invariant 4). Counts at most `countedRowCountMax` rows per
-    /// word.
+    /// The index of the query word with the fewest matches (invariant 4). Counts at most
+    /// `countedRowCountMax` rows per word.
     private func rarest(of words: [String]) throws(Failure) -> Int {
         guard words.count > 1 else { return 0 }
         var (place, fewest) = (0, limits.countedRowCountMax)
@@ -225,7 +227,8 @@ extension Transaction {
         return answer
     }
 
-    /// The item number in a key. It stands alone, or follows a text and its terminating zero.
+    /// Parses the item number at the end of an index key. The number stands alone, or follows a
+    /// zero-terminated text.
     private static func lastNumber(_ rest: ArraySlice<UInt8>) -> UInt64? {
         var alone = KeyReader(rest)
         if let number = alone.ordered(), alone.isAtEnd { return number }

@@ -59,7 +59,8 @@ extension Transaction {
         return isFound
     }
 
-    /// The first keys of the drive, except that of the drive row.
+    /// Returns up to `countMax` of the drive's keys in order, leaving out the key of the drive row
+    /// itself.
     private func firstRows(countMax: Int) throws(Failure) -> [[UInt8]] {
         let prefix = Array(keys.drive.dropLast())
         var rows: [[UInt8]] = []

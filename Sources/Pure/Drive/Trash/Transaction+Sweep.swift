@@ -12,7 +12,8 @@ extension Transaction {
         try sweepUploads(expiredBefore: time)
         let aging = try timed(
             keys.table(.aging), countMax: limits.sweptFileCount, before: time + 1)
-        // Comparing large versions reads much more than it writes.
+        // Check the read budget too, because recomputing the quota charges of large versions reads
+        // much more than it writes.
         for (_, file) in aging where hasSweepBudget && hasPageBudget { try pruneVersions(of: file) }
         if time > limits.trashTime {
             let old = try oldestInTrash(
@@ -42,7 +43,7 @@ extension Transaction {
         }
     }
 
-    /// Requests a sweep at `time` or earlier.
+    /// Requests a cleanup sweep of the drive at `time` or earlier.
     func requestSweep(at time: UInt64) {
         sweepWanted = min(sweepWanted ?? .max, time)
     }
@@ -69,7 +70,8 @@ extension Transaction {
                 return false
             }
         }
-        // The sweep is due now, which queues it behind drives that have waited longer.
+        // Work remains, so the next sweep is due now. That queues it behind drives that have waited
+        // longer.
         guard !isAnyDoomed, drive.uploadCheck == nil else { return time }
         var due: UInt64?
         try scan(keys.entries(of: WellKnownItem.trash)) { (rest, _) throws(Failure) in
@@ -206,7 +208,8 @@ extension Transaction {
         }
     }
 
-    /// The first numbers that follow the prefix in keys.
+    /// Returns up to `countMax` numbers, parsed from the first keys that consist of `prefix` and a
+    /// number.
     private func numbers(behind prefix: [UInt8], countMax: Int) throws(Failure) -> [UInt64] {
         var numbers: [UInt64] = []
         try scan(prefix) { (rest, _) throws(Failure) in

@@ -68,8 +68,8 @@ extension Transaction {
         return DriveResult(count: UInt64(left))
     }
 
-    /// Finds the actor's items in the owner's trash. An entry names the user who trashed it,
-    /// because nobody can change an item in the trash.
+    /// Lists the items that the actor has moved to the owner's trash. An entry's last editor is the
+    /// user who trashed it, because nobody can change an item in the trash.
     func trashed(_ query: TrashedQuery) throws(Failure) -> ListAnswer {
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
         let prefix = keys.entries(of: WellKnownItem.trash)

@@ -31,7 +31,8 @@ enum Names {
         marked(name, "(\(number))")
     }
 
-    /// Inserts a mark before the name's last extension. The stem is cut if the result is too long.
+    /// Inserts the text `mark` before the name's last extension. The stem is truncated if the
+    /// result is too long.
     static func marked(_ name: String, _ mark: String) -> String {
         let dot = name.utf8.lastIndex(of: UInt8(ascii: "."))
         let hasExtension = dot.map {
@@ -43,7 +44,8 @@ enum Names {
         while stem.reduce(0, { $0 + UTF8.width($1) }) + tail.utf8.count > Limits.nameByteCountMax {
             stem.removeLast()
         }
-        // After a cut, the last character may combine with the mark, so normalise again.
+        // After truncation, the stem's last character may combine with the inserted text, so
+        // normalise again.
         return UnicodeFolding.normalised(String(stem) + tail)
     }
 }

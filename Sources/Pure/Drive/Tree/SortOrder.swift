@@ -12,7 +12,8 @@ extension ListOrder {
 
     var keyByte: UInt8 { UInt8(truncatingIfNeeded: rawValue) }
 
-    /// The part of an order key before the name key. No sort key is a prefix of another.
+    /// The value that an entry is sorted by, as it precedes the name in a sort index key. No sort
+    /// key is a prefix of another.
     func sortKey(_ entry: EntryRow) -> [UInt8] {
         var key: [UInt8] = []
         switch self {
@@ -26,7 +27,7 @@ extension ListOrder {
         return key
     }
 
-    /// Extracts the name key from `rest`, the part of an order row's key after its prefix.
+    /// Extracts the name key from `rest`, a sort index key without its prefix.
     func nameKey(_ rest: ArraySlice<UInt8>) -> NameKey? {
         let sortKeyByteCount: Int? =
             switch self {

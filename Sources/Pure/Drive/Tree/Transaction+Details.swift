@@ -36,7 +36,7 @@ extension Transaction {
         return result(number, walk.item.name, changedEntry)
     }
 
-    /// Stores the details. Empty details take no row.
+    /// Stores an item's description, properties and tags. If all are empty, no row is stored.
     func putDetails(
         _ after: DetailsRow, of item: UInt64, before: DetailsRow
     ) throws(Failure) {
@@ -101,8 +101,8 @@ extension Transaction {
         left.utf8.elementsEqual(right.utf8)
     }
 
-    /// The server sets the hash on behalf of any viewer of the image. Other devices aren't
-    /// notified.
+    /// Stores an image's BlurHash placeholder, which the server sets on behalf of any viewer. Sync
+    /// devices aren't notified.
     func setBlurHash(_ set: SetBlurHash) throws(Failure) -> DriveResult {
         let walk = try visible(set.item)
         guard walk.isInTree else { throw refusal(.noItem, item: walk.number) }
@@ -133,7 +133,7 @@ extension Transaction {
             try remove(starred)
             entry.hasStars = try hasStars(walk.number) ? true : nil
         }
-        // Stars belong to the actor, so other devices aren't notified.
+        // A star is private to the user who set it, so sync devices aren't notified.
         if isMarked != (entry.hasStars == true) { try putEntry(entry, walk.item) }
         return result(walk.number, walk.item.name, entry)
     }

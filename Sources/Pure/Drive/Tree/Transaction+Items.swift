@@ -176,7 +176,7 @@ extension Transaction {
         if hasMoved { try replaceOrderRows(of: number, item, old, with: item, new) }
     }
 
-    /// Updates the order rows of a child that stays in its folder.
+    /// Updates the sort index rows of a child that stays in its folder.
     private func replaceOrderRows(
         of number: UInt64, _ item: ItemRow, _ entry: EntryRow,
         with newItem: ItemRow, _ newEntry: EntryRow
@@ -188,7 +188,8 @@ extension Transaction {
         try putOrderRows(in: item.parent, nameKey(of: number, newItem), newEntry)
     }
 
-    /// Changes a folder's shape. `height` is that of a child that is being added (invariant 3).
+    /// Updates a folder's statistics, such as its child count and subtree height. `height` is that
+    /// of a child that is being added (invariant 3).
     private func changeFolder(
         _ number: UInt64, height: UInt32? = nil,
         _ change: (inout FolderShape) throws(Failure) -> Void
@@ -210,8 +211,8 @@ extension Transaction {
         try raise(item.parent, to: needed + 1)
     }
 
-    /// Raises the heights of ancestors so that no child exceeds its folder's height (invariant 3),
-    /// up to the first folder that is already high enough.
+    /// Raises the subtree heights of ancestors so that no child exceeds its folder's height
+    /// (invariant 3), up to the first folder that is already high enough.
     private func raise(_ folder: UInt64, to height: UInt32) throws(Failure) {
         var (next, needed) = (folder, height)
         while next != 0, next != WellKnownItem.trash, next != WellKnownItem.doomed {

@@ -62,7 +62,7 @@ extension Transaction {
         return ItemInfo(parent: parent, name: name, entry: entry)
     }
 
-    /// An item of a list, which says whether the actor has starred it.
+    /// Builds an item for a listing, including whether the actor has starred it.
     func listed(_ parent: UInt64, _ name: String, _ entry: EntryRow) throws(Failure) -> ItemInfo {
         var info = info(parent, name, entry)
         info.isStarred = try isStarred(entry) ? true : nil
@@ -73,8 +73,8 @@ extension Transaction {
 
     private typealias FoundEntry = (parent: UInt64, name: String, entry: EntryRow)
 
-    /// Finds the requested item, and returns the entry if the lookup passed it. The refusal is
-    /// always the same, so that it doesn't reveal how much of a path exists.
+    /// Finds the requested item, and also returns its folder entry if the lookup read it. All
+    /// failures give the same error, so that it doesn't reveal how much of a path exists.
     private func place(of query: StatQuery) throws(Failure) -> (number: UInt64, found: FoundEntry?)
     {
         let start = query.item ?? WellKnownItem.root
@@ -95,7 +95,8 @@ extension Transaction {
         }
         var found: FoundEntry?
         for name in rest.utf8.split(separator: slash) {
-            // Normalising a run of combining marks takes quadratic time.
+            // Check the length first, because normalising a run of combining marks takes quadratic
+            // time.
             guard name.count <= Limits.rawNameByteCountMax else {
                 throw refusal(.noItem, item: start)
             }
@@ -162,7 +163,8 @@ extension Transaction {
         return answer
     }
 
-    /// Only denials hide a child of a visible folder, and they hide nothing from the owner.
+    /// Whether the drive may have items that are hidden from the actor. Only a denying grant hides
+    /// a child of a visible folder, and never from the owner.
     private func mayHaveHiddenItems() throws(Failure) -> Bool {
         guard !isOwner else { return false }
         guard drive.grantCount ?? 0 <= limits.pageCountMax else { return true }
@@ -175,20 +177,20 @@ extension Transaction {
         return isFound
     }
 
-    private struct Page {
+    private struct FolderListingPage {
         var children: [(name: NameKey, entry: EntryRow)] = []
         var hasMore = false
     }
 
-    /// Reads a page from entry rows or order rows.
+    /// Reads a page of a folder's children in stored order: by name, or from the sort index.
     private func storedPage(
         _ query: ListQuery, after start: ArraySlice<UInt8>?, countMax: Int
-    ) throws(Failure) -> Page {
+    ) throws(Failure) -> FolderListingPage {
         let isByName = query.order == .name
         let prefix =
             isByName
             ? keys.entries(of: query.folder) : keys.order(query.order, of: query.folder)
-        var page = Page()
+        var page = FolderListingPage()
         var skippedCount = 0
         try scan(prefix, after: start, descending: query.isDescending) {
             (rest, value) throws(Failure) in
@@ -213,10 +215,10 @@ extension Transaction {
         return page
     }
 
-    /// Sorts a small folder, which has no order rows, and returns a page of it.
+    /// Sorts a small folder, which has no sort index, and returns a page of it.
     private func sortedPage(
         _ query: ListQuery, after start: ArraySlice<UInt8>?, countMax: Int
-    ) throws(Failure) -> Page {
+    ) throws(Failure) -> FolderListingPage {
         func isBefore(_ left: some Sequence<UInt8>, _ right: some Sequence<UInt8>) -> Bool {
             query.isDescending
                 ? right.lexicographicallyPrecedes(left) : left.lexicographicallyPrecedes(right)
@@ -227,10 +229,11 @@ extension Transaction {
         if let start { sorted.removeAll { !isBefore(start, $0.key) } }
         sorted.sort { isBefore($0.key, $1.key) }
         let rest = sorted.dropFirst(query.offset)
-        return Page(children: rest.prefix(countMax).map(\.child), hasMore: rest.count > countMax)
+        return FolderListingPage(
+            children: rest.prefix(countMax).map(\.child), hasMore: rest.count > countMax)
     }
 
-    /// Builds a list item. In the trash, the key doesn't contain the name.
+    /// Builds an item for a listing. In the trash, an entry's key doesn't contain the item's name.
     func info(_ folder: UInt64, _ name: NameKey, _ entry: EntryRow) throws(Failure) -> ItemInfo {
         guard folder == WellKnownItem.trash else {
             guard let text = name.name else { throw damaged("a name", keys.entry(folder, name)) }

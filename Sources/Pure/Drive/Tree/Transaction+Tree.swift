@@ -168,8 +168,9 @@ extension Transaction {
         var (taken, free) = (0 as UInt64, 1 as UInt64)
         while try !isFree(Names.numbered(name, free)) {
             guard free <= Self.doubledNumberMax else { throw refusal(.nameTaken, name: name) }
-            // A user can take every power of two in advance, but can't predict the nanosecond of
-            // a command. So the last attempt uses the time, and a retry gets another one.
+            // A user can create the numbered names for every power of two in advance, but can't
+            // predict a command's time in nanoseconds. So the last attempt uses the time as the
+            // number, and a retry gets another one.
             (taken, free) = (free, free < Self.doubledNumberMax ? 2 * free : free + 1 + time)
         }
         while taken + 1 < free {
@@ -179,7 +180,8 @@ extension Transaction {
         return Names.numbered(name, free)
     }
 
-    /// The search for a free number doubles up to here, which is more than a folder has children.
+    /// The exponential search for a free name such as "file (2)" stops doubling at this number,
+    /// which exceeds the maximum number of children in a folder.
     private static let doubledNumberMax: UInt64 = 1 << 22
 }
 

@@ -7,8 +7,8 @@ struct LeaderState: Hashable, Sendable {
 
     /// The latest heartbeat round. `rounds` has the send times of rounds that may still matter.
     var round: UInt64 = 0
-    var rounds: [Round] = []
-    struct Round: Hashable, Sendable {
+    var rounds: [HeartbeatRound] = []
+    struct HeartbeatRound: Hashable, Sendable {
         let number: UInt64
         let sentAtTick: Int
     }

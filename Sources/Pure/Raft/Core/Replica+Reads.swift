@@ -10,21 +10,21 @@
 /// for longer than that. This trusts clocks to differ by at most `clockDriftPercent`, and the
 /// caller to report missed ticks (`Input.late`).
 struct PendingReads: Hashable, Sendable {
-    enum Reader: Hashable, Sendable {
+    enum ReadOrigin: Hashable, Sendable {
         case local(ReadID)
         case remote(NodeID, attempt: UInt64)
     }
 
     /// Reads that aren't yet waiting for a heartbeat round, and haven't been forwarded to the
     /// leader.
-    fileprivate var waiting: [Reader] = []
+    fileprivate var waiting: [ReadOrigin] = []
     /// Reads that wait for the leader's current heartbeat round.
-    fileprivate var confirming: [Reader] = []
+    fileprivate var confirming: [ReadOrigin] = []
     fileprivate var round: UInt64 = 0
     fileprivate var index = LogIndex.zero
     /// Reads that this follower has forwarded to the leader. Each attempt has its own number.
     /// Numbers start at random, so that answers from before a restart don't match.
-    fileprivate var asked: [Reader] = []
+    fileprivate var asked: [ReadOrigin] = []
     fileprivate var attempt: UInt64
     /// The number of the first request to the leader for the currently forwarded reads. An answer
     /// to this or any later attempt is accepted. Otherwise reads would never finish if a round trip

@@ -164,7 +164,7 @@ extension Replica {
         let oldest = leaseClock - settings.electionTicks
         leadership.rounds.removeAll { $0.sentAtTick < oldest }
         leadership.rounds.append(
-            LeaderState.Round(number: leadership.round, sentAtTick: leaseClock))
+            LeaderState.HeartbeatRound(number: leadership.round, sentAtTick: leaseClock))
     }
 
     // MARK: Acknowledgements

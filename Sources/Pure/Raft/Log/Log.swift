@@ -178,7 +178,7 @@ struct Log: Hashable, Sendable {
 /// Estimates how many bytes of the log follow an index, for compaction. Keeps one mark for every
 /// `spacing` bytes, and is exact to within that.
 private struct LogSizeEstimator: Hashable, Sendable {
-    private struct Mark: Hashable, Sendable {
+    private struct CumulativeSizeSample: Hashable, Sendable {
         var index: LogIndex
         /// The size of all entries ever appended through `index`.
         var total: Int
@@ -187,13 +187,13 @@ private struct LogSizeEstimator: Hashable, Sendable {
     var spacing: Int
     /// Samples of the log's cumulative size, in ascending order. The first is at or before the
     /// start of the log.
-    private var marks: [Mark]
-    private var end: Mark
+    private var marks: [CumulativeSizeSample]
+    private var end: CumulativeSizeSample
 
     init(first: LogIndex, last: LogIndex, byteCount: Int, spacing: Int) {
         self.spacing = spacing
-        marks = [Mark(index: first, total: 0)]
-        end = Mark(index: last, total: byteCount)
+        marks = [CumulativeSizeSample(index: first, total: 0)]
+        end = CumulativeSizeSample(index: last, total: byteCount)
     }
 
     func byteCount(after index: LogIndex) -> Int {
@@ -210,12 +210,12 @@ private struct LogSizeEstimator: Hashable, Sendable {
 
     mutating func append(through last: LogIndex, byteCount: Int) {
         if let mark = marks.last, end.total - mark.total >= spacing { marks.append(end) }
-        end = Mark(index: last, total: end.total + byteCount)
+        end = CumulativeSizeSample(index: last, total: end.total + byteCount)
     }
 
     mutating func truncate(from first: LogIndex, byteCount: Int) {
         while marks.count > 1, let mark = marks.last, mark.index >= first { marks.removeLast() }
-        end = Mark(
+        end = CumulativeSizeSample(
             index: first - 1, total: max(marks[marks.count - 1].total, end.total - byteCount))
     }
 

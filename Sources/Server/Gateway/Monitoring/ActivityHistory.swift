@@ -5,7 +5,7 @@ internal import World
 /// The requests, latency and disk space of this node in each minute of the last day. It is kept in
 /// memory, for the charts of clusters that have no Prometheus.
 final class ActivityHistory: Sendable {
-    private struct Minute {
+    private struct MinuteStatistics {
         /// Minutes since 1970.
         let number: Int64
         var requestCount = 0
@@ -23,7 +23,7 @@ final class ActivityHistory: Sendable {
     private static let latencyBounds = Array(sequence(first: 100) { $0 + $0 / 4 }.prefix(61))
 
     private let clock: any Clock
-    private let minutes = Mutex<[Minute]>([])
+    private let minutes = Mutex<[MinuteStatistics]>([])
 
     init(clock: any Clock) { self.clock = clock }
 
@@ -65,7 +65,7 @@ final class ActivityHistory: Sendable {
         clock.wallTime().nanosecondsSince1970 / Self.nanosecondsPerMinute
     }
 
-    private func updateCurrent(_ update: (inout Minute) -> Void) {
+    private func updateCurrent(_ update: (inout MinuteStatistics) -> Void) {
         minutes.withLock { minutes in
             let number = currentNumber
             if minutes.last?.number != number {
@@ -74,7 +74,7 @@ final class ActivityHistory: Sendable {
                 minutes.removeAll {
                     $0.number >= number || $0.number <= number - Self.minuteCountMax
                 }
-                minutes.append(Minute(number: number))
+                minutes.append(MinuteStatistics(number: number))
             }
             update(&minutes[minutes.count - 1])
         }

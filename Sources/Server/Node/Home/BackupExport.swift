@@ -76,7 +76,7 @@ package struct BackupExport {
     private mutating func export(
         account name: String?, path: String, from applier: isolated Applier
     ) throws {
-        let drives = try RestoredDrive.all(at: time, in: applier).filter {
+        let drives = try RestoredUserDriveReader.all(at: time, in: applier).filter {
             name == nil || $0.ownerName == name
         }
         guard !drives.isEmpty else { throw RestoreError.refused("it has no account \(name ?? "")") }
@@ -85,7 +85,8 @@ package struct BackupExport {
     }
 
     private mutating func export(
-        _ drive: RestoredDrive, _ path: String, to name: String, _ applier: isolated Applier
+        _ drive: RestoredUserDriveReader, _ path: String, to name: String,
+        _ applier: isolated Applier
     ) throws {
         let names = path.split(separator: "/")
         let start: ItemInfo
@@ -127,7 +128,8 @@ package struct BackupExport {
     // MARK: Files
 
     private mutating func export(
-        _ info: ItemInfo, to path: String, _ drive: RestoredDrive, _ applier: isolated Applier
+        _ info: ItemInfo, to path: String, _ drive: RestoredUserDriveReader,
+        _ applier: isolated Applier
     ) throws {
         let byteCount = Int(info.entry.byteCount ?? 0)
         let modified = timespec(tv_sec: Int(info.entry.modified / 1_000_000_000), tv_nsec: 0)

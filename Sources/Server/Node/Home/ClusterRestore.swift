@@ -72,7 +72,7 @@ package struct ClusterRestore {
                 for group in manifest.groups { try applier.found(group.group, membership) }
                 var chunks = try RestoredChunkWriter(archive, to: disk)
                 try chunks.restore(manifest, in: store)
-                let drives = try RestoredDrive.all(at: time, in: applier)
+                let drives = try RestoredUserDriveReader.all(at: time, in: applier)
                 return (founder, try LostFiles(lacking: chunks.missing, in: drives, applier))
             }
         }

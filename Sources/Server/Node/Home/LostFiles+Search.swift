@@ -9,7 +9,8 @@ extension LostFiles {
     /// Finds the file versions that need one of the lost chunks, including those in the trash.
     /// Chunks of unfinished uploads belong to no version, and so don't count as lost.
     init(
-        lacking missing: Set<Digest>, in drives: [RestoredDrive], _ applier: isolated Applier
+        lacking missing: Set<Digest>, in drives: [RestoredUserDriveReader],
+        _ applier: isolated Applier
     ) throws {
         self.init()
         for drive in drives where !missing.isEmpty {
@@ -27,7 +28,7 @@ extension LostFiles {
     }
 
     private mutating func search(
-        _ root: UInt64, of drive: RestoredDrive, for missing: Set<Digest>,
+        _ root: UInt64, of drive: RestoredUserDriveReader, for missing: Set<Digest>,
         _ applier: isolated Applier
     ) throws {
         var folders = [(item: root, path: "")]
@@ -53,7 +54,7 @@ extension LostFiles {
     }
 }
 
-extension RestoredDrive {
+extension RestoredUserDriveReader {
     fileprivate func versions(of file: UInt64, _ applier: isolated Applier) throws -> [UInt64] {
         var numbers: [UInt64] = []
         while true {

@@ -20,11 +20,11 @@ package final class Replicas: Sendable {
     /// Reports changes to drives.
     package let watch: DriveChangeNotifier
     private let waiting: PendingCalls
-    private let store: OpenStoreHolder
+    private let store: LastOpenedStore
 
     private init(
         _ client: LocalClient, _ tasks: ClusterBackgroundTasks, _ waiting: PendingCalls,
-        _ store: OpenStoreHolder,
+        _ store: LastOpenedStore,
         _ watch: DriveChangeNotifier
     ) {
         self.watch = watch
@@ -65,7 +65,7 @@ package final class Replicas: Sendable {
         setup.peerName = { ClusterCertificateAuthority.peerName(of: $0, in: cluster) }
         let world = try World.system(folder: folder.replicas, tls: tls)
         let place = folder.replicas
-        let (store, waiting, watch) = (OpenStoreHolder(), PendingCalls(), DriveChangeNotifier())
+        let (store, waiting, watch) = (LastOpenedStore(), PendingCalls(), DriveChangeNotifier())
         var settings = RocksStore.Settings()
         // Half of the cache holds rows that the drives' state machines read often, and half holds
         // RocksDB blocks. A cached row takes a tenth of the memory of the blocks that contain it.
@@ -187,7 +187,7 @@ extension Answer {
 }
 
 /// Holds the RocksDB store that was opened last.
-private final class OpenStoreHolder: Sendable {
+private final class LastOpenedStore: Sendable {
     private let store = Mutex<RocksStore?>(nil)
 
     func open(

@@ -24,7 +24,7 @@ package final class NodeStorage: Sendable {
     private let groups: StorageMaintenance.Groups
     private let node: UInt64
     /// The public keys of the cluster's nodes. No other peer may request chunks.
-    private let members: Members
+    private let members: MemberPublicKeys
     private let knownFailedDisks = Mutex<Set<UInt64>>([])
 
     /// Creates the folders in which a node stores its chunks.
@@ -40,7 +40,7 @@ package final class NodeStorage: Sendable {
         }
     }
 
-    private final class Members: Sendable {
+    private final class MemberPublicKeys: Sendable {
         let keys = Mutex<[PeerName: [UInt8]]>([:])
 
         func has(_ link: any MessageConnection) -> Bool {
@@ -58,7 +58,7 @@ package final class NodeStorage: Sendable {
     ) async throws -> NodeStorage {
         let lane = try EventLoop(name: "storage")
         let network = FramedNetwork(over: TCPNetwork(tls: tls))
-        let (node, cluster, members) = (record.node.rawValue, record.cluster, Members())
+        let (node, cluster, members) = (record.node.rawValue, record.cluster, MemberPublicKeys())
         let disk = try await StorageNode.start(
             node, place(in: folder), on: lane,
             makeLane: { (name, mayBlock) throws(NetworkError) in
@@ -165,7 +165,7 @@ package final class NodeStorage: Sendable {
         _ client: StorageClient, _ endpoint: Endpoint, _ disk: StorageNode,
         _ maintenance: StorageMaintenance, _ control: LocalControlClient,
         _ groups: StorageMaintenance.Groups,
-        _ node: UInt64, _ members: Members, _ cluster: ClusterID
+        _ node: UInt64, _ members: MemberPublicKeys, _ cluster: ClusterID
     ) {
         self.groups = groups
         self.client = client

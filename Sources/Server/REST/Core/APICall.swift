@@ -13,7 +13,7 @@ final class APICall {
     /// An HTTP status that replaces the operation's usual one.
     var status: Int?
     var responseHeaders: [HeaderField] = []
-    let ticket: RequestTicket
+    let ticket: AdmissionTicket
     /// The memory reserved for a large JSON body and its parsed form.
     var bodyMemory: FairShare.Lease?
     private(set) var hasWaited = false
@@ -21,7 +21,7 @@ final class APICall {
 
     init(
         _ request: Request, _ origin: RequestOrigin, _ caller: Caller,
-        _ pathParameters: [String: String], _ ticket: RequestTicket
+        _ pathParameters: [String: String], _ ticket: AdmissionTicket
     ) {
         self.ticket = ticket
         self.request = request

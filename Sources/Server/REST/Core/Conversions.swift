@@ -71,8 +71,8 @@ extension RESTService {
         return described
     }
 
-    func describe(_ page: Page<Item>, _ call: APICall) async -> API.Page<API.Item> {
-        await API.Page(page) { await describe($0, call) }
+    func describe(_ page: ResultPage<Item>, _ call: APICall) async -> API.ResultPage<API.Item> {
+        await API.ResultPage(page) { await describe($0, call) }
     }
 }
 
@@ -92,8 +92,8 @@ extension PageRequest {
     init(_ paging: API.Paging) { self.init(limit: paging.limit, cursor: paging.cursor) }
 }
 
-extension API.Page {
-    init<Source>(_ page: Page<Source>, converting convert: (Source) async -> Element) async {
+extension API.ResultPage {
+    init<Source>(_ page: ResultPage<Source>, converting convert: (Source) async -> Element) async {
         var elements: [Element] = []
         for element in page.elements { elements.append(await convert(element)) }
         self.init(elements, cursor: page.cursor, total: page.total)

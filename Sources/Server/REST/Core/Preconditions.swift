@@ -6,7 +6,7 @@ internal import HTTP
 extension Precondition {
     private static let tagCountMax = 16
 
-    init(_ headers: API.ConditionHeaders, of request: Request) throws {
+    init(_ headers: API.PreconditionHeaders, of request: Request) throws {
         // `If-Unmodified-Since` isn't supported, but HTTP allows ignoring it if `If-Match` is
         // present.
         if request.header("If-Unmodified-Since") != nil, headers.ifMatch == nil {

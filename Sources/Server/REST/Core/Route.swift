@@ -18,7 +18,7 @@ struct Route: Sendable {
     ) {
         if let list = Operation.self as? any ListOperation.Type {
             self.init(Operation.self) { service, call in
-                let reader = try ListReader(list, call.query()) {
+                let reader = try ListPaginator(list, call.query()) {
                     try await handler(service)(call.parameters($0), call).json
                 }
                 return .json(try await reader.answer(), call.responseHeaders)

@@ -7,7 +7,8 @@ internal import HTTP
 // Converts the fields and headers that describe an uploaded file.
 
 extension UploadRequest {
-    init(_ fields: API.FileFields, _ conditions: API.ConditionParameters, _ call: APICall) throws {
+    init(_ fields: API.FileFields, _ conditions: API.PreconditionParameters, _ call: APICall) throws
+    {
         if let id = fields.file {
             guard fields.name == nil, fields.parent == nil else {
                 throw HTTPError(
@@ -32,7 +33,8 @@ extension UploadRequest {
 extension APICall {
     /// Merges the conditions from the headers and the query with the equivalent body fields.
     func conditions(
-        _ parameters: API.ConditionParameters, _ fields: API.ConditionFields = API.ConditionFields()
+        _ parameters: API.PreconditionParameters,
+        _ fields: API.PreconditionFields = API.PreconditionFields()
     ) throws -> (Precondition, copiesOnConflict: Bool) {
         func either<Value: Equatable>(_ first: Value?, _ second: Value?, _ name: String) throws
             -> Value?

@@ -104,10 +104,11 @@ extension RESTService {
         return API.NoContent()
     }
 
-    private func listTokens(_: API.ListTokens, _ call: APICall) async throws -> API.Page<API.Token>
+    private func listTokens(_: API.ListTokens, _ call: APICall) async throws
+        -> API.ResultPage<API.Token>
     {
         let tokens = try await authenticator.listTokens(for: call.caller)
-        return API.Page(tokens.map { API.Token($0) }, total: tokens.count)
+        return API.ResultPage(tokens.map { API.Token($0) }, total: tokens.count)
     }
 
     private func createToken(_ input: API.CreateToken, _ call: APICall) async throws -> API.NewToken

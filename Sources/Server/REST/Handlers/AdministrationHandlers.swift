@@ -11,17 +11,18 @@ extension RESTService {
         Route(removeGroupMember), Route(listDomains), Route(addDomain), Route(removeDomain),
     ]
 
-    private func getClusterStatus(_: API.GetClusterStatus, _: APICall) async throws -> API.FreeForm
+    private func getClusterStatus(_: API.GetClusterStatus, _: APICall) async throws
+        -> API.FreeFormObject
     {
-        API.FreeForm(try await node.clusterStatus())
+        API.FreeFormObject(try await node.clusterStatus())
     }
 
     private func listAccounts(_ input: API.ListAccounts, _ call: APICall) async throws
-        -> API.Page<API.Account>
+        -> API.ResultPage<API.Account>
     {
         let page = try await files.listAccounts(
             matching: input.text ?? "", PageRequest(input.paging), for: call.caller)
-        return await API.Page(page) { API.Account($0.account, used: $0.used) }
+        return await API.ResultPage(page) { API.Account($0.account, used: $0.used) }
     }
 
     private func createAccount(_ input: API.CreateAccount, _ call: APICall) async throws
@@ -56,14 +57,15 @@ extension RESTService {
 
     // MARK: Groups and domains
 
-    private func listGroups(_: API.ListGroups, _ call: APICall) async throws -> API.Page<API.Group>
+    private func listGroups(_: API.ListGroups, _ call: APICall) async throws
+        -> API.ResultPage<API.Group>
     {
         let groups = try await authenticator.listGroups(for: call.caller).map { group in
             API.Group {
                 ($0.id, $0.name, $0.memberCount) = ("\(group.id)", group.name, group.memberCount)
             }
         }
-        return API.Page(groups, total: groups.count)
+        return API.ResultPage(groups, total: groups.count)
     }
 
     private func createGroup(_ input: API.CreateGroup, _ call: APICall) async throws -> API.Group {
@@ -96,10 +98,11 @@ extension RESTService {
     }
 
     private func listDomains(_: API.ListDomains, _ call: APICall) async throws
-        -> API.Page<API.Domain>
+        -> API.ResultPage<API.Domain>
     {
         let names = try await authenticator.listDomains(for: call.caller)
-        return API.Page(names.map { name in API.Domain { $0.name = name } }, total: names.count)
+        return API.ResultPage(
+            names.map { name in API.Domain { $0.name = name } }, total: names.count)
     }
 
     private func addDomain(_ input: API.AddDomain, _ call: APICall) async throws -> API.NoContent {

@@ -18,7 +18,7 @@ extension RESTService {
 
     private struct BatchEntry {
         let name: String?
-        let file: Result<BatchFile, any Error>
+        let file: Result<BatchUploadFile, any Error>
     }
 
     func uploadBatch(_ input: API.UploadBatch, _ call: APICall) async throws -> API.BatchResults {
@@ -27,7 +27,7 @@ extension RESTService {
             throw Precondition.invalid(
                 "in a batch, give each file its own `if_match` or `if_none_match`")
         }
-        _ = try call.conditions(API.ConditionParameters())
+        _ = try call.conditions(API.PreconditionParameters())
         let stated = try input.checksum.digest()
         let body = try await files.read(
             bodyOf: request.byteCountDeclared, atMost: Self.batchByteCountMax,
@@ -49,7 +49,7 @@ extension RESTService {
             batch: entries.compactMap { try? $0.file.get() }, for: caller)[...]
         var answer = API.BatchResults()
         for entry in entries {
-            var note = API.BatchNote { $0.name = entry.name }
+            var note = API.BatchFileNotice { $0.name = entry.name }
             do {
                 _ = try entry.file.get()
                 if let item = try saved.popFirst()?.get().item {
@@ -102,9 +102,10 @@ extension RESTService {
         -> BatchEntry
     {
         let json = (try? APICall.json(Array(line))) ?? object([])
-        let file = Result<BatchFile, any Error> {
+        let file = Result<BatchUploadFile, any Error> {
             let entry = try API.BatchEntry { try $0.read(body: json, .reject) }
-            return BatchFile(try UploadRequest(entry.file, API.ConditionParameters(), call), data)
+            return BatchUploadFile(
+                try UploadRequest(entry.file, API.PreconditionParameters(), call), data)
         }
         return BatchEntry(name: json["name"]?.string, file: file)
     }

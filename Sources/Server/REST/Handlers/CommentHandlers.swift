@@ -10,11 +10,11 @@ extension RESTService {
     ]
 
     private func listComments(_ input: API.ListComments, _ call: APICall) async throws
-        -> API.Page<API.Comment>
+        -> API.ResultPage<API.Comment>
     {
         let page = try await files.comments(
             on: call.item(input.item), PageRequest(input.paging), for: call.caller)
-        return await API.Page(page) { comment in
+        return await API.ResultPage(page) { comment in
             let name = await directory.name(of: comment.author)
             return API.Comment {
                 $0.id = "\(comment.id)"

@@ -132,7 +132,7 @@ extension RESTService {
         let (content, page) = try await files.chunks(
             of: call.item(input.id), version: input.version.map { UInt64($0) },
             PageRequest(input.paging), for: call.caller)
-        let chunks = await API.Page(page) { chunk in
+        let chunks = await API.ResultPage(page) { chunk in
             API.FileChunk {
                 $0.hash = chunk.hash
                 $0.offset = Int(clamping: chunk.offset)

@@ -50,22 +50,22 @@ extension RESTService {
     // MARK: Activity
 
     private func listActivity(_ input: API.ListActivity, _ call: APICall) async throws
-        -> API.Page<API.Change>
+        -> API.ResultPage<API.Change>
     {
         try await activity(of: nil, input.paging, call)
     }
 
     private func listItemActivity(_ input: API.ListItemActivity, _ call: APICall) async throws
-        -> API.Page<API.Change>
+        -> API.ResultPage<API.Change>
     {
         try await activity(of: call.item(input.item), input.paging, call)
     }
 
     private func activity(of item: ItemID?, _ paging: API.Paging, _ call: APICall) async throws
-        -> API.Page<API.Change>
+        -> API.ResultPage<API.Change>
     {
         let page = try await files.activity(of: item, PageRequest(paging), for: call.caller)
-        return await API.Page(page) { change in
+        return await API.ResultPage(page) { change in
             var described = API.Change(change)
             described.userName = await directory.name(of: change.user)
             return described
@@ -83,7 +83,7 @@ extension RESTService {
     }
 
     private func listDevices(_: API.ListDevices, _ call: APICall) async throws
-        -> API.Page<API.Device>
+        -> API.ResultPage<API.Device>
     {
         let devices = try await files.devices(for: call.caller).map { device in
             API.Device {
@@ -96,7 +96,7 @@ extension RESTService {
                 $0.cursor = device.lastSync?.cursor
             }
         }
-        return API.Page(devices, total: devices.count)
+        return API.ResultPage(devices, total: devices.count)
     }
 
     private func removeDevice(_ input: API.RemoveDevice, _ call: APICall) async throws
@@ -113,10 +113,10 @@ extension RESTService {
     // MARK: Notifications
 
     private func listNotifications(_ input: API.ListNotifications, _ call: APICall) async throws
-        -> API.Page<API.Notification>
+        -> API.ResultPage<API.Notification>
     {
         let page = try await files.notifications(PageRequest(input.paging), for: call.caller)
-        return await API.Page(page) { notification in
+        return await API.ResultPage(page) { notification in
             var described = API.Notification(notification)
             if let user = notification.user { described.userName = await directory.name(of: user) }
             return described
@@ -149,7 +149,7 @@ private func hexadecimal(_ text: String?, _ name: String) throws -> UInt64? {
 }
 
 extension ChangesRequest {
-    fileprivate init(_ selection: API.FeedSelection) throws {
+    fileprivate init(_ selection: API.ChangeFeedFilter) throws {
         var start = Start.now
         if let text = selection.cursor?.nonEmpty ?? selection.since?.nonEmpty {
             let time = try? WallTime(json: text.json, .reject)

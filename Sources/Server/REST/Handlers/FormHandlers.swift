@@ -126,7 +126,7 @@ private final class Form: ByteSource {
     }
 
     /// The fields of a form without a file.
-    func uploadStart() throws -> API.UploadStart {
+    func uploadStart() throws -> API.StartUploadBody {
         let fields = try fields()
         guard let size = fields.size else {
             throw Self.invalid("the form needs `file`, or `name`, `size` and `chunk_hashes`")
@@ -134,7 +134,7 @@ private final class Form: ByteSource {
         guard fields.description == nil, fields.tags == nil else {
             throw Self.invalid("a chunked upload takes no description or tags; set them afterwards")
         }
-        return API.UploadStart {
+        return API.StartUploadBody {
             ($0.file, $0.size, $0.chunks) = (fields.file, size, fields.chunks)
         }
     }

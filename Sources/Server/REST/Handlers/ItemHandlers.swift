@@ -61,7 +61,7 @@ extension RESTService {
     }
 
     private func listFolder(_ input: API.ListFolder, _ call: APICall) async throws
-        -> API.Page<API.Item>
+        -> API.ResultPage<API.Item>
     {
         var page = await describe(
             try await files.list(
@@ -92,7 +92,7 @@ extension RESTService {
     }
 
     private func listTrash(_ input: API.ListTrash, _ call: APICall) async throws
-        -> API.Page<API.Item>
+        -> API.ResultPage<API.Item>
     {
         var page = await describe(
             try await files.listTrash(
@@ -103,7 +103,7 @@ extension RESTService {
     }
 
     private func listSharedTrash(_ input: API.ListSharedTrash, _ call: APICall) async throws
-        -> API.Page<API.Item>
+        -> API.ResultPage<API.Item>
     {
         await describe(
             try await files.listSharedTrash(PageRequest(input.paging), for: call.caller), call)

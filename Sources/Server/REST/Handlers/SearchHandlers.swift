@@ -30,20 +30,20 @@ extension RESTService {
     }
 
     private func listStarred(_ input: API.ListStarred, _ call: APICall) async throws
-        -> API.Page<API.Item>
+        -> API.ResultPage<API.Item>
     {
         await describe(try await files.starred(PageRequest(input.paging), for: call.caller), call)
     }
 
     private func listRecent(_ input: API.ListRecent, _ call: APICall) async throws
-        -> API.Page<API.RecentFile>
+        -> API.ResultPage<API.RecentFile>
     {
         var recent: [API.RecentFile] = []
         for (file, saved) in try await files.recentFiles(limit: input.limit, for: call.caller) {
             let described = await describe(file, call)
             recent.append(API.RecentFile { ($0.file, $0.saved) = (described, saved) })
         }
-        return API.Page(recent, total: recent.count)
+        return API.ResultPage(recent, total: recent.count)
     }
 }
 

@@ -78,10 +78,10 @@ extension RESTService {
     }
 
     private func listSharedWithMe(_ input: API.ListSharedWithMe, _ call: APICall) async throws
-        -> API.Page<API.IncomingShare>
+        -> API.ResultPage<API.IncomingShare>
     {
         let page = try await files.sharedWithMe(PageRequest(input.paging), for: call.caller)
-        return await API.Page(page) { share in
+        return await API.ResultPage(page) { share in
             var described = API.IncomingShare()
             (described.id, described.name) = ("\(share.item)", share.name)
             described.kind = share.isFolder ? .folder : .file
@@ -94,10 +94,10 @@ extension RESTService {
     }
 
     private func listSharedByMe(_ input: API.ListSharedByMe, _ call: APICall) async throws
-        -> API.Page<API.OutgoingShare>
+        -> API.ResultPage<API.OutgoingShare>
     {
         let page = try await files.sharedByMe(PageRequest(input.paging), for: call.caller)
-        return await API.Page(page) { shared in
+        return await API.ResultPage(page) { shared in
             API.OutgoingShare {
                 $0.item = API.Item(shared.item)
                 $0.shared = shared.shares.map(\.granted).max() ?? .zero
@@ -126,25 +126,25 @@ extension RESTService {
     }
 
     private func listAuditTrail(_ input: API.ListAuditTrail, _ call: APICall) async throws
-        -> API.Page<API.AuditEvent>
+        -> API.ResultPage<API.AuditEvent>
     {
         let page = try await files.auditTrail(PageRequest(input.paging), for: call.caller)
-        return await API.Page(page) { API.AuditEvent($0) }
+        return await API.ResultPage(page) { API.AuditEvent($0) }
     }
 
     private func listLinkLog(_ input: API.ListLinkLog, _ call: APICall) async throws
-        -> API.Page<API.AuditEvent>
+        -> API.ResultPage<API.AuditEvent>
     {
         let page = try await files.accessLog(
             of: call.share(input.id), PageRequest(input.paging), for: call.caller)
-        return await API.Page(page) { API.AuditEvent($0) }
+        return await API.ResultPage(page) { API.AuditEvent($0) }
     }
 
     private func listAllLinks(_ input: API.ListAllLinks, _ call: APICall) async throws
-        -> API.Page<API.Share>
+        -> API.ResultPage<API.Share>
     {
         let page = try await files.allLinks(PageRequest(input.paging), for: call.caller)
-        return await API.Page(page) { API.Share($0) }
+        return await API.ResultPage(page) { API.Share($0) }
     }
 
     private func revokeAnyLink(_ input: API.RevokeAnyLink, _ call: APICall) async throws

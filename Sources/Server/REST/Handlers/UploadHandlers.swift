@@ -103,16 +103,17 @@ extension RESTService {
             let file = await describe(saved, call)
             return .json(file.json, status: 201, call.responseHeaders)
         case .unfinished(let cursor):
-            return .json(API.UnfinishedCompletion { $0.cursor = cursor }.json, status: 202)
+            return .json(API.UploadVerificationCursor { $0.cursor = cursor }.json, status: 202)
         }
     }
 
-    private func checkHash(_ input: API.CheckHash, _ call: APICall) async throws -> API.KnownContent
+    private func checkHash(_ input: API.CheckHash, _ call: APICall) async throws
+        -> API.HashCheckResult
     {
         guard input.checksum != nil || input.chunks != nil else {
             throw FieldError("is missing; give it, or `chunk_hashes`", name: "checksum", in: .body)
         }
-        var known = API.KnownContent()
+        var known = API.HashCheckResult()
         if let checksum = input.checksum {
             known.exists = try await files.hasContent(withChecksum: checksum, for: call.caller)
         }
@@ -125,11 +126,11 @@ extension RESTService {
     // MARK: Unfinished uploads
 
     private func listUploads(_ input: API.ListUploads, _ call: APICall) async throws
-        -> API.Page<API.Upload>
+        -> API.ResultPage<API.Upload>
     {
         let page = try await files.uploads(
             in: call.item(input.item).drive, page: PageRequest(input.paging), for: call.caller)
-        return await API.Page(page) { upload in
+        return await API.ResultPage(page) { upload in
             var described = API.Upload()
             described.id = "\(upload.id)"
             described.name = upload.name

@@ -15,7 +15,7 @@ extension RESTService {
         let page = try await files.versions(
             of: call.item(input.file), PageRequest(input.paging), for: call.caller)
         var output = API.VersionPage()
-        output.page = await API.Page(page) { version in
+        output.page = await API.ResultPage(page) { version in
             let name = await directory.name(of: version.savedBy, shownTo: call.caller)
             return API.Version {
                 $0.id = "\(version.number)"

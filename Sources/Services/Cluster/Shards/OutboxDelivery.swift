@@ -47,7 +47,7 @@ package struct OutboxDelivery {
         package let after: DeliveryPlace
     }
 
-    private struct Pair: Hashable {
+    private struct SourceTargetPair: Hashable {
         let source: UInt64
         let target: UInt64
 
@@ -68,16 +68,16 @@ package struct OutboxDelivery {
     package private(set) var hasFailed = false
     /// The unsent deliveries of the current outbox page, grouped by source and target drive. Both
     /// the groups and their deliveries are in reverse order.
-    private var left: [(pair: Pair, deliveries: [Delivery])] = []
-    private var carried: [Pair: [Delivery]] = [:]
+    private var left: [(pair: SourceTargetPair, deliveries: [Delivery])] = []
+    private var carried: [SourceTargetPair: [Delivery]] = [:]
     /// Pairs of source and target drive whose deliveries wait for the next pass over the outbox
     /// after a failure (invariant 3).
-    private var heldUp: Set<Pair> = []
+    private var heldUp: Set<SourceTargetPair> = []
     private var cursor: [UInt8]?
     /// The last delivery that each target drive has received, as learned in the previous pass over
     /// the outbox and in this one (invariant 5).
-    private var places: [Pair: DeliveryPlace] = [:]
-    private var placesFound: [Pair: DeliveryPlace] = [:]
+    private var places: [SourceTargetPair: DeliveryPlace] = [:]
+    private var placesFound: [SourceTargetPair: DeliveryPlace] = [:]
 
     package init() {}
 
@@ -95,18 +95,21 @@ package struct OutboxDelivery {
             end(into: &effects)
         case .looked(let answer?): take(answer, into: &effects)
         case .delivered(let delivery, isDone: true): effects.clear.append(delivery)
-        case .cleared(let delivery, isDone: true): proceed(Pair(delivery), into: &effects)
+        case .cleared(let delivery, isDone: true):
+            proceed(SourceTargetPair(delivery), into: &effects)
         case .refused(let delivery, let place):
-            if placesFound.count < Self.placeCountMax { placesFound[Pair(delivery)] = place }
-            holdUp(Pair(delivery), into: &effects)
+            if placesFound.count < Self.placeCountMax {
+                placesFound[SourceTargetPair(delivery)] = place
+            }
+            holdUp(SourceTargetPair(delivery), into: &effects)
         case .delivered(let delivery, isDone: false), .cleared(let delivery, isDone: false):
-            holdUp(Pair(delivery), into: &effects)
+            holdUp(SourceTargetPair(delivery), into: &effects)
         }
     }
 
     /// Postpones the remaining deliveries between two drives to the next pass over the outbox
     /// (invariant 3).
-    private mutating func holdUp(_ pair: Pair, into effects: inout Effects) {
+    private mutating func holdUp(_ pair: SourceTargetPair, into effects: inout Effects) {
         hasFailed = true
         carried[pair] = []
         heldUp.insert(pair)
@@ -115,8 +118,9 @@ package struct OutboxDelivery {
 
     private mutating func take(_ answer: DeliveriesAnswer, into effects: inout Effects) {
         cursor = answer.cursor
-        for delivery in answer.deliveries.reversed() where !heldUp.contains(Pair(delivery)) {
-            let pair = Pair(delivery)
+        for delivery in answer.deliveries.reversed()
+        where !heldUp.contains(SourceTargetPair(delivery)) {
+            let pair = SourceTargetPair(delivery)
             if left.last?.pair == pair {
                 left[left.count - 1].deliveries.append(delivery)
             } else {
@@ -125,14 +129,14 @@ package struct OutboxDelivery {
         }
         // Deliveries between the same two drives are adjacent in the outbox, so only the last pair
         // of drives can continue on the next page.
-        let last = answer.deliveries.last.map(Pair.init)
+        let last = answer.deliveries.last.map(SourceTargetPair.init)
         heldUp = heldUp.filter { $0 == last }
         carryMore(into: &effects)
     }
 
     /// Starts the next delivery between the same two drives (invariant 1), or moves on to other
     /// drives.
-    private mutating func proceed(_ pair: Pair, into effects: inout Effects) {
+    private mutating func proceed(_ pair: SourceTargetPair, into effects: inout Effects) {
         if let next = carried[pair]?.popLast() { return effects.deliver.append(next) }
         carried[pair] = nil
         carryMore(into: &effects)

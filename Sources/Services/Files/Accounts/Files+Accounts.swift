@@ -3,7 +3,7 @@ internal import Drive
 package import Identity
 internal import Schema
 
-/// What a drive holds, in bytes unless stated otherwise.
+/// A drive's storage usage, in bytes unless stated otherwise.
 package struct DriveUsage: Sendable {
     package let quota: UInt64
     package let used: UInt64
@@ -35,7 +35,7 @@ extension Files {
 
     /// Lists accounts for an administrator, each with the bytes that it uses.
     package func listAccounts(matching text: String, _ page: PageRequest, for caller: Caller)
-        async throws -> Page<(account: Account, used: UInt64)>
+        async throws -> ResultPage<(account: Account, used: UInt64)>
     {
         let scope = CursorScope("accounts", [text], for: caller)
         let (accounts, next) = try await authenticator.listAccounts(
@@ -43,7 +43,7 @@ extension Files {
             for: caller)
         var elements: [(account: Account, used: UInt64)] = []
         for account in accounts { elements.append((account, try await byteCountUsed(by: account))) }
-        return Page(elements: elements, cursor: try await cursor(atNumber: next, in: scope))
+        return ResultPage(elements: elements, cursor: try await cursor(atNumber: next, in: scope))
     }
 
     private func byteCountUsed(by account: Account) async throws -> UInt64 {
@@ -52,7 +52,7 @@ extension Files {
             .driveStat(DriveStatQuery()), until: deadline)
         switch answer {
         case .driveStat(let found): return found.drive.byteCountUsed
-        // A drive is created when it is first used.
+        // A drive is created on first use, so an account may have none yet.
         case .refused(let refused) where refused.code == .noDrive: return 0
         case .refused(let refused): throw refused
         default: throw ServiceError.unexpectedAnswer

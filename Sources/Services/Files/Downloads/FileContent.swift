@@ -15,7 +15,8 @@ package struct FileContent: Sendable {
     /// The time at which the version was saved, in nanoseconds since 1970.
     package let saved: UInt64
     package let hasBlurHash: Bool
-    /// The first page of the version's manifest. It has the bytes of a small file.
+    /// The first page of the version's manifest (its list of chunks). For a small file, it holds
+    /// the content itself.
     let firstPage: ManifestAnswer
 }
 
@@ -34,7 +35,7 @@ extension Files {
             hasBlurHash: info.entry.blurHash != nil, firstPage: page)
     }
 
-    /// Stores the placeholder of an image, unless the file has a newer version by now.
+    /// Stores an image's BlurHash placeholder, unless the file has a newer version by now.
     package func setBlurHash(_ blurHash: String, of content: FileContent, for caller: Caller)
         async throws
     {

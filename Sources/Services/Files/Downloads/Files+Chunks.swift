@@ -29,7 +29,7 @@ extension Files {
     /// small file, which is stored inline, is listed as one chunk.
     package func chunks(
         of id: ItemID, version: UInt64? = nil, _ request: PageRequest, for caller: Caller
-    ) async throws -> (content: FileContent, chunks: Page<FileChunk>) {
+    ) async throws -> (content: FileContent, chunks: ResultPage<FileChunk>) {
         let scope = CursorScope("chunks", [id, version ?? 0], for: caller)
         var (version, offset) = (version, 0 as UInt64)
         if let position = try await position(of: request.cursor, in: scope) {
@@ -41,7 +41,7 @@ extension Files {
         if let data = content.firstPage.data {
             let chunk = FileChunk(
                 hash: unsafe SHA256.digest(of: data.span.bytes), offset: 0, byteCount: data.count)
-            return (content, Page(elements: [chunk]))
+            return (content, ResultPage(elements: [chunk]))
         }
         var page = content.firstPage
         if offset > 0 { page = try await manifestPage(of: id, content.version, at: offset, caller) }
@@ -50,6 +50,8 @@ extension Files {
         if let end = chunks.last?.end, end < content.byteCount {
             next = [UInt8](fixed: content.version) + [UInt8](fixed: end)
         }
-        return (content, Page(elements: chunks, cursor: try await cursor(at: next, in: scope)))
+        return (
+            content, ResultPage(elements: chunks, cursor: try await cursor(at: next, in: scope))
+        )
     }
 }

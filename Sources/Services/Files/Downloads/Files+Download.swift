@@ -21,15 +21,17 @@ extension Files {
     ) async throws -> Download {
         let download = Download(content, range ?? 0..<content.byteCount, self, caller)
         try await download.start()
-        // Media players request many ranges of a file. Each counts only if the link has a limit.
+        // Media players request many ranges of a file. So a range that doesn't start at byte 0
+        // counts as a download only if the public link has a download limit.
         if download.range.lowerBound == 0 || caller.link?.hasDownloadLimit == true {
             try await countDownload(of: content.id.number, in: content.id.drive, caller)
         }
         return download
     }
 
-    /// Passes the bytes of `range` to `receive`, in order. This doesn't count as a download. With a
-    /// `reserve` of `reserveByteCount(for:)` bytes, it never waits for memory.
+    /// Passes the bytes of `range` to `receive`, in order, without counting against a link's
+    /// download limit. If `reserve` holds `reserveByteCount(for:)` bytes, the read never waits for
+    /// memory.
     package func read(
         _ content: FileContent, _ range: Range<UInt64>, reserve: FairShare.Lease? = nil,
         for caller: Caller, _ receive: Download.Receiver
@@ -38,14 +40,16 @@ extension Files {
         withExtendedLifetime(reserve) {}
     }
 
-    /// The memory for the largest chunk that the file may have, but at most a client's share.
+    /// The memory to reserve for reading the file's largest possible chunk, capped at one client's
+    /// memory allowance.
     package func reserveByteCount(for content: FileContent) -> Int {
         let largest = Int(min(content.byteCount, Limits.chunkByteCountMax))
         return min(
             StorageClient.bufferByteCount(forChunkOf: largest), admission.memory.limits.perClient)
     }
 
-    /// Counts a download through a link. A read-only token doesn't prevent that.
+    /// Increments the download count of the caller's public link, if any. This write happens even
+    /// if the caller's API token is read-only.
     func countDownload(of item: UInt64? = nil, in drive: DriveID, _ caller: Caller) async throws {
         guard caller.link != nil else { return }
         let transaction = DriveTransaction(
@@ -60,28 +64,28 @@ extension Files {
 
 /// The bytes of a range of a file, which can be read once.
 package final class Download {
-    /// Takes a part of a buffer. The buffer is reused after the call.
+    /// A callback that receives a range of a buffer. The buffer is reused after the call.
     package typealias Receiver =
         nonisolated(nonsending) (AlignedBuffer, Range<Int>) async throws -> Void
 
     private struct ChunkRead {
         let task: Task<ChunkBytes, any Error>
-        /// Nil if the reader's reserve pays for the chunk.
+        /// The memory lease for this chunk. Nil if the reader has reserved the memory in advance.
         let memory: FairShare.Lease?
     }
 
-    /// Viewers lose access to a version with the next save. So this many manifest pages are fetched
-    /// at the start, which is enough for 64 GiB.
+    /// Viewers may read only a file's current version, so a save during a download would cut them
+    /// off. This many manifest pages are therefore fetched at the start, enough for 64 GiB.
     private static let earlyPageCountMax = 16
     private static let pageByteCount = 40 << 10
-    /// How often a download that has started waits for memory again, before it gives up.
+    /// How many times a download in progress retries its wait for buffer memory before it fails.
     private static let waitCountMax = 10
 
     let range: Range<UInt64>
     private let content: FileContent
     private let files: Files
     private let caller: Caller
-    /// The first byte that no read was started for.
+    /// The offset of the first byte whose read hasn't been started yet.
     private var position: UInt64
     /// The chunks from `position` to the end of their manifest page.
     private var chunks: ArraySlice<FileChunk> = []
@@ -97,7 +101,8 @@ package final class Download {
         use(content.firstPage)
     }
 
-    /// The bytes of a small file. They take less memory than a connection, and aren't charged.
+    /// The content of a small file that is stored inline. It takes less memory than a connection,
+    /// so it doesn't count against the client's memory allowance.
     package var inlineBytes: [UInt8]? {
         content.firstPage.data.map { Array($0[Int(range.lowerBound)..<Int(range.upperBound)]) }
     }
@@ -154,7 +159,8 @@ package final class Download {
     private var memory: FairShare { files.admission.memory }
     private var deadline: Instant { files.clock.now() + files.settings.chunkTime }
 
-    /// A storage node reads a whole chunk to verify it, even for a small range.
+    /// The memory needed to read a chunk. A storage node reads the whole chunk to verify it, even
+    /// for a small range.
     private static func cost(of chunk: FileChunk) -> Int {
         StorageClient.bufferByteCount(forChunkOf: chunk.byteCount)
     }
@@ -178,7 +184,8 @@ package final class Download {
         reads.append(ChunkRead(task: task, memory: memory))
     }
 
-    /// A read can't be interrupted. So after a failure, its memory stays charged until it ends.
+    /// A chunk read can't be interrupted. So after a failure, its buffer counts against the
+    /// client's memory allowance until the read ends.
     private func finishingReads(_ body: () async throws -> Void) async throws {
         do { try await body() } catch {
             while !reads.isEmpty {

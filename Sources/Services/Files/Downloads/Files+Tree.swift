@@ -8,7 +8,7 @@ package struct ItemTree: Sendable {
     package struct Entry: Sendable {
         let id: ItemID
         fileprivate(set) var name: String
-        /// The index of the enclosing folder; nil at the top.
+        /// The index of the enclosing folder's entry; nil for a top-level item.
         fileprivate(set) var parent: Int?
         package let modified: WallTime
         package let isFolder: Bool
@@ -27,7 +27,7 @@ package struct ItemTree: Sendable {
     private static let entryByteCount = 128
     private static let pathByteCountMax = 65_000
 
-    /// The name of the only item at the top, if there is only one.
+    /// The name of the top-level item, if there is exactly one.
     package var name: String? {
         let top = entries.lazy.filter { $0.parent == nil }
         return top.count == 1 ? top.first?.name : nil
@@ -38,8 +38,8 @@ package struct ItemTree: Sendable {
         try lineage(of: index).reversed().map(\.name).joined(separator: "/")
     }
 
-    /// Returns an entry and its ancestors. A drive's paths are shorter than the limit, but folders
-    /// may have been moved while the tree was listed.
+    /// Returns an entry and its ancestors, up to a depth limit. No path in a drive reaches that
+    /// limit, but folders may have been moved while the tree was listed.
     fileprivate func lineage(of index: Int) throws -> [Entry] {
         var (lineage, next, byteCount) = ([] as [Entry], index as Int?, 0)
         while let entry = next.map({ entries[$0] }) {
@@ -70,7 +70,8 @@ package struct ItemTree: Sendable {
                 modified: item.modified, isFolder: item.isFolder, hasChildren: item.childCount > 0))
     }
 
-    /// Numbers the items at the top that have the same name. They come from different folders.
+    /// Adds numbers to duplicate names among the top-level items, which may come from different
+    /// folders.
     fileprivate mutating func renameDuplicates() {
         let top = entries.indices.filter { entries[$0].parent == nil }
         var taken = Set(top.map { entries[$0].name.lowercased() })
@@ -124,8 +125,8 @@ extension Files {
         return tree
     }
 
-    /// Checks the first files of a tree while a response can still be an error, and counts the whole
-    /// tree as one download.
+    /// Checks that the tree's first files are readable, while an error status can still be sent.
+    /// Counts the whole tree as one download through the caller's public link.
     package func startDownload(of tree: ItemTree, for caller: Caller) async throws {
         var first: FileContent?
         var hashes: [Digest] = []

@@ -3,19 +3,21 @@ internal import Identity
 internal import Synchronization
 internal import World
 
-/// Lets one task sleep until a drive changes. It holds one of the caller's `Admission.watchers`.
+/// Lets one task sleep until a drive changes. It counts against the caller's limit on watchers
+/// (`Admission.watchers`).
 final class DriveListener: Sendable {
     private struct State {
         var subscriptions: [DriveID: DriveChangeNotifier.Subscription] = [:]
         var changed: Set<DriveID> = []
-        /// The drives that have applied a command since `takeNotification`.
+        /// The drives that have applied a command since the last call of `takeNotification`.
         var notified: Set<DriveID> = []
         var isDue = false
         var isCancelled = false
-        /// When `next` returned the last two times, the earlier one first.
+        /// The times of the last two returns from `next()`, the earlier one first, for rate
+        /// limiting.
         var returns: [Instant] = []
         var sleeper: CheckedContinuation<Void, Never>?
-        /// Only jobs of `lane` use the timer.
+        /// The timer is accessed only from the serial executor `lane`.
         var timer: (any LaneTimer)?
     }
 
@@ -35,13 +37,13 @@ final class DriveListener: Sendable {
 
     deinit {
         lease.release()
-        // A timer must be released on its lane.
+        // A timer must be released on the serial executor that it belongs to.
         let timer = Mutex(state.withLock { $0.timer.take() })
         lane.run { timer.withLock { $0 = nil } }
     }
 
-    /// Replaces the drives. A new drive may have changed just before, so `next` returns it at once.
-    /// With `isBehind`, it returns all drives at once.
+    /// Replaces the set of watched drives. A newly watched drive may have just changed, so `next()`
+    /// reports it at once. With `isBehind`, `next()` reports all drives at once.
     func listen(to drives: [DriveID], isBehind: Bool = false) {
         let old = state.withLock { $0.subscriptions }
         var new: [DriveID: DriveChangeNotifier.Subscription] = [:]

@@ -15,9 +15,9 @@ internal import Schema
 struct FeedCursor {
     /// The items of one drive that are shared with the caller (invariant 2).
     enum Shares: Equatable {
-        /// The items' numbers, in ascending order.
+        /// The ids of the shared items, in ascending order.
         case listed([UInt64])
-        /// A hash of the numbers, if there are too many to list.
+        /// A hash of the shared items' ids, if there are too many to list in the cursor.
         case digest(UInt64)
 
         init(digestOf numbers: [UInt64]) {
@@ -44,13 +44,13 @@ struct FeedCursor {
     /// The first entry is the caller's own drive, or the one drive that the client has asked for.
     var entries: [Entry]
 
-    // These limits keep invariant 3.
+    // These limits keep the cursor's text under 5 kB, so that it fits in a URL (invariant 3).
     static let sharedDriveCountMax = 64
     private static let listedCountMax = 128
     private static let listedCountPerDriveMax = 32
     private static let digestMark: UInt8 = 255
 
-    /// Whether the entry at `place` has room for this many listed shares.
+    /// Whether the cursor has space to list this many shared items for the drive at index `place`.
     func canList(_ count: Int, at place: Int) -> Bool {
         let total = entries.reduce(0) { $0 + $1.shares.numbers.count }
         let others = total - entries[place].shares.numbers.count
@@ -103,7 +103,8 @@ extension FeedCursor {
 }
 
 extension Files {
-    /// `drive` is nil for the feed that includes shared content.
+    /// Encodes a cursor as text. `drive` is nil for the combined feed of the caller's own drive and
+    /// all items shared with the caller.
     func text(of cursor: FeedCursor, drive: DriveID?, for caller: Caller) async throws -> String {
         let sealed = try await self.cursor(at: cursor.bytes, in: Self.feedScope(drive, caller))
         return try await withHistory(sealed ?? "")

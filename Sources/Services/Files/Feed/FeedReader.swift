@@ -25,7 +25,8 @@ struct FeedReader: Sendable {
     /// see.
     private var sparePageCount = 0
 
-    /// A start by time goes back this far, since the clocks of the shards differ a little.
+    /// A feed that starts at a given time starts this many nanoseconds earlier, since the shards'
+    /// clocks differ a little.
     private static let timeMargin: UInt64 = 2_000_000_000
 
     init(_ files: Files, _ request: ChangesRequest, for caller: Caller) async throws {
@@ -76,11 +77,12 @@ struct FeedReader: Sendable {
         }
     }
 
-    /// Reads the next changes. With `changed`, the other drives are known to have none.
+    /// Reads the next changes. If `changed` is given, only those drives can have new changes.
     mutating func read(changed: Set<DriveID>? = nil) async throws {
         (changes, hasMore, sparePageCount) = ([], false, 16)
         var changed = changed
-        // If only followed drives of other users have changed, the lists of shares are still valid.
+        // If only other users' drives that the cursor already follows have changed, the caller's
+        // "shared with me" lists needn't be read again.
         let foreign = cursor.entries.map(\.drive).filter { $0 != caller.drive }
         if changed?.isSubset(of: foreign) != true {
             changed = nil
@@ -110,8 +112,8 @@ struct FeedReader: Sendable {
         shared = try await files.sharedDrives(for: caller)
     }
 
-    /// Adds newly sharing drives to the cursor (invariant 1). Drives that are already followed keep
-    /// their positions.
+    /// Adds drives that have begun to share items with the caller to the cursor (invariant 1).
+    /// Drives that are already followed keep their positions.
     private mutating func addSharedDrives(since: UInt64?) async throws {
         let followed = Set(cursor.entries.map(\.drive))
         let new = shared.drives.filter { !followed.contains($0) }
@@ -123,8 +125,8 @@ struct FeedReader: Sendable {
                 let position = try await position(in: drive, since: since)
                 cursor.entries.append(FeedCursor.Entry(drive: drive, position: position))
             } catch let error as DriveError where error.code == .noDrive || error.code == .resync {
-                // Either the list of shares doesn't show a revocation yet, or the drive joins the
-                // cursor later, at the end of its feed.
+                // Skip this drive. Either its share was revoked and the "shared with me" list is
+                // stale, or the drive is added to the cursor later, at the end of its feed.
             }
         }
     }
@@ -154,7 +156,8 @@ struct FeedReader: Sendable {
                 after: position.sequence, countMax: UInt32(clamping: request.limit - changes.count),
                 timeSeen: position.time, wantsPaths: true)
             let answer = try await queryFeed(query, in: drive)
-            // Another account can mark its changes with any device.
+            // Leave out the requesting device's own changes. Compare the user too, because another
+            // account can claim any device id.
             let others = answer.changes.filter {
                 request.device == nil || $0.change.device != request.device
                     || $0.change.user != caller.account.rawValue
@@ -173,7 +176,8 @@ struct FeedReader: Sendable {
 
     // MARK: Shares
 
-    /// Returns whether the drive stays in the cursor.
+    /// Reads the feed of a drive that shares items with the caller. Returns whether the drive stays
+    /// in the cursor.
     private mutating func readSharedDrive(at place: Int) async throws -> Bool {
         let drive = cursor.entries[place].drive
         do {

@@ -34,8 +34,8 @@ extension Files {
             if changed == nil { break }
         }
         var page = try await reader.page()
-        // A change wakes all clients of a drive together. The backoff spreads their next requests to
-        // a hundred per second.
+        // A change wakes all clients of a drive together. A random backoff spreads their next
+        // requests to about a hundred per second.
         if let drive = reader.changes.first?.item.drive {
             listenerCount = max(listenerCount, notifier.listenerCount(of: drive.rawValue))
         }
@@ -56,7 +56,8 @@ extension Files {
         return reader
     }
 
-    /// Follows a feed from now on. `drive` is as in `ChangesRequest`.
+    /// Watches a change feed from now on. A nil `drive` means the caller's own drive and all items
+    /// shared with the caller.
     package func watchChanges(
         in drive: DriveID?, for caller: Caller, renewal: @escaping CallerRenewal
     ) async throws -> ChangeWatcher {
@@ -69,7 +70,7 @@ extension Files {
     /// Lists the changes to an item and its children, newest first. Without an item, it lists the
     /// changes in the caller's own drive.
     package func activity(of item: ItemID?, _ page: PageRequest, for caller: Caller) async throws
-        -> Page<ItemChange>
+        -> ResultPage<ItemChange>
     {
         let drive = item?.drive ?? caller.drive
         let scope = CursorScope("activity", [item?.description ?? "all"], for: caller)
@@ -78,19 +79,21 @@ extension Files {
             countMax: UInt32(clamping: page.limit))
         guard case .activity(let found) = try await query(.activity(question), in: drive, caller)
         else { throw ServiceError.unexpectedAnswer }
-        return Page(
+        return ResultPage(
             elements: found.changes.map { ItemChange($0, in: drive) },
             cursor: try await cursor(atNumber: found.before, in: scope))
     }
 }
 
-/// Tells a client when to read its feed. It holds one of the caller's `Admission.watchers`.
+/// Tells a client when to read its feed. It counts against the caller's limit on watchers
+/// (`Admission.watchers`).
 package struct ChangeWatcher: Sendable {
     private var reader: FeedReader
     private let listener: DriveListener
     private let renewal: CallerRenewal
 
-    /// Shares and sessions expire without any command, so an idle watcher looks this often.
+    /// Shares and sessions expire without any command, so an idle watcher checks them at this
+    /// interval.
     private static let checkInterval = Duration.seconds(300)
 
     fileprivate init(

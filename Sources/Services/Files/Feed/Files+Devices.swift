@@ -18,7 +18,7 @@ extension Files {
     /// An idle device's sync is recorded at most this often, in nanoseconds.
     private static let syncRecordInterval: UInt64 = 60_000_000_000
 
-    /// Returns the new device's id.
+    /// Registers a sync device, and returns its id.
     package func registerDevice(
         _ name: String, kind: String, system: String?, for caller: Caller
     ) async throws -> UInt64 {
@@ -58,7 +58,8 @@ extension Files {
             request: caller.request)
     }
 
-    /// Does nothing for a device that isn't registered. It also works for read-only tokens.
+    /// Records how far a device has read the change feed, even if the caller's token is read-only.
+    /// Does nothing for an unregistered device.
     func recordSync(of device: UInt64, at position: FeedPosition, for caller: Caller) async throws {
         guard let row = try await deviceRows(DevicesQuery(device: device), caller).first?.row,
             row.synced != position || row.seen + Self.syncRecordInterval < clock.wallTime().stored
@@ -77,7 +78,7 @@ extension Files {
         return found.devices
     }
 
-    /// Refuses a text that is too long for its place in a query or command.
+    /// Throws if a text is too long for its field in a query or command.
     static func require(_ text: String?, _ subject: String, byteCountMax: Int) throws {
         guard let text, text.utf8.count > byteCountMax else { return }
         throw ServiceError(

@@ -11,14 +11,15 @@ package struct UserNotification: Sendable {
     package let isRead: Bool
     package let user: AccountID?
     package let item: (id: ItemID, name: String)?
-    /// For an access request by an active account: the name to share with.
+    /// The user name of the account that requests access, if this is an access request and that
+    /// account is active.
     package let requester: String?
 }
 
 // A user's notifications: shares, comments, conflicts, quota warnings and access requests.
 extension Files {
-    /// Lists the newest first.
-    package func notifications(_ page: PageRequest, for caller: Caller) async throws -> Page<
+    /// Lists the caller's notifications, newest first.
+    package func notifications(_ page: PageRequest, for caller: Caller) async throws -> ResultPage<
         UserNotification
     > {
         let scope = CursorScope("notifications", [], for: caller)
@@ -38,8 +39,8 @@ extension Files {
             let drive = row.drive.map { DriveID(rawValue: $0) } ?? caller.drive
             elements.append(
                 UserNotification(
-                    // Like a feed's cursor, the id includes the cluster's history, so that a
-                    // restore or rollback is detected.
+                    // Like a feed cursor, a notification's id identifies the cluster's history, so
+                    // that an id from before a restore or rollback is detected.
                     id: try await withHistory("\(notice.sequence)-\(row.time)"),
                     kind: UserNotification.Kind(row.kind),
                     time: WallTime(stored: row.time), isRead: notice.sequence <= found.seen,
@@ -48,12 +49,13 @@ extension Files {
                     requester: requester.flatMap { requesters[$0] ?? nil }))
         }
         let hasMore = after > 0 && found.notices.first?.sequence == after + 1
-        return Page(
+        return ResultPage(
             elements: elements, cursor: try await cursor(atNumber: hasMore ? after : nil, in: scope)
         )
     }
 
-    /// Marks the notification and all earlier ones. The id `0` comes before the first.
+    /// Marks a notification and all earlier ones as read. The id `0` precedes the first
+    /// notification.
     package func markNotificationsRead(upTo id: String, for caller: Caller) async throws {
         var seen = SeeNotices(last: 0)
         if id != "0" {

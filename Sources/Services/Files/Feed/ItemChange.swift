@@ -24,7 +24,7 @@ package struct ItemChange: Sendable {
     package let kind: Kind
     package let item: ItemID
     package var parent: ItemID?
-    /// Empty if the caller can't see the item.
+    /// The item's name. Empty if the caller can't see the item.
     package var name = ""
     /// The path from the topmost folder that the caller can see.
     package var path: String?
@@ -66,15 +66,17 @@ package struct ChangesRequest: Sendable {
         /// Returns no changes, only the current cursor.
         case now
         case beginning
-        /// May return earlier changes too.
+        /// Starts the feed at this time. Some earlier changes may be returned too.
         case time(WallTime)
         case cursor(String)
     }
 
     package var start: Start
-    /// Nil stands for the caller's own drive together with all that is shared with the caller.
+    /// The drive whose feed is read. Nil means the caller's own drive and all items shared with the
+    /// caller.
     package var drive: DriveID?
-    /// The changes of this device are left out, and its sync is recorded.
+    /// The requesting sync device. Its own changes are left out, and its position in the feed is
+    /// recorded.
     package var device: UInt64?
     package var limit: Int
 
@@ -87,13 +89,14 @@ package struct ChangesRequest: Sendable {
     }
 }
 
-/// The changes of each drive are in order. Those of different drives have no order.
+/// A page of a change feed. Changes within a drive are in order, but changes of different drives
+/// are not.
 package struct ChangePage: Sendable {
     package let changes: [ItemChange]
     package let cursor: String
     package let hasMore: Bool
     /// More drives are shared with the caller than one cursor can follow.
     package let isPartial: Bool
-    /// The seconds to pause before waiting again.
+    /// The seconds that the client should pause before its next long poll.
     package internal(set) var backoff = 0
 }

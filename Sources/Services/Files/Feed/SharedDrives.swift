@@ -1,20 +1,21 @@
 internal import Identity
 internal import KeyValue
 
-/// The drives that share items with a caller, as far as one request reads them.
+/// The drives that share items with a caller. One request may load only a part of this list.
 struct SharedDrives: Sendable {
-    /// The sharing drives, in ascending order.
+    /// The drives that share items with the caller, in ascending order of id.
     fileprivate(set) var drives: [DriveID] = []
     fileprivate var shares: [DriveID: [IncomingShare]] = [:]
-    /// Whether no further drives follow.
+    /// Whether the list of drives is complete, with no further drives to load.
     fileprivate(set) var isComplete = false
 
-    /// The drive's first shares, ordered by their items' numbers.
+    /// The first items that this drive shares with the caller, ordered by item number.
     subscript(drive: DriveID) -> [IncomingShare] { shares[drive] ?? [] }
 }
 
 extension Files {
-    /// The rest of a drive's shares is skipped, so that one sharer can't crowd out the others.
+    /// The maximum number of shares read per drive. The rest are skipped, so that one sharer can't
+    /// crowd out the others.
     private static let shareCountPerDriveMax = 250
     private static let sharePageCountMax = 12
 
@@ -34,7 +35,8 @@ extension Files {
             position = page.next
             var reader = KeyReader((page.next ?? [])[...])
             guard let last = reader.fixed().map({ DriveID(rawValue: $0) }) else { continue }
-            // A page that has only expired shares also ends the reading of that drive's shares.
+            // Skip the rest of a drive's shares if it has reached the limit, or if a whole page had
+            // only expired shares.
             if found[last].count == Self.shareCountPerDriveMax || page.shares.isEmpty {
                 if found.drives.last != last { found.drives.append(last) }
                 position = end(of: last)

@@ -18,7 +18,7 @@ extension Files {
     /// Lists an item's comments, oldest first.
     package func comments(
         on id: ItemID, _ page: PageRequest = PageRequest(), for caller: Caller
-    ) async throws -> Page<ItemComment> {
+    ) async throws -> ResultPage<ItemComment> {
         guard caller.account != .guest else {
             throw ServiceError(.forbidden, "forbidden", "log in to read the comments")
         }
@@ -36,7 +36,7 @@ extension Files {
                 created: WallTime(stored: row.created),
                 edited: row.changed.map { WallTime(stored: $0) }, replyTo: row.replyTo)
         }
-        return Page(
+        return ResultPage(
             elements: comments,
             cursor: try await cursor(atNumber: answer.hasMore ? comments.last?.id : nil, in: scope),
             total: page.cursor == nil && !answer.hasMore ? comments.count : nil)

@@ -3,11 +3,11 @@ internal import Schema
 package import World
 
 /// The optional parts of an item's metadata, which cost extra reads.
-package struct ItemExtras: OptionSet, Sendable {
+package struct OptionalItemMetadata: OptionSet, Sendable {
     package let rawValue: Int
 
-    package static let ancestors = ItemExtras(rawValue: 1)
-    package static let collaborators = ItemExtras(rawValue: 2)
+    package static let ancestors = OptionalItemMetadata(rawValue: 1)
+    package static let collaborators = OptionalItemMetadata(rawValue: 2)
 
     package init(rawValue: Int) { self.rawValue = rawValue }
 }
@@ -16,7 +16,8 @@ package struct ItemExtras: OptionSet, Sendable {
 extension Files {
     /// Returns the item, or with `path` the item at that path below it.
     package func item(
-        _ id: ItemID, path: [String] = [], including extras: ItemExtras = [], for caller: Caller
+        _ id: ItemID, path: [String] = [], including extras: OptionalItemMetadata = [],
+        for caller: Caller
     ) async throws -> Item {
         let text = path.joined(separator: "/")
         let notFound = ServiceError(.notFound, "no_item", "no such file or folder: /\(text)")
@@ -41,7 +42,7 @@ extension Files {
         return item
     }
 
-    /// No item has a longer path.
+    /// The maximum length of an item's path, in bytes.
     private static let pathByteCountMax = 32 << 10
 
     /// Converts an answer, and looks up the names of its collaborators.

@@ -31,7 +31,7 @@ extension Files {
     package func list(
         _ folder: ItemID, by order: ItemOrder = ItemOrder(), _ page: PageRequest = PageRequest(),
         pageNumber: Int = 1, for caller: Caller
-    ) async throws -> Page<Item> {
+    ) async throws -> ResultPage<Item> {
         let scope = CursorScope(
             "list", [folder, order.stored.rawValue, order.isDescending], for: caller)
         guard page.cursor == nil || pageNumber == 1 else { throw DriveError(code: .cursorInvalid) }
@@ -41,13 +41,14 @@ extension Files {
             cursor: try await position(of: page.cursor, in: scope))
         let answer = try await list(
             question, skipping: (pageNumber - 1) * page.limit, in: folder.drive, caller)
-        return Page(
+        return ResultPage(
             elements: answer.items.map { Item($0, in: folder.drive) },
             cursor: try await cursor(at: answer.cursor, in: scope),
             total: answer.visibleCount.map { Int($0) })
     }
 
-    /// Skips in steps of bounded length, each of which returns the position for the next.
+    /// Lists a folder from an offset. It skips entries with several bounded queries, each of which
+    /// returns the position for the next.
     private func list(
         _ question: ListQuery, skipping offset: Int, in drive: DriveID, _ caller: Caller
     ) async throws -> ListAnswer {

@@ -6,8 +6,8 @@ internal import Schema
 // The trash. An item goes to the trash of its own drive, whoever trashes it, and counts towards that
 // drive's quota until it is deleted.
 extension Files {
-    /// Moves an item to the trash. A trashed item stays there, so that a request repeated by mistake
-    /// destroys nothing.
+    /// Moves an item to the trash. An item that is already in the trash isn't deleted, so that a
+    /// request repeated by mistake destroys nothing.
     package func trash(
         _ id: ItemID, if precondition: Precondition = Precondition(), for caller: Caller
     ) async throws {
@@ -56,7 +56,8 @@ extension Files {
 
     /// Permanently deletes everything in the trash of the caller's own drive.
     package func emptyTrash(for caller: Caller) async throws {
-        // Each command deletes a batch. A retry gets the same counts, and so ends at the same batch.
+        // Each command deletes a batch of trashed items. A retried request gets the stored answers
+        // of the first attempt, and so stops at the same batch.
         for batch in 0... {
             let result = try await change(
                 .emptyTrash(EmptyTrash()), in: caller.drive, caller,
@@ -69,7 +70,7 @@ extension Files {
     package func listTrash(
         by order: ItemOrder = ItemOrder(), _ page: PageRequest = PageRequest(), pageNumber: Int = 1,
         for caller: Caller
-    ) async throws -> Page<Item> {
+    ) async throws -> ResultPage<Item> {
         try await list(
             ItemID(drive: caller.drive, number: WellKnownItem.trash), by: order, page,
             pageNumber: pageNumber, for: caller)
@@ -81,7 +82,7 @@ extension Files {
     /// drive. Each drive is asked, so the list never shows an item that is gone or no longer shared.
     package func listSharedTrash(
         _ page: PageRequest = PageRequest(), for caller: Caller
-    ) async throws -> Page<Item> {
+    ) async throws -> ResultPage<Item> {
         let scope = CursorScope("shared-trash", [], for: caller)
         let start = SharedTrashPosition(try await position(of: page.cursor, in: scope))
         let (shares, next) = try await incomingShares(after: start?.share, for: caller)
@@ -105,13 +106,14 @@ extension Files {
                 end = SharedTrashPosition(share: first, entry: entry)
                 break
             }
-            // This position is past all shares of the drive.
+            // Set the position past all of this drive's shares, so that listing continues with the
+            // next drive.
             if next != nil { end = SharedTrashPosition(share: first + [0xFF, 0xFF]) }
         }
-        return Page(elements: items, cursor: try await cursor(at: end?.bytes, in: scope))
+        return ResultPage(elements: items, cursor: try await cursor(at: end?.bytes, in: scope))
     }
 
-    /// The number of drives that are asked for one page.
+    /// The maximum number of drives that are queried for one page of trashed items.
     private static let trashedDriveCountMax = 16
 
     private func trashed(
@@ -123,7 +125,7 @@ extension Files {
             else { throw ServiceError.unexpectedAnswer }
             return answer
         } catch let error as DriveError where error.code == .noDrive {
-            // The owner's account was deleted.
+            // The drive is gone, because its owner's account was deleted.
             return ListAnswer(childCount: 0)
         }
     }

@@ -37,12 +37,12 @@ package struct Item: Sendable {
 
     package let id: ItemID
     package let name: String
-    /// Nil for a root. The caller may be unable to see this folder.
+    /// The parent folder, which the caller may be unable to see. Nil for a drive's root.
     package let parent: ItemID?
     package let created: WallTime
     package let modified: WallTime
     package let modifiedBy: AccountID
-    /// Nil for a folder.
+    /// The file's current version. Nil for a folder.
     package let file: File?
     package let childCount: Int
     /// POSIX permission bits, if a client has stated them.
@@ -50,7 +50,8 @@ package struct Item: Sendable {
     /// Whether the item has grants or links of its own.
     package let isShared: Bool
     package let commentCount: Int
-    /// Set if the item is directly in the trash.
+    /// When and from which folder the item was trashed. Set only if the item is directly in the
+    /// trash.
     package let trashed: (time: WallTime, from: ItemID)?
     package internal(set) var isStarred = false
     /// In search results: the path from the topmost folder that the caller can see, ending in the
@@ -94,9 +95,9 @@ package struct Item: Sendable {
             role: Role(answer.role))
     }
 
-    /// The item as a command left it, even if it has been changed or deleted since. With a later
-    /// version's ETag, the client's next save would replace bytes that it has never seen. Returns nil
-    /// if the caller can't see the item after the change.
+    /// Builds the item as a command left it, even if it has changed since. Returning a later
+    /// version's ETag would let the client's next save replace bytes that it has never seen.
+    /// Returns nil if the caller can't see the item after the change.
     init?(_ result: DriveResult, in drive: DriveID) {
         guard let stat = result.stat else { return nil }
         self.init(stat, in: drive)

@@ -7,7 +7,7 @@ package struct EntityTag: Equatable, Sendable, CustomStringConvertible {
 
     init(_ stored: FileTag) { self.stored = stored }
 
-    /// Returns nil for a tag that this server never issues.
+    /// Parses an ETag. Returns nil for a tag that this server never issues.
     package init?(_ text: String) {
         let numbers = text.dropFirst().dropLast().split(separator: "-").compactMap { UInt64($0) }
         guard numbers.count == 3 else { return nil }
@@ -22,7 +22,7 @@ package struct EntityTag: Equatable, Sendable, CustomStringConvertible {
 /// The state that an item must be in for a change. The shard checks it in the same transaction.
 package struct Precondition: Sendable {
     package enum Match: Sendable {
-        /// Any item that exists.
+        /// Matches any item that exists.
         case any
         /// A file whose current version has one of these tags.
         case tags([EntityTag])

@@ -33,13 +33,13 @@ extension Files {
         }
     }
 
-    package func starred(_ page: PageRequest, for caller: Caller) async throws -> Page<Item> {
+    package func starred(_ page: PageRequest, for caller: Caller) async throws -> ResultPage<Item> {
         let found = try await collect(page, in: CursorScope("starred", [], for: caller), caller) {
             .stars(StarsQuery(countMax: $0, cursor: $1))
         }
         var items = found.items
         for place in items.indices { items[place].isStarred = true }
-        return Page(
+        return ResultPage(
             elements: items, cursor: found.cursor,
             total: found.cursor == nil ? found.countSoFar : nil)
     }
@@ -82,7 +82,8 @@ extension Files {
     // MARK: Lists that span drives
 
     /// Fills a page from one drive after another: first the caller's own, then the others in
-    /// ascending order. `question` takes the number of items and the position in the drive.
+    /// ascending order. `question` builds each drive's query from a number of items and a position
+    /// in the drive.
     private func collect(
         _ page: PageRequest, in scope: CursorScope, only: DriveID? = nil,
         ownedBy owner: AccountID? = nil, _ caller: Caller,
@@ -107,8 +108,8 @@ extension Files {
                 let start = place.drive == caller.drive ? nil : place.drive
                 let shared = try await sharedDrives(after: start, for: caller)
                 let wanted = shared.drives.filter {
-                    // Keep the last drive of an incomplete list, because the next part of the list
-                    // begins there.
+                    // If the list of sharing drives is incomplete, keep its last drive even if the
+                    // owner filter excludes it, because the next part of the list begins there.
                     owner == nil || owner == $0.owner
                         || !shared.isComplete && $0 == shared.drives.last
                 }
@@ -173,12 +174,12 @@ extension Files {
     }
 }
 
-/// Where a list that spans drives continues.
+/// The position at which a search over several drives resumes.
 private struct SearchPosition {
     var drive: DriveID
     /// The position within the drive, or nil at its beginning.
     var inDrive: [UInt8]?
-    /// The number of items before the position.
+    /// The number of results that earlier pages have returned.
     var count = 0
 
     var bytes: [UInt8] {

@@ -3,14 +3,14 @@ package import World
 
 /// The conditions of a search. An item must meet all of them.
 package struct SearchFilter: Sendable, Equatable {
-    /// Words of the name, or their beginnings.
+    /// Words, or prefixes of words, that the item's name must contain.
     package var text: String?
     package var tag: String?
     /// `file`, `folder`, a media type or its beginning, or an extension such as `pdf`.
     package var type: String?
     /// The beginning of a media type.
     package var mediaType: String?
-    /// Users are given as `me`, or by name, email address or id.
+    /// The required owner: `me`, or a user's name, email address or id.
     package var owner: String?
     package var modifiedBy: String?
     package var modifiedAfter: WallTime?
@@ -22,7 +22,7 @@ package struct SearchFilter: Sendable, Equatable {
 
     package init() {}
 
-    /// The values that a cursor is bound to.
+    /// The filter's values. A page cursor is valid only with the same values.
     var parameters: [String] {
         let numbers = [modifiedAfter?.stored, modifiedBefore?.stored, byteCountMin, byteCountMax]
         return [text, tag, type, mediaType, owner, modifiedBy, folder?.description].map { $0 ?? "" }
@@ -32,7 +32,7 @@ package struct SearchFilter: Sendable, Equatable {
 
 package struct SearchResults: Sendable {
     package let items: [Item]
-    /// Requests the next page. Nil on the last page.
+    /// The cursor for requesting the next page. Nil on the last page.
     package let cursor: String?
     /// The number of results in this page and all earlier ones.
     package let countSoFar: Int

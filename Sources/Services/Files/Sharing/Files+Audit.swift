@@ -22,12 +22,12 @@ package struct AuditEvent: Sendable {
     package let time: WallTime
     package let user: AccountID
     package let userName: String
-    /// The IP address. Nil if an administrator acted for the owner.
+    /// The client's IP address. Nil if an administrator acted for the owner.
     package let address: String?
     /// The device that sent the request.
     package let device: UInt64?
     package let item: ItemID?
-    /// The item's name at that time.
+    /// The item's name at the time of the event.
     package let itemName: String?
     package let share: ShareID?
     package let recipientName: String?
@@ -35,19 +35,20 @@ package struct AuditEvent: Sendable {
     /// The number of the deleted version, or of the added or removed device.
     package let number: UInt64?
 
-    /// An administrator acts with the owner's rights. The row's address then has this prefix, and
-    /// the administrator's account.
+    /// When an administrator acts with the owner's rights, the audit row's address field holds this
+    /// prefix and the administrator's account instead of an IP address.
     static let administratorPrefix = "administrator "
 }
 
-// Only a drive's owner reads its trails, because they have the addresses of users and guests.
+// Only a drive's owner may read its audit trails, because they contain the IP addresses of users
+// and guests.
 extension Files {
     /// A link's log is filtered from the downloads of the whole drive. One page examines at most
     /// this many batches of 1,000 rows.
     private static let batchCountMax = 5
 
     /// Lists the changes of access and the permanent deletions in the caller's drive, newest first.
-    package func auditTrail(_ page: PageRequest, for caller: Caller) async throws -> Page<
+    package func auditTrail(_ page: PageRequest, for caller: Caller) async throws -> ResultPage<
         AuditEvent
     > {
         let scope = CursorScope("audit", [], for: caller)
@@ -55,14 +56,14 @@ extension Files {
         let found = try await auditRows(
             DriveAuditQuery(before: before, countMax: UInt32(clamping: page.limit)), caller)
         let next = found.hasMore ? found.items.last?.sequence : nil
-        return Page(
+        return ResultPage(
             elements: try await events(found.items.map(\.row), in: caller.drive),
             cursor: try await cursor(atNumber: next, in: scope))
     }
 
     /// Lists the downloads through a link, newest first. The log outlives the link.
     package func accessLog(of id: ShareID, _ page: PageRequest, for caller: Caller) async throws
-        -> Page<AuditEvent>
+        -> ResultPage<AuditEvent>
     {
         guard case .link(let token) = id.target else {
             throw ServiceError(
@@ -85,7 +86,7 @@ extension Files {
             if taken.count < matches.count { next = taken.last?.sequence }
             if next == nil || rows.count >= page.limit { break }
         }
-        return Page(
+        return ResultPage(
             elements: try await events(rows, in: caller.drive),
             cursor: try await cursor(atNumber: next, in: scope))
     }

@@ -16,13 +16,14 @@ package struct LinkDescription: Sendable {
     package let needsPassword: Bool
     package let access: ShareAccess
     package let expires: WallTime?
-    /// Nil until the guest has entered the password.
+    /// The item that the link leads to. Nil until the guest has entered the link's password.
     package let target: Target?
 }
 
 // Public links.
 extension Files {
-    /// Creates a link. Its code is returned only here, and to retries of the same request.
+    /// Creates a public link. Its secret code is returned only here, and to retries of the same
+    /// request.
     package func createLink(to id: ItemID, _ settings: ShareSettings, for caller: Caller)
         async throws -> (share: Share, code: String)
     {
@@ -50,13 +51,14 @@ extension Files {
         return (try await shares(changedBy: answer, in: id.drive)[0], code)
     }
 
-    /// Returns nil for no password, or an empty one.
+    /// Hashes a link's password. Returns nil if the password is absent or empty.
     func hash(ofLinkPassword password: String?, _ caller: Caller) async throws -> [UInt8]? {
         guard let password, !password.isEmpty else { return nil }
         return try await authenticator.stored(linkPassword: password, for: caller)
     }
 
-    /// `key` comes from `Authenticator.openLink`. The caller needs no account.
+    /// Describes a public link to a caller, who needs no account. `key` is the proof of the link's
+    /// password that `Authenticator.openLink` returned.
     package func describeLink(_ code: String, key: String?, for caller: Caller) async throws
         -> LinkDescription
     {
@@ -92,19 +94,21 @@ extension Files {
     // MARK: For administrators
 
     /// Lists the links of all accounts, without their secrets. A page covers at most 100 accounts.
-    package func allLinks(_ page: PageRequest, for caller: Caller) async throws -> Page<Share> {
+    package func allLinks(_ page: PageRequest, for caller: Caller) async throws -> ResultPage<Share>
+    {
         try requireLinkAdministrator(caller)
         let scope = CursorScope("all-links", [], for: caller)
-        // A position is the last finished account and, optionally, a place in the next one's drive.
+        // The cursor holds the last fully listed account and, optionally, a position in the next
+        // account's drive.
         var reader = KeyReader((try await position(of: page.cursor, in: scope) ?? [])[...])
         var finished: UInt64 = reader.fixed() ?? 0
         var before: UInt64? = reader.fixed()
         let accounts = try await directory.accounts(
             after: finished, countMax: 100, withDisabled: true)
         var links: [Share] = []
-        func ending(at numbers: [UInt64]?) async throws -> Page<Share> {
+        func ending(at numbers: [UInt64]?) async throws -> ResultPage<Share> {
             let position = numbers?.flatMap { [UInt8](fixed: $0) }
-            return Page(elements: links, cursor: try await cursor(at: position, in: scope))
+            return ResultPage(elements: links, cursor: try await cursor(at: position, in: scope))
         }
         for account in accounts.accounts.map(\.account) {
             guard links.count < page.limit else { return try await ending(at: [finished]) }

@@ -25,7 +25,7 @@ package struct IncomingShare: Sendable {
         expires = found.shared.expires.map { WallTime(stored: $0) }
     }
 
-    /// The share's key in a recipient's list.
+    /// The sort key of the share in a recipient's "shared with me" list.
     fileprivate var position: [UInt8] {
         var bytes = [UInt8](fixed: item.drive.rawValue)
         bytes.append(ordered: item.number)
@@ -37,16 +37,18 @@ package struct IncomingShare: Sendable {
 // All lists have the same order, so one position serves to merge them.
 extension Files {
     /// Lists the items that other drives share with the caller, each once, with its highest role.
-    package func sharedWithMe(_ page: PageRequest, for caller: Caller) async throws -> Page<
+    package func sharedWithMe(_ page: PageRequest, for caller: Caller) async throws -> ResultPage<
         IncomingShare
     > {
         let scope = CursorScope("shared-with-me", [], for: caller)
         let found = try await incomingShares(
             after: position(of: page.cursor, in: scope), countMax: page.limit, for: caller)
-        return Page(elements: found.shares, cursor: try await cursor(at: found.next, in: scope))
+        return ResultPage(
+            elements: found.shares, cursor: try await cursor(at: found.next, in: scope))
     }
 
-    /// The drives that hold the caller's lists. The first is the caller's own.
+    /// The drives that hold the "shared with me" lists of the caller's account, groups and domain.
+    /// The first is the caller's own drive.
     static func shareLists(of caller: Caller) -> [DriveID] {
         var lists = [caller.drive.rawValue]
         lists += caller.actor.groups.map { SharedWithMeDrives.drive(ofGroup: $0.group) }
@@ -62,7 +64,8 @@ extension Files {
     ) async throws -> (shares: [IncomingShare], next: [UInt8]?) {
         guard caller.account != .guest else { return ([], nil) }
         let lists = Self.shareLists(of: caller)
-        // A member of many groups reads less of each list, which bounds the memory of a page.
+        // Each of the caller's groups has its own list of shares. With many lists, read less of
+        // each, to bound the memory of a page.
         let count = max(1, min(countMax, 8_000 / lists.count))
         let question = SharedQuery(countMax: UInt32(count), cursor: position)
         let pages = try await concurrently(lists) { list in
@@ -70,7 +73,8 @@ extension Files {
             guard case .shared(let page) = answer else { throw ServiceError.unexpectedAnswer }
             return page
         }
-        // The merged list is complete only up to the first position at which a page ends.
+        // The merged list is complete only up to the earliest position at which one source list's
+        // page ends.
         let end = pages.compactMap(\.cursor).min { $0.lexicographicallyPrecedes($1) }
         var byPosition: [[UInt8]: IncomingShare] = [:]
         for share in pages.flatMap(\.items).map({ IncomingShare($0) })

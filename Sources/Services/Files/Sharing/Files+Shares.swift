@@ -9,7 +9,7 @@ package struct AccessList: Sendable {
     package let role: Role
     /// The item's own shares and those of its ancestors, nearest first.
     package let shares: [Share]
-    /// Whether the farthest shares were left out, because there are too many.
+    /// Whether the shares of the most distant ancestors were left out, because there are too many.
     package let isTruncated: Bool
 }
 
@@ -67,8 +67,8 @@ extension Files {
     }
 
     /// Lists the shared items of the caller's drive, newest first. The limit counts shares, and the
-    /// last item of a page comes with all of its own.
-    package func sharedByMe(_ page: PageRequest, for caller: Caller) async throws -> Page<
+    /// last item of a page always comes with all of its shares.
+    package func sharedByMe(_ page: PageRequest, for caller: Caller) async throws -> ResultPage<
         OutgoingShare
     > {
         let scope = CursorScope("shared-by-me", [], for: caller)
@@ -82,7 +82,8 @@ extension Files {
                     shared.grants, shared.links, in: caller.drive,
                     itemNames: [shared.info.entry.item: shared.info.name], names))
         }
-        return Page(elements: elements, cursor: try await cursor(atNumber: found.before, in: scope))
+        return ResultPage(
+            elements: elements, cursor: try await cursor(atNumber: found.before, in: scope))
     }
 
     func sharedItems(in drive: DriveID, before: UInt64?, _ limit: Int, _ caller: Caller)

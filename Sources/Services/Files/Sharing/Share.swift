@@ -54,7 +54,7 @@ package struct ShareID: Equatable, Sendable, CustomStringConvertible {
 /// What a share allows.
 package enum ShareAccess: Equatable, Sendable {
     case role(Role)
-    /// A link to a folder accepts files, and shows none.
+    /// The link lets guests add files to a folder, but not see any.
     case uploadOnly
 
     init(_ link: LinkRow) {
@@ -91,7 +91,7 @@ package struct Share: Sendable {
         package let downloadLimit: UInt64?
         package let downloadCount: UInt64
         package let isDisabled: Bool
-        /// The bytes and files that the link accepts. Nil means the drive's default.
+        /// The limits on bytes and files uploaded through the link. Nil means the drive's default.
         package let uploadLimit: UInt64?
         package let uploadFileLimit: UInt64?
         package let uploadedByteCount: UInt64
@@ -99,12 +99,13 @@ package struct Share: Sendable {
     }
 
     package let id: ShareID
-    /// Nil if the share is inherited from a folder that the caller can't see.
+    /// The name of the item that the share is on. Nil if the share is inherited from a folder that
+    /// the caller can't see.
     package let itemName: String?
     package let recipient: Recipient
     package let recipientName: String
     package let access: ShareAccess
-    /// The result of all grants to this recipient. Nil for a link.
+    /// The role that results from all grants to this recipient. Nil for a link.
     package let effectiveRole: Role?
     package let link: Link?
     package let expires: WallTime?
@@ -161,7 +162,7 @@ extension Principal {
 }
 
 extension Files {
-    /// Looks up the names that `shares(_:_:in:itemNames:_:)` needs.
+    /// Looks up the display names of the principals in these grants and links.
     func names(in grants: [GrantInfo], _ links: [ShareLinkInfo]) async throws -> PrincipalNames {
         let sharers = grants.map(\.grant.grantedBy) + links.map(\.link.grantedBy)
         return try await PrincipalNames(

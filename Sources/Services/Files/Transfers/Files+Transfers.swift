@@ -4,23 +4,23 @@ internal import Schema
 /// The progress of a copy, or of a move to another drive.
 package struct Transfer: Sendable {
     package enum Status: Sendable {
-        /// `Files.continueTransfer` takes the token, on any gateway.
+        /// The transfer is unfinished. Pass the token to `Files.continueTransfer`, on any gateway.
         case running(token: String)
         case complete(Item)
     }
 
-    package struct Amount: Sendable {
+    package struct ItemAndByteCount: Sendable {
         package var itemCount: UInt64 = 0
         package var byteCount: UInt64 = 0
     }
 
     package let status: Status
-    /// Both amounts are zero for a copy that was a single transaction.
-    package var done = Amount()
-    package var total = Amount()
+    /// The work done so far and in total. Both are zero for a copy that took a single transaction.
+    package var done = ItemAndByteCount()
+    package var total = ItemAndByteCount()
 }
 
-// Copies of any size, and moves between drives. `TransferRun` has the steps.
+// Copies of any size, and moves between drives. `CopyOrMoveExecutor` has the steps.
 extension Files {
     /// Copies the current content of an item, without the items that the caller can't see. A name
     /// that is taken gets a number.
@@ -34,8 +34,8 @@ extension Files {
                 let answer = try await change(
                     [DriveOperation(wantsOutcome: true, action: .copy(copy))], in: source.drive,
                     caller, request: caller.request)
-                // If the answer has a memo, this request is a retry, and its first attempt has
-                // begun a multi-step transfer.
+                // A memo (state stored with the answer) means that this request is a retry, and
+                // that its first attempt began a multi-step transfer.
                 if answer.memo == nil {
                     guard let result = answer.results.first,
                         let item = Item(result, in: source.drive)
@@ -77,7 +77,7 @@ extension Files {
                 "this is not a token of one of your transfers; send the `token` of the last "
                     + "response unchanged")
         }
-        return try await advance(TransferRun(self, state, caller))
+        return try await advance(CopyOrMoveExecutor(self, state, caller))
     }
 
     private func begin(
@@ -93,12 +93,12 @@ extension Files {
             targetDrive: parent.drive.rawValue, parent: parent.number, name: name, request: key.id,
             digest: key.digest, survey: TransferSurvey(revision: 0, changeLast: 0, total: nothing),
             copied: nothing, skippedCount: 0)
-        var run = try TransferRun(self, state, caller)
+        var run = try CopyOrMoveExecutor(self, state, caller)
         try await run.begin(if: precondition)
         return try await advance(run)
     }
 
-    private func advance(_ run: TransferRun) async throws -> Transfer {
+    private func advance(_ run: CopyOrMoveExecutor) async throws -> Transfer {
         var run = run
         let status: Transfer.Status
         if let item = try await run.advance() {
@@ -110,13 +110,14 @@ extension Files {
         let (done, total) = (run.state.copied, run.state.survey.total)
         return Transfer(
             status: status,
-            done: Transfer.Amount(itemCount: done.itemCount, byteCount: done.byteCount),
-            total: Transfer.Amount(
+            done: Transfer.ItemAndByteCount(itemCount: done.itemCount, byteCount: done.byteCount),
+            total: Transfer.ItemAndByteCount(
                 itemCount: max(total.itemCount, done.itemCount),
                 byteCount: max(total.byteCount, done.byteCount)))
     }
 
-    /// A restored cluster gives old ids to other items, so tokens end with their epoch.
+    /// Binds continuation tokens to the cluster's epoch, because a cluster restored from a backup
+    /// reuses item ids.
     private func transferScope(_ caller: Caller) -> CursorScope {
         CursorScope("transfer", [epoch], for: caller)
     }

@@ -3,7 +3,7 @@ internal import Crypto
 internal import Storage
 package import World
 
-/// Hashes chunks on dedicated threads, because a large chunk would block an event lane.
+/// Hashes chunks on dedicated threads, because a large chunk would block an event loop.
 package struct ChunkHasher: Sendable {
     private let workers: [Worker]
 

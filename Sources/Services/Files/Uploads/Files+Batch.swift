@@ -4,7 +4,7 @@ internal import KeyValue
 internal import Schema
 
 /// A whole file, for saving many at once.
-package struct BatchFile: Sendable {
+package struct BatchUploadFile: Sendable {
     let file: UploadRequest
     let data: ArraySlice<UInt8>
 
@@ -26,9 +26,10 @@ extension Files {
     private static let fileCountOfCommand = 128
     private static let byteCountOfCommand = 256 << 10
 
-    /// Returns a result for each file, in the same order. The caller has charged the files' memory.
+    /// Saves a batch of files, and returns a result for each, in the same order. The caller has
+    /// already accounted for the files' memory.
     package func upload(
-        batch files: [BatchFile], for caller: Caller
+        batch files: [BatchUploadFile], for caller: Caller
     ) async throws -> [Result<SavedFile, any Error>] {
         let mayCopy = files.contains(where: \.file.copiesOnConflict)
         var part = mayCopy ? try await namingDevice(of: caller) : caller
@@ -44,7 +45,8 @@ extension Files {
                 ? [await saveAlone(next, part)] : await save(writes, in: next.file.drive, part)
             results += added
             guard added.contains(where: \.isKeyReused) else { continue }
-            // Invariant 4: the batch ends at a command whose id belongs to another request.
+            // Invariant 4: the batch stops at a command whose idempotency key was used for another
+            // request.
             let refusal = DriveError(code: .requestReused)
             if results.allSatisfy({ (try? $0.get()) == nil }) { throw refusal }
             results += Array(repeating: .failure(refusal), count: files.count - results.count)
@@ -54,7 +56,7 @@ extension Files {
 
     /// Returns the operations of the leading files that can share a command (invariant 2).
     private func smallWrites(
-        from files: ArraySlice<BatchFile>, for caller: Caller
+        from files: ArraySlice<BatchUploadFile>, for caller: Caller
     ) -> [Result<DriveOperation, any Error>] {
         var writes: [Result<DriveOperation, any Error>] = []
         var byteCount = 0
@@ -77,7 +79,7 @@ extension Files {
         return writes
     }
 
-    private func saveAlone(_ entry: BatchFile, _ caller: Caller) async -> Result<
+    private func saveAlone(_ entry: BatchUploadFile, _ caller: Caller) async -> Result<
         SavedFile, any Error
     > {
         var file = entry.file
@@ -120,7 +122,8 @@ extension Files {
 }
 
 extension Result where Success == SavedFile, Failure == any Error {
-    /// Whether the file's command was refused because its key belongs to another request.
+    /// Whether the file's command was refused because its idempotency key belongs to another
+    /// request.
     fileprivate var isKeyReused: Bool {
         guard case .failure(let error) = self else { return false }
         return (error as? DriveError)?.code == .requestReused

@@ -20,7 +20,8 @@ package struct DeclaredChunks: Sendable {
         self.byteCounts = byteCounts
     }
 
-    /// Pairs hashes and lengths. They must cover the `rest` of the file, or fill one page.
+    /// Pairs the chunks' hashes with their lengths. The chunks must cover the remaining `rest`
+    /// bytes of the file, or fill one manifest page.
     fileprivate func list(rest: Int, hasMore: Bool?) throws -> [(id: Digest, byteCount: Int)] {
         let size = Self.defaultByteCount
         let lengths = byteCounts ?? hashes.indices.map { min(size, rest - $0 * size) }
@@ -60,12 +61,14 @@ package struct ResumableUpload: Sendable {
 //    none takes longer because the file is large.
 // 6. Only uploads with a label are resumable. Clients can't add to other uploads, or complete them.
 extension Files {
-    /// Declared chunks cost rows before they cost quota. So after these first pages, a client has to
-    /// keep up with sending, and use chunks of a useful size.
+    /// Declaring chunks stores rows before any content is charged to the quota. So beyond this many
+    /// pages of declared chunks, a client must keep up with sending the bytes, and use chunks of a
+    /// useful size.
     private static let freePageCount = 16
     private static let averageChunkByteCountMin = 64 << 10
 
-    /// Begins an upload, or finds it again. With `hasMore`, the chunks are only the first page.
+    /// Begins an upload, or resumes the matching one. With `hasMore`, the given chunks are only the
+    /// first page of the file's chunk list.
     package func beginUpload(
         of file: UploadRequest, chunks declared: DeclaredChunks, hasMore: Bool = false,
         for caller: Caller
@@ -148,7 +151,7 @@ extension Files {
             id: id, missing: try await declare(chunks, page: page, of: id, isNew: isNew, caller))
     }
 
-    /// Returns the page's missing chunks.
+    /// Declares one page of an upload's chunks, and returns those that the client has to send.
     private func declare(
         _ chunks: [(id: Digest, byteCount: Int)], page: Int, of id: UploadID, isNew: Bool,
         _ caller: Caller
@@ -178,7 +181,8 @@ extension Files {
         return zip(chunks, found.missing ?? []).filter { $1 == 1 }.map(\.0.id)
     }
 
-    /// Returns 1 for each chunk of a new page that has to be sent (invariants 1, 3 and 4).
+    /// Returns a flag for each chunk of a newly declared page: 1 if the client has to send it
+    /// (invariants 1, 3 and 4).
     private func missingFlags(
         of chunks: [Digest], in id: UploadID, _ caller: Caller
     ) async throws -> [UInt8] {
@@ -205,7 +209,7 @@ extension Files {
             .union(zip(saved, byteCounts).filter { $1 == nil }.map(\.0))
     }
 
-    /// Enforces invariant 6.
+    /// Refuses an upload that wasn't begun as a resumable one (invariant 6).
     func resumable(
         _ question: UploadQuery, in drive: DriveID, _ caller: Caller
     ) async throws -> (UploadAnswer, UploadMark) {

@@ -22,9 +22,9 @@ extension Files {
         return try await stream.save(from: source) { file }
     }
 
-    /// Saves a file that `describe` names after its last byte, as a form does. Until then its space
-    /// is reserved at `place`: a folder or file that the caller may edit. That defaults to the
-    /// folder of the caller's link, or to the caller's own drive.
+    /// Saves a file whose name `describe` supplies only after the last byte, as in a multipart
+    /// form. Until then its quota is reserved at `place`, a folder or file that the caller may
+    /// edit. `place` defaults to the folder of the caller's link, or to the caller's own drive.
     package func upload(
         from source: some ByteSource, reservingAt place: ItemID?, for caller: Caller,
         describe: () async throws -> UploadRequest
@@ -55,8 +55,9 @@ extension Files {
 
     // MARK: Saving
 
-    /// Saves a file in one command, which first ends the upload that has `reserved` its space.
-    /// Nothing in the drive is read before, so the shard recognises a retry before any check.
+    /// Saves a file in one command, which first ends the upload `reserved` that held its quota. The
+    /// gateway reads nothing from the drive beforehand, so the shard recognises a retry before any
+    /// check can fail.
     func save(
         _ content: Content, as file: UploadRequest, _ caller: Caller, request: IdempotencyKey?,
         reserved: UInt64? = nil, checked: UInt64? = nil
@@ -109,7 +110,7 @@ extension Files {
     }
 
     /// Checks that a page of chunks has enough replicas, and repairs those that don't. The result
-    /// lasts if an upload refers to the chunks, which protects them from garbage collection.
+    /// stays valid if an upload refers to the chunks, which protects them from garbage collection.
     func checkStored(_ chunks: [(id: Digest, byteCount: Int)]) async throws {
         var lengths: [Digest: Int] = [:]
         var distinct: [(id: Digest, byteCount: Int)] = []

@@ -36,11 +36,12 @@ package struct UploadCompletion: Sendable {
 //    So the gateway reads other users' uploads back, and stores no checksum if they are too large.
 //    It does the same for an upload that states no checksum.
 extension Files {
-    /// A request checks pages until it reaches one of the upper limits. It never stops within the
-    /// first pages, so a file whose chunks fit in one body is completed by one request.
+    /// The minimum and maximum number of manifest pages that one completion request checks. The
+    /// minimum lets a single request complete any file whose chunk list fits in one request body.
     private static let checkedPageCounts: ClosedRange<UInt32> = 16...32
     private static let checkTime = Duration.seconds(10)
-    /// Reading back a file of this size delays the completion of its upload by a few seconds.
+    /// The largest file that the gateway reads back to compute its checksum. This size delays the
+    /// completion of an upload by a few seconds.
     private static let readBackByteCountMax = 1 << 30
     private static let readBackPageCountMax = 4
 
@@ -103,7 +104,8 @@ extension Files {
         }
     }
 
-    /// Returns a cursor if pages remain (invariant 2).
+    /// Checks that the chunks of the upload's next pages are stored. Returns a cursor if pages
+    /// remain (invariant 2).
     private func checkPages(
         of id: UploadID, _ pageCount: UInt32, _ completion: UploadCompletion, _ caller: Caller
     ) async throws -> String? {
@@ -113,7 +115,7 @@ extension Files {
         let otherOrder = ServiceError(
             .invalid, "checksum_mismatch",
             "the chunk order differs from the one declared at the start")
-        // All pages but the last are full.
+        // All pages of the upload's chunk list but the last are full.
         var order = completion.chunks?.dropFirst(Int(first) * Self.chunkCountPerPage)
         for page in min(first, pageCount)..<pageCount {
             let limits = Self.checkedPageCounts
@@ -124,7 +126,8 @@ extension Files {
             guard order?.starts(with: chunks.map(\.id)) != false else { throw otherOrder }
             order = order?.dropFirst(chunks.count)
             do { try await checkStored(chunks) } catch {
-                // The client has to start again, with the lost chunk or with the right lengths.
+                // The client has to restart the upload, and either resend the lost chunk or declare
+                // the right chunk lengths.
                 if (error as? StorageError)?.kind == .refused(.missing)
                     || error as? ServiceError == .wrongChunkLength
                 {
@@ -144,8 +147,8 @@ extension Files {
         return ChunkList.decoded(try await queryUpload(question, in: id.drive, caller).chunks ?? [])
     }
 
-    /// Invariant 3: returns the checksum of the chunks, and nil if they are too many or too
-    /// large to read.
+    /// Reads the upload's chunks back to compute the file's checksum (invariant 3). Returns nil if
+    /// they are too many or too large.
     private func readBack(
         expecting checksum: Digest?, of id: UploadID, _ manifest: ManifestRow, _ caller: Caller
     ) async throws -> Digest? {

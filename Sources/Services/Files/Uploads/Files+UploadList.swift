@@ -7,7 +7,7 @@ package import World
 /// An upload that is neither saved nor cancelled yet.
 package struct UnfinishedUpload: Sendable {
     package let id: UploadID
-    /// Nil while a form hasn't named its file.
+    /// The file's name. Nil for a multipart form upload that hasn't sent the name yet.
     package let name: String?
     /// The folder that gets the file, or the file that gets a new version.
     package let target: ItemID
@@ -26,7 +26,7 @@ extension Files {
     /// Lists the uploads into a drive. The owner sees all, and other users see their own.
     package func uploads(
         in drive: DriveID, page: PageRequest, for caller: Caller
-    ) async throws -> Page<UnfinishedUpload> {
+    ) async throws -> ResultPage<UnfinishedUpload> {
         // All guests of a link are one uploader, and must not see each other's files.
         guard caller.account != .guest else { throw DriveError(code: .forbidden) }
         let scope = CursorScope("uploads", [drive], for: caller)
@@ -47,7 +47,7 @@ extension Files {
                 started: mark.created.map { WallTime(stored: $0) },
                 expires: WallTime(stored: mark.expires))
         }
-        return Page(elements: uploads, cursor: try await cursor(at: answer.cursor, in: scope))
+        return ResultPage(elements: uploads, cursor: try await cursor(at: answer.cursor, in: scope))
     }
 
     /// Ends an upload and frees its space. The drive's owner may cancel any upload.

@@ -60,7 +60,7 @@ extension Files {
     /// only if the source has ended. Without a client, the source's bytes are charged already.
     ///
     /// With `mayStopEarly`, a full buffer is returned if a larger one isn't available at once.
-    /// `expected` is the size that the client has earned by the bytes that it has sent before.
+    /// `expected` is the buffer size justified by the bytes that the client has already sent.
     func fillBuffer(
         upTo byteCountMax: Int, expecting expected: Int = 0, mayStopEarly: Bool = false,
         from source: some ByteSource, for client: ClientID?
@@ -97,7 +97,8 @@ extension Files {
         return admission.memory.tryAcquire(capacity, for: client).map { allocate(capacity, $0) }
     }
 
-    /// The pool only saves page faults here. Half of it is left for reads.
+    /// Allocates an upload buffer. The buffer pool only serves to avoid page faults here, so half
+    /// of it is left for reads.
     private func allocate(_ capacity: Int, _ lease: FairShare.Lease?) -> ChunkBuffer {
         let pool = storage.pool
         let pooled = pool.buffer(capacity: capacity, sparing: pool.byteCountMax / 2)

@@ -2,12 +2,13 @@ internal import Identity
 
 /// Guesses a file's media type from its extension, for clients that don't state a type.
 enum MediaType {
-    /// Returns `announced`, or nil if it is a generic type.
+    /// Returns the media type that the client announced, or nil if it is a generic one.
     static func specific(_ announced: String?) -> String? {
         vague.contains(announced ?? "") ? nil : announced
     }
 
-    /// A guest must not plant a symbolic link, which its recipient's `cairn get` would create.
+    /// Refuses the symbolic link media type from a guest, because `cairn get` would create that
+    /// symbolic link on the recipient's machine.
     static func check(_ announced: String?, from caller: Caller) throws {
         guard caller.account == .guest, announced?.lowercased() == "inode/symlink" else { return }
         throw ServiceError(

@@ -24,7 +24,8 @@ final class StreamedUpload {
     private static let stepByteCountMax = 64 << 20
     /// A slow upload reports its progress this often, so that it keeps its reservation.
     private static let progressInterval = Duration.seconds(60)
-    /// The shard refuses a command whose chunks were stored much longer ago.
+    /// The longest time that a stored chunk may remain unregistered with the shard, which refuses
+    /// commands whose chunks were stored much longer ago.
     private static let undeclaredTimeMax = Duration.seconds(900)
 
     private let files: Files
@@ -36,7 +37,8 @@ final class StreamedUpload {
     private var (byteCount, chunkCount) = (0, 0)
     private var reservedByteCount = 0
     private var reservedAt: Instant
-    /// The chunks that are stored or in flight, and in no page yet.
+    /// The chunks that are stored or in flight, but not yet registered with the shard in a manifest
+    /// page.
     private var undeclared: [(id: Digest, byteCount: Int)] = []
     private var declaredAt: Instant
     private var pageCount: UInt32 = 0
@@ -74,7 +76,8 @@ final class StreamedUpload {
         refusal = refused
     }
 
-    /// `describe` runs after the last byte.
+    /// Streams the file to storage and saves it. `describe` supplies the file's name and metadata
+    /// after the last byte.
     func save(
         from source: some ByteSource, as describe: () async throws -> UploadRequest
     ) async throws -> SavedFile {
@@ -104,11 +107,13 @@ final class StreamedUpload {
 
     // MARK: Receiving
 
-    /// Returns the bytes of a small file. A larger file is stored in chunks.
+    /// Reads the source to its end. Returns the content of a small file; a larger file is stored in
+    /// chunks instead.
     private func receive(from source: some ByteSource) async throws -> [UInt8]? {
         let settings = files.settings
         while true {
-            // One byte more than the rest of the file shows its end.
+            // Ask for one byte more than the rest of the file, so that a short read shows the end
+            // of the stream.
             let rest = beginning.byteCount.map { Int(clamping: $0) - byteCount } ?? .max
             let wanted = max(min(rest, settings.chunkByteCount) + 1, Files.firstBufferByteCount)
             let chunk = try await files.fillBuffer(
@@ -201,7 +206,8 @@ final class StreamedUpload {
             else { throw error }
             answer = first
         }
-        // The upload remains if the request was a retry, or if the file went to another drive.
+        // Cancel the upload if saving didn't end it, which happens if the request was a retry or
+        // the file went to another drive.
         if let upload, file.drive != drive || answer.results.first?.upload != upload {
             await files.cancel(upload, in: drive, caller, isSaved: file.drive != drive)
         }

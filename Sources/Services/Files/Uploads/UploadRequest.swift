@@ -37,7 +37,8 @@ package struct UploadRequest: Sendable {
     package var tags: [String] = []
     /// The SHA-256 of the whole file, as the client declared it.
     package var checksum: Digest?
-    /// The shard checks this before the first byte, and in the transaction that saves the file.
+    /// The shard checks this precondition before the first byte is read, and again when it saves
+    /// the file.
     package var precondition = Precondition()
     /// If the precondition fails for an existing file, the bytes become a conflicted copy of it.
     package var copiesOnConflict = false
@@ -73,7 +74,8 @@ package struct UploadRequest: Sendable {
         guard let key else { return nil }
         let content = Content(checksum: checksum.fixed, source: .small(SmallContent(data: [])))
         let details = SetDetails(item: ItemReference(), description: description, tags: tags)
-        // Fields beyond their limits can't be encoded, and their command is refused later.
+        // Ignore encoding failures: a field that exceeds its limit can't be encoded, and its
+        // command is refused later anyway.
         return key.including(
             ((try? write(content).encoded()) ?? []) + ((try? details.encoded()) ?? []))
     }
@@ -94,7 +96,8 @@ package struct SavedFile: Sendable {
     /// The file as the save left it. Protocols show nothing else. It is nil for an upload-only link,
     /// because even the file's name would reveal whether that name was taken.
     package let item: Item?
-    /// The file and its version, for checks that don't act for the caller.
+    /// The saved file's id and version, for internal checks. They are set even if the caller may
+    /// not see the file.
     package let id: ItemID
     package let version: UInt64
 
@@ -113,7 +116,8 @@ package struct SavedFile: Sendable {
             user: caller.account.rawValue, revision: result.revision ?? 0,
             byteCount: file.byteCount, version: result.version, type: file.type,
             checksum: file.checksum, saved: file.saved, mode: file.mode)
-        // A batch asks for no outcomes, so that its answer stays small.
+        // Batch uploads don't ask the shard for each saved item's metadata, so that the answer
+        // stays small.
         var saved =
             results.last.flatMap { Item($0, in: drive) }
             ?? Item(ItemInfo(parent: file.parent, name: name, entry: entry), in: drive)

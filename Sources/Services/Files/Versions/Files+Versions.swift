@@ -8,7 +8,7 @@ package import World
 package struct FileVersion: Sendable {
     package let number: UInt64
     package let byteCount: UInt64
-    /// The bytes that earlier versions don't hold already.
+    /// The quota charged for this version: the bytes that earlier versions don't hold already.
     package let byteCountCharged: UInt64
     package let saved: WallTime
     package let savedBy: AccountID
@@ -35,10 +35,10 @@ package struct FileVersion: Sendable {
 
 // The versions of a file. Only editors and owners see them.
 extension Files {
-    /// Lists the newest version first.
+    /// Lists a file's versions, newest first.
     package func versions(
         of file: ItemID, _ page: PageRequest = PageRequest(), for caller: Caller
-    ) async throws -> Page<FileVersion> {
+    ) async throws -> ResultPage<FileVersion> {
         let scope = CursorScope("versions", [file], for: caller)
         var question = VersionsQuery(item: file.number, countMax: UInt32(clamping: page.limit))
         question.before = try await number(of: page.cursor, in: scope)
@@ -47,7 +47,7 @@ extension Files {
                 .versions(question), in: file.drive, caller)
         else { throw ServiceError.unexpectedAnswer }
         let last = answer.hasMore ? answer.versions.last?.number : nil
-        return Page(
+        return ResultPage(
             elements: answer.versions.map { FileVersion($0, of: file) },
             cursor: try await cursor(atNumber: last, in: scope),
             total: page.cursor == nil && !answer.hasMore ? answer.versions.count : nil)

@@ -13,7 +13,7 @@ extension Authenticator {
         return Account(found)
     }
 
-    /// The name of the cluster on the web page.
+    /// The cluster's name, as the web interface shows it.
     package func clusterTitle() async throws -> String {
         try await settings()[.clusterTitle].text ?? ""
     }

@@ -17,9 +17,9 @@ package struct NewAccount: Sendable {
 /// Properties that are nil stay unchanged.
 package struct AccountChange: Sendable {
     package var isActive: Bool?
-    /// An empty string removes the address.
+    /// The new email address. An empty string removes the address.
     package var email: String?
-    /// `.some(nil)` restores the cluster's default.
+    /// The account's new quota. `.some(nil)` restores the cluster's default.
     package var quota: UInt64??
     /// Replaces the password with a temporary one, and revokes all sessions and API tokens.
     package var resetsPassword = false
@@ -34,7 +34,7 @@ package struct Invitation: Sendable {
 
     package var expires: WallTime { WallTime(stored: TemporaryPassword.end(of: password)) }
 
-    /// `page` is the URL of the web page.
+    /// Returns the invitation's login URL. `page` is the base URL of the web interface.
     package func link(at page: String) -> String {
         LoginLink(account: account.rawValue, password: password).address(at: page)
     }
@@ -60,7 +60,8 @@ extension Authenticator {
         return (accounts, page.cursor)
     }
 
-    /// A new administrator needs confirmation, since it could make a stolen token's access last.
+    /// Creates an account. Creating an administrator requires the caller to authenticate again,
+    /// since it could turn a stolen token into lasting access.
     package func createAccount(
         _ new: NewAccount, confirmation: Confirmation = Confirmation(), for caller: Caller
     ) async throws -> Invitation {
@@ -75,7 +76,8 @@ extension Authenticator {
         return Invitation(account: AccountID(rawValue: account ?? 0), password: password)
     }
 
-    /// Returns an invitation if the password was reset, which needs confirmation.
+    /// Updates an account. A password reset requires the caller to authenticate again, and returns
+    /// an invitation with the temporary password.
     package func updateAccount(
         _ id: AccountID, _ change: AccountChange, confirmation: Confirmation = Confirmation(),
         for caller: Caller

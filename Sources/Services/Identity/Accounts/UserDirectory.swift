@@ -47,7 +47,8 @@ package final class UserDirectory: ControlClient {
             : await name(of: Principal(kind: .user, number: account.rawValue))
     }
 
-    /// Returns nil for a guest, because a link doesn't reveal who has worked on its items.
+    /// Returns an account's display name. Returns nil if the caller is a guest, because a public
+    /// link must not reveal who has worked on its items.
     package func name(of account: AccountID, shownTo caller: Caller) async -> String? {
         caller.account == .guest ? nil : await name(of: account)
     }

@@ -16,26 +16,30 @@ package struct Admission: Sendable {
         package init() {}
     }
 
-    /// Requests from their arrival to the end of their response, whether they work or wait.
+    /// Limits the open requests, counted from arrival to the end of the response, whether they are
+    /// running or waiting.
     package let openRequests: FairShare
-    /// Requests that the gateway is working on. `RequestGate` hands them out.
+    /// Limits the requests that the gateway is actively working on. `RequestGate` assigns these
+    /// slots.
     package let requests: FairShare
-    /// Long polls and WebSockets. They cost little, but last long.
+    /// Limits long polls and WebSockets, which cost little but last long.
     package let watchers: FairShare
-    /// Bytes of request bodies, upload buffers and download buffers.
+    /// Limits the bytes of request bodies, upload buffers and download buffers.
     package let memory: FairShare
-    /// Bytes of listings and other answers that their clients haven't read yet. They are apart
-    /// from `memory`, so that a client's transfers don't block its listings.
+    /// Limits the bytes of listings and other responses that clients haven't read yet. This is
+    /// separate from the memory for file transfers, so that a client's transfers don't block its
+    /// listings.
     package let responses: FairShare
-    /// Password checks in progress. Each check occupies a thread for about 20 ms.
+    /// Limits concurrent password checks. Each check occupies a thread for about 20 ms.
     package let passwordChecks: FairShare
-    /// Thumbnails that are being rendered. Cached thumbnails don't count.
+    /// Limits concurrent thumbnail rendering. Cached thumbnails don't count.
     package let thumbnails: FairShare
-    /// Refusals that are held back. Each keeps a connection busy.
+    /// Limits the error responses that are being delayed to slow a client down. Each keeps a
+    /// connection busy.
     let delayedRefusals: FairShare
     let lane: any Lane
 
-    /// Timeouts fire on `lane`.
+    /// Creates the limits. Their timeouts fire on the serial executor `lane`.
     package init(_ settings: Settings = Settings(), on lane: any Lane) {
         func share(
             _ name: String, total: Int, perClient: Int, waiting: Int = 0, for time: Duration = .zero

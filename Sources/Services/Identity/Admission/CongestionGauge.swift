@@ -7,22 +7,25 @@ internal import World
 /// as other requests. So whatever it takes beyond its shortest recent time is queueing.
 struct CongestionGauge {
     static let pressureMax = 40
-    /// Without probes for this long, no light client is active, so congestion is ignored.
+    /// If no latency sample arrives for this long, no low-traffic client is active, so congestion
+    /// is ignored.
     private static let probeLifetime = Duration.seconds(2)
-    /// The baseline follows the cluster when a leader moves, within two of these periods.
+    /// The baseline latency is the minimum over two periods of this length, so it adapts when a
+    /// Raft leader moves.
     private static let baselinePeriod = Duration.seconds(60)
     private static let jitter = Duration.microseconds(200)
     private static let debtPerPressure = Duration.milliseconds(25)
 
     private var shortest: (current: Duration, previous: Duration, since: Instant)?
-    /// Grows with the queueing of probes, and shrinks with time.
+    /// The accumulated queueing delay of the latency samples. It decays with time.
     private var debt = Duration.zero
     private var probedAt: Instant?
 
-    /// The time of a probe on an idle node.
+    /// The latency of a sample on an idle node, estimated as the recent minimum.
     var baseline: Duration { shortest.map { min($0.current, $0.previous) } ?? .zero }
 
-    /// From 0 to `pressureMax`. It rises while probes queue for more than a tenth of the time.
+    /// The congestion level, from 0 to `pressureMax`. It rises while the sampled requests spend
+    /// more than a tenth of the time queueing.
     func pressure(at now: Instant) -> Int {
         guard let probedAt, now - probedAt < Self.probeLifetime else { return 0 }
         return Int(debt / Self.debtPerPressure)

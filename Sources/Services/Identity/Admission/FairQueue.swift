@@ -16,13 +16,14 @@ struct FairQueue<Waiter: Sendable>: Sendable {
         let deadline: Instant
         /// Orders requests by their arrival, so that no decision depends on a dictionary's order.
         let ticket: UInt64
-        /// Orders the clients that hold the same amount. A client that was served goes to the back.
+        /// Breaks ties between clients that hold the same amount of the resource. A client that was
+        /// served goes to the back.
         var turn: UInt64
     }
 
     private let limits: FairShare.Limits
     private var heldBy: [ClientID: Int] = [:]
-    /// The sum that the links into each drive hold.
+    /// For each drive, the total amount of the resource that the clients of its public links hold.
     private var heldByLinks: [UInt64: Int] = [:]
     /// The waiting requests of each client. Empty queues are removed.
     private var queues: [ClientID: [Request]] = [:]
@@ -34,7 +35,8 @@ struct FairQueue<Waiter: Sendable>: Sendable {
 
     init(_ limits: FairShare.Limits) { self.limits = limits }
 
-    /// Takes the amount if it fits, and no waiting request has precedence.
+    /// Acquires an amount of the resource if it is within the limits, and no waiting request has
+    /// precedence.
     mutating func take(_ amount: Int, for client: ClientID) -> Bool {
         guard queues[client] == nil, isWithinShare(amount, of: client),
             amount <= limits.total - held, nextClient() == nil
@@ -93,7 +95,8 @@ struct FairQueue<Waiter: Sendable>: Sendable {
         return amount <= limits.perClient + limits.perClient / 2 - heldByLinks[drive, default: 0]
     }
 
-    /// Returns the client that holds least, among the clients whose first request fits their share.
+    /// Returns the waiting client that holds the least of the resource, among those whose first
+    /// request is within their limit.
     private func nextClient() -> ClientID? {
         queues.lazy.filter { isWithinShare($0.value[0].amount, of: $0.key) }
             .min {

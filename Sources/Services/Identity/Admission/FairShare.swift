@@ -1,12 +1,13 @@
 internal import Synchronization
 package import World
 
-/// The owner of a share: an account, else a link, else an address.
+/// The identity that resource limits apply to: the caller's account, else its public link, else its
+/// IP address.
 package enum ClientID: Hashable, Sendable {
     case account(AccountID)
     /// The hash of the link's code, and the drive that the link leads into.
     case link([UInt8], drive: UInt64 = 0)
-    /// An address as `network(of:)` returns it.
+    /// An IPv4 address, or the /64 prefix of an IPv6 address.
     case address(String)
 }
 
@@ -35,8 +36,8 @@ package final class FairShare: Sendable {
         }
     }
 
-    /// Holds an amount until it is released or deallocated. The compiler may deallocate it after its
-    /// last use, so write `defer { lease.release() }`.
+    /// Holds an amount of the resource until the lease is released or deallocated. The compiler may
+    /// deallocate it after its last use, so write `defer { lease.release() }`.
     package final class Lease: Sendable {
         private let share: FairShare
         private let client: ClientID
@@ -59,19 +60,19 @@ package final class FairShare: Sendable {
     package struct Usage: Sendable {
         package let held: Int
         package let waitingCount: Int
-        /// The number of refusals since the start.
+        /// The number of refused requests since the process started.
         package let refusedCount: Int
     }
 
     /// The resource in the plural, for errors and metrics, such as "password checks".
     package let name: String
     package let limits: Limits
-    /// The lane on which timeouts fire.
+    /// The serial executor on which timeouts fire.
     package let lane: any Lane
     private let state: Mutex<FairQueue<CheckedContinuation<FairQueueOutcome, Never>>>
     private let isTicking = Atomic(false)
 
-    /// Timeouts fire on `lane`.
+    /// Creates the limiter. Its timeouts fire on the serial executor `lane`.
     package init(_ name: String, _ limits: Limits, on lane: any Lane) {
         self.name = name
         self.limits = limits
@@ -91,7 +92,7 @@ package final class FairShare: Sendable {
         state.withLock { $0.waitingCount(of: client) }
     }
 
-    /// Returns nil instead of waiting.
+    /// Acquires an amount of the resource, or returns nil if that would require waiting.
     package func tryAcquire(_ amount: Int = 1, for client: ClientID) -> Lease? {
         guard state.withLock({ $0.take(amount, for: client) }) else { return nil }
         return Lease(amount, of: self, for: client)
@@ -102,7 +103,7 @@ package final class FairShare: Sendable {
     package func acquire(_ amount: Int = 1, for client: ClientID) async throws -> Lease {
         if let lease = tryAcquire(amount, for: client) { return lease }
         try Task.checkCancellation()
-        RequestTicket.current?.endWork()
+        AdmissionTicket.current?.endWork()
         let deadline = lane.clock.now() + limits.waitTime
         let outcome = await withCheckedContinuation { continuation in
             update { $0.enqueue(continuation, amount, for: client, until: deadline) }

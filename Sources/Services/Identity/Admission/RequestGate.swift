@@ -19,10 +19,10 @@ package final class RequestGate: Sendable {
     private struct State {
         /// The owners of recently valid credentials, by the credentials' hash.
         var owners = BoundedCache<Int, ClientID>()
-        /// The time at which each client's allowance of prompt refusals is full again.
+        /// For each client, when its token bucket for undelayed error responses is full again.
         var refusalsPaidAt = BoundedCache<ClientID, Instant>()
         var latest: (client: ClientID, time: Instant)?
-        /// The last activity of any client other than `latest`.
+        /// When any client other than the most recently active one was last active.
         var previous: Instant?
         /// The number of each client's requests that have a slot or wait for one.
         var demand: [ClientID: Int] = [:]
@@ -31,12 +31,14 @@ package final class RequestGate: Sendable {
 
     /// The time for which a client counts as active after a request.
     private static let activeTime = Duration.milliseconds(500)
-    /// More waiting requests than this are a flood. Clients of Cairn send far fewer at a time.
+    /// A client with more waiting requests than this counts as flooding the gateway. Cairn's own
+    /// clients send far fewer at a time.
     private static let backlogMax = 32
     private static let restMax = Duration.seconds(10)
-    /// A cooldown is recomputed this often, so that it ends soon after the congestion does.
+    /// A busy client's request slot is withheld for a cooldown after use. The cooldown is
+    /// recomputed at this interval, so that it ends soon after the congestion does.
     private static let cooldownStep = Duration.milliseconds(100)
-    /// Refusals are prompt for a burst of 100, and then for 50 a second.
+    /// A client gets a burst of 100 error responses without delay, and then 50 a second.
     private static let refusalInterval = Duration.milliseconds(20)
     private static let refusalBurst = 100
     private static let refusalDelayMax = Duration.seconds(2)
@@ -61,12 +63,12 @@ package final class RequestGate: Sendable {
         state.withLock { $0.owners[credentials.fingerprint] = client }
     }
 
-    /// Throws if the client has too many open requests.
-    package func open(for client: ClientID) async throws -> RequestTicket {
-        RequestTicket(client, try await admission.openRequests.acquire(for: client), self)
+    /// Registers a new open request. Throws if the client has too many.
+    package func open(for client: ClientID) async throws -> AdmissionTicket {
+        AdmissionTicket(client, try await admission.openRequests.acquire(for: client), self)
     }
 
-    /// Returns when a refusal may be sent (invariant 5).
+    /// Waits before an error response is sent to a client that causes many errors (invariant 5).
     package func delayRefusal(to client: ClientID) async {
         let delay = chargeRefusal(to: client)
         guard delay > .zero, let lease = admission.delayedRefusals.tryAcquire(for: client) else {
@@ -108,7 +110,8 @@ package final class RequestGate: Sendable {
         }
     }
 
-    /// Frees the slot, after its cooldown if it needs one (invariant 4).
+    /// Frees a request's concurrency slot, after a cooldown if the client is being throttled
+    /// (invariant 4).
     func release(_ slot: Slot, of client: ClientID) {
         let isParallel = changeDemand(of: client, by: -1) > 0
         let ended = lane.clock.now()
@@ -131,17 +134,19 @@ package final class RequestGate: Sendable {
         let excess = admission.requests.waitingCount(of: client) - Self.backlogMax
         let forFlood = work * min((excess + 3) / 4, CongestionGauge.pressureMax)
         let congestion = state.withLock { $0.congestion }
-        // Requests that take no longer than a few probes get no cooldown for congestion.
+        // Congestion doesn't throttle cheap requests, which take no longer than a few
+        // authentications.
         let forCongestion =
             (work - congestion.baseline * 4) * congestion.pressure(at: lane.clock.now())
         return min(max(forFlood, forCongestion), Self.restMax)
     }
 
-    /// Notes that a request is authenticated. It has had its slot since `began`.
+    /// Records that a request has been authenticated. `began` is when it got its concurrency slot.
     func noteActivity(of client: ClientID, since began: Instant?) {
         let now = lane.clock.now()
-        // Only light clients measure congestion, because a busy client's requests queue behind each
-        // other. A light client has this request and at most one other, such as a long poll.
+        // Only low-traffic clients provide latency samples, because a busy client's requests queue
+        // behind each other. Such a client has this request and at most one other, such as a long
+        // poll.
         let isLight = admission.openRequests.held(by: client) <= 2
         state.withLock { state in
             if let latest = state.latest, latest.client != client { state.previous = latest.time }
@@ -172,17 +177,17 @@ package final class RequestGate: Sendable {
     }
 }
 
-/// One open request's claim on the gateway.
-package final class RequestTicket: Sendable {
+/// Tracks the gateway resources that one open request holds.
+package final class AdmissionTicket: Sendable {
     private struct State {
         var client: ClientID
         var open: FairShare.Lease
         var slot: RequestGate.Slot?
     }
 
-    /// The request that the current task works on. It gives up its slot when it has to wait for a
-    /// `FairShare`.
-    @TaskLocal package static var current: RequestTicket?
+    /// The request that the current task works on. It gives up its concurrency slot when it has to
+    /// wait for a `FairShare`.
+    @TaskLocal package static var current: AdmissionTicket?
 
     private let gate: RequestGate
     private let state: Mutex<State>
@@ -194,7 +199,7 @@ package final class RequestTicket: Sendable {
 
     package var client: ClientID { state.withLock { $0.client } }
 
-    /// Waits for a slot, unless the request has one.
+    /// Waits for a concurrency slot, unless the request already has one.
     package func beginWork() async throws {
         guard state.withLock({ $0.slot == nil }) else { return }
         let slot = try await gate.takeSlot(for: client)
@@ -223,7 +228,8 @@ package final class RequestTicket: Sendable {
 }
 
 extension Credentials {
-    /// A hash with the process's secret seed, so that the gate stores no secrets.
+    /// A hash of the credentials with the process's secret seed, so that `RequestGate` stores no
+    /// secrets.
     fileprivate var fingerprint: Int {
         var hasher = Hasher()
         for part in [token, link?.code, link?.key] { hasher.combine(part) }

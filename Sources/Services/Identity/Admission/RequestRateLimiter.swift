@@ -49,8 +49,9 @@ final class RequestRateLimiter: Sendable {
         }
     }
 
-    /// One request reloads the settings, while other requests continue with the cached values. Those
-    /// also stay in force while the control group doesn't answer.
+    /// Reloads the rate limit settings if they are stale. One request does so, while others
+    /// continue with the cached values. The cached values also stay in force while the control
+    /// group doesn't answer.
     private func readSettingsIfOld() async {
         let now = clock.now()
         let isOld = state.withLock { state in

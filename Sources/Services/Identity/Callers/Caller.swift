@@ -30,11 +30,12 @@ package struct Caller: Sendable {
     package internal(set) var isReadOnly = false
     package internal(set) var token: Token?
     package internal(set) var link: Link?
-    /// Set if the client has made its request safe to retry.
+    /// The request's idempotency key, if the client has sent one.
     package var request: IdempotencyKey?
-    /// The caller as the shards see it. They check its rights.
+    /// The caller's identity as it is sent to the shards, which check its permissions.
     package var actor: Schema.Actor
-    /// The token, or the code of a guest's link. The cluster stores neither.
+    /// The caller's secret: its token, or the code of a guest's public link. The cluster stores
+    /// neither.
     var credential = ""
     /// Whether the session can only be used to set up two-factor authentication.
     var needsTwoFactorSetup = false

@@ -24,7 +24,7 @@ package struct DriveID: RawRepresentable, Hashable, Sendable, CustomStringConver
 
     package init(rawValue: UInt64) { self.rawValue = rawValue }
 
-    /// The number of a personal drive follows from its owner's account, and the reverse.
+    /// The account that owns this personal drive. Each id can be computed from the other.
     package var owner: AccountID {
         AccountID(rawValue: SharedWithMeDrives.account(ofDrive: rawValue))
     }

@@ -12,13 +12,14 @@ package import Schema
 /// 4. A random value in the result travels with `keeping(_:)`, and is taken from the answer with
 ///    `secret(in:)`.
 package struct IdempotencyKey: Sendable {
-    /// The group keeps the first answer under this id.
+    /// The Raft group stores the answer to the request's first attempt under this id.
     package private(set) var id: FixedBytes<16>
-    /// Identifies the request's content. The group refuses the same id with another digest.
+    /// A hash of the request's content. The Raft group refuses the same id with another digest.
     package private(set) var digest: FixedBytes<32>
-    /// The group keeps these bytes with the first answer, and returns them to each retry.
+    /// The Raft group stores these bytes with the first attempt's answer, and returns them to each
+    /// retry.
     package private(set) var memo: [UInt8]?
-    fileprivate var sealer: Sealer?
+    fileprivate var sealer: TokenEncryptor?
 
     package init(
         id: FixedBytes<16>, digest: FixedBytes<32> = FixedBytes { _ in 0 }, memo: [UInt8]? = nil
@@ -49,14 +50,15 @@ package struct IdempotencyKey: Sendable {
         return key
     }
 
-    /// Has the group keep the secret, encrypted, with its answer.
+    /// Returns a key that makes the Raft group store the secret, encrypted, with its answer, so
+    /// that a retry gets the same secret.
     package func keeping(_ secret: String) throws -> IdempotencyKey {
         var key = self
         key.memo = try sealer?.seal(Array(secret.utf8), context: [UInt8](id))
         return key
     }
 
-    /// The secret that the first attempt has kept.
+    /// Decrypts the secret that the request's first attempt stored with its answer.
     package func secret(in memo: [UInt8]?) throws -> String {
         guard let bytes = try sealer?.open(memo ?? [], context: [UInt8](id)) else {
             throw CryptoError.notAuthentic
@@ -75,7 +77,8 @@ extension Authenticator {
         _ text: String, content: [[UInt8]], for caller: Caller
     ) -> IdempotencyKey {
         let secret = Array(caller.credential.utf8)
-        let sealer = Sealer(key: unsafe SecretBytes(copying: secret.span.bytes), random: random)
+        let sealer = TokenEncryptor(
+            key: unsafe SecretBytes(copying: secret.span.bytes), random: random)
         // Guests have no account, so their keys are scoped by their link.
         let link = caller.actor.link.map { [UInt8]($0.token) } ?? []
         let scope = lengthPrefixed([

@@ -1,5 +1,5 @@
-/// The key of every limit on an address: an IPv4 address itself, or the /64 of an IPv6 address. One
-/// subscriber has all addresses of a /64.
+/// The key for per-address rate limits: an IPv4 address itself, or the /64 of an IPv6 address,
+/// since one subscriber has a whole /64.
 package func network(of address: String) -> String {
     guard address.utf8.contains(UInt8(ascii: ":")), let groups = ipv6Groups(of: address) else {
         return String(address.prefix(64))

@@ -4,8 +4,8 @@ internal import Control
 internal import Schema
 package import World
 
-/// The factors with which a session shows that its owner is present. A session whose login is recent
-/// needs neither.
+/// The password and code with which a session authenticates again for a sensitive operation. A
+/// session whose login is recent needs neither.
 package struct Confirmation: Sendable {
     package let password: String?
     /// A one-time code or a recovery code, if the account has a second factor.
@@ -97,7 +97,7 @@ extension Authenticator {
         }
     }
 
-    /// Revokes a session or a token. Ending the caller's own session needs no confirmation.
+    /// Revokes a session or a token. Ending the caller's own session needs no re-authentication.
     package func revokeToken(
         _ id: UInt64, confirmation: Confirmation = Confirmation(), for caller: Caller
     ) async throws {

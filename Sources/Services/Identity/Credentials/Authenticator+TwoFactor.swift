@@ -18,7 +18,8 @@ extension Authenticator {
         return (text, "otpauth://totp/\(caller.name)?secret=\(text)&issuer=Cairn")
     }
 
-    /// Returns recovery codes. Each can be used once in place of a one-time code.
+    /// Enables two-factor authentication, and returns recovery codes. Each can be used once in
+    /// place of a one-time code.
     package func enableTwoFactor(
         secret text: String, code: String, password: String, for caller: Caller
     ) async throws -> [String] {
@@ -36,7 +37,8 @@ extension Authenticator {
                     "this isn't the code that the app shows now; if it never is, compare the "
                         + "phone's clock with this machine's")
             }
-            // A success without the code would reset the count of wrong codes.
+            // If two-factor authentication is already on, the password alone must not pass this
+            // check, because a success would reset the count of wrong codes.
             let account: AccountInfo
             do {
                 account = try await check(Attempt(password: password), for: caller).account

@@ -4,7 +4,8 @@
 /// such as `abcd` or `qwer`, and repetitions. There are no rules about kinds of characters.
 enum PasswordRules {
     private static let byteCountMax = 1_000
-    /// The least number of parts that a guesser has to combine. A word or a run is one part.
+    /// The minimum number of parts in a password. A common word, or a run such as `abcd`, counts as
+    /// one part.
     private static let partCountMin = 6
     private static let runs = [
         "abcdefghijklmnopqrstuvwxyz", "01234567890", "!@#$%^&*()", "qwertyuiop", "qwertzuiop",

@@ -72,7 +72,8 @@ extension Authenticator {
         guard let link = try await link(code, row, key: key) else {
             throw ServiceError(.unauthenticated, "link_password", "this link asks for a password")
         }
-        // An account may have more rights than the link gives. A stale cookie doesn't hide the link.
+        // Authenticate the account as well, since it may have more rights than the public link
+        // gives. A stale session cookie doesn't stop the link from working.
         let user = try await user(with: credentials)
         if user == nil, credentials.token != nil, !credentials.isTokenImplicit {
             throw Self.unauthorized

@@ -16,12 +16,13 @@ extension Authenticator {
     struct Link {
         let code: PublicLinkSecret
         let row: LinkRow
-        /// The link as the drive sees it. It includes the password if the request presented the
-        /// key.
+        /// The link as it is sent to the drive's shard. It includes the password if the request
+        /// proved that it knows it.
         var actor: ActorLink
     }
 
-    /// Returns nil if the link has a password and the request doesn't present its key.
+    /// Authenticates a public link. Returns nil if the link has a password and the request lacks
+    /// the key that entering the password yields.
     func link(_ code: PublicLinkSecret, _ row: LinkRow, key: String?) async throws -> Link? {
         var link = ActorLink(token: code.token)
         if let password = row.password {
@@ -36,14 +37,16 @@ extension Authenticator {
         return Link(code: code, row: row, actor: link)
     }
 
-    /// Invariant 1: the link is looked up for each request.
+    /// Looks up a public link. This happens for each request, so revocation takes effect at once
+    /// (invariant 1).
     func link(_ text: String) async throws -> (PublicLinkSecret, LinkRow) {
         guard let code = PublicLinkSecret(text) else { throw Self.noLink }
         let query = DriveQueryQuestion.link(LinkQuery(token: code.token))
         let answer = try await groups.query(
             drive: code.drive, by: Schema.Actor(user: 0), query, until: deadline)
         guard case .link(let found) = answer else { throw Self.noLink }
-        // Invariant 4. The drive has refused a disabled or expired link already.
+        // Invariant 4: refuse a link that has reached its download limit. The drive has already
+        // refused disabled and expired links.
         if let limit = found.link.downloadCountMax, found.link.downloadCount >= limit,
             found.link.isUploadOnly != true
         {
@@ -54,7 +57,8 @@ extension Authenticator {
         return (code, found.link)
     }
 
-    /// Looks up a link for its landing page. `guest` is nil until the password's key is presented.
+    /// Looks up a public link for its landing page. The returned `guest` is nil until the link's
+    /// password has been entered.
     package func inspectLink(_ text: String, key: String?, from address: String) async throws -> (
         drive: DriveID, row: LinkRow, guest: Caller?
     ) {
@@ -78,7 +82,7 @@ extension Authenticator {
     {
         let (code, row) = try await link(text)
         guard let stored = row.password else { return "" }
-        let keys: [GuessThrottle.Key] = [
+        let keys: [PasswordGuessThrottle.Key] = [
             .links(network: network(of: guest.address)), .link([UInt8](code.token)),
         ]
         try throttle.admit(keys)

@@ -8,11 +8,11 @@ package struct LoginRequest: Sendable {
     package let password: String
     /// A one-time code or a recovery code.
     package var code: String?
-    /// Replaces the password. It is required if that is temporary.
+    /// A new password to set at login. Required if the current password is temporary.
     package var newPassword: String?
     /// Replaces the display name, together with `newPassword`.
     package var newDisplayName: String?
-    /// The name in the list of sessions.
+    /// The client's name, as shown in the account's list of sessions.
     package var clientName = "unnamed"
 
     package init(name: String, password: String) {
@@ -29,7 +29,7 @@ package struct Session: Sendable {
 
 // Logging in and out.
 extension Authenticator {
-    /// `guest` is the caller that `admitGuest` has returned.
+    /// Logs in. `guest` is the unauthenticated caller that `admitGuest` returned.
     package func logIn(_ login: LoginRequest, for guest: Caller) async throws -> Session {
         if let password = login.newPassword {
             try await checkStrength(of: password, name: login.name)
@@ -44,7 +44,8 @@ extension Authenticator {
                 account: account, kind: .session, hash: token.hash, name: login.clientName,
                 isReadOnly: false, password: checked.credentials.password))
         if let password = login.newPassword {
-            // The revision makes a temporary password work only once, even for concurrent requests.
+            // The password change checks the account's revision, so a temporary password works only
+            // once, even for concurrent requests.
             change.token?.password = nil
             change.password = SetPassword(
                 account: account, revision: row.revision,
@@ -75,7 +76,7 @@ extension Authenticator {
 
     /// Returns the user of a login link that is still valid. All failures give the same error.
     package func user(ofLoginLink code: String, for guest: Caller) async throws -> User {
-        let keys = [GuessThrottle.Key.logins(network: network(of: guest.address))]
+        let keys = [PasswordGuessThrottle.Key.logins(network: network(of: guest.address))]
         try throttle.admit(keys)
         var isWrong = false
         defer { if !isWrong { throttle.giveBack(keys) } }

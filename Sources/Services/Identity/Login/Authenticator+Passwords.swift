@@ -16,7 +16,8 @@ package struct FailedLogin: Sendable {
     }
 
     package let reason: Reason
-    /// Nil if there is no such account. An unknown name may be a password in the wrong field.
+    /// The account's name. Nil if there is no such account, because an unknown name may be a
+    /// password typed into the wrong field.
     package let name: String?
     package let address: String
 }
@@ -31,7 +32,7 @@ extension Authenticator {
     struct Attempt {
         let password: String
         var code: String?
-        /// False if the caller has recently shown the second factor.
+        /// Whether a one-time code is required. False if the caller has recently presented one.
         var needsCode = true
         /// Whether the password is about to be replaced, which a temporary password requires.
         var replacesPassword = false
@@ -45,11 +46,12 @@ extension Authenticator {
         .unauthenticated, "wrong_password",
         "the name, the password or the code is wrong, or the account is locked for a while")
 
-    /// Returns the account with the credentials that were checked.
+    /// Verifies a password and one-time code. Returns the account and the stored credentials that
+    /// they matched.
     func check(_ attempt: Attempt, of account: AccountQuery, for caller: Caller) async throws
         -> CredentialsAnswer
     {
-        let keys = [GuessThrottle.Key.logins(network: network(of: caller.address))]
+        let keys = [PasswordGuessThrottle.Key.logins(network: network(of: caller.address))]
         try throttle.admit(keys)
         var isWrong = false
         defer { if !isWrong { throttle.giveBack(keys) } }
@@ -68,7 +70,8 @@ extension Authenticator {
         throw Self.wrongPassword
     }
 
-    /// An unknown account takes as long as a wrong password.
+    /// Compares a password with the account's hash. This takes as long for an unknown account as
+    /// for a wrong password.
     func compare(_ password: String, of account: AccountQuery, for caller: Caller) async throws
         -> (found: CredentialsAnswer?, isRight: Bool)
     {
@@ -81,7 +84,7 @@ extension Authenticator {
         return (found, isRight && !isOver)
     }
 
-    /// Has the control group count the attempt. Returns nil if the login has succeeded.
+    /// Records a login attempt in the control group. Returns nil if the login has succeeded.
     private func record(
         _ attempt: Attempt, isRight: Bool, _ found: CredentialsAnswer, _ address: String
     ) async throws -> FailedLogin.Reason? {

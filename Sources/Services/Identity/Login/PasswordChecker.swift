@@ -2,7 +2,7 @@ internal import Accounts
 internal import Schema
 internal import World
 
-/// Computes every password hash of a gateway, on a lane that may block. Clients take turns.
+/// Computes every password hash of a gateway, on an executor that may block. Clients take turns.
 actor PasswordChecker {
     private let share: FairShare
     private let cost: PasswordHash.Cost

@@ -20,7 +20,7 @@ package struct PublicLinkSecret: Sendable {
         drive = bytes[..<8].reduce(0) { $0 << 8 | UInt64($1) }
     }
 
-    /// Generates a new code.
+    /// Generates the secret of a new public link.
     package init(for drive: UInt64, random: any RandomSource) {
         let start = (0..<8).map { UInt8(truncatingIfNeeded: drive >> (56 - 8 * UInt64($0))) }
         text = Base64URL.encode(start + random.bytes(count: 16))

@@ -12,7 +12,7 @@ internal import World
 /// damaged file is rewritten from the store ID in each segment of the journal.
 struct IdentityFile {
     static let name = "identity"
-    private static let file = SinglePageFile(name: name, magic: "cairn-id", wordCount: 6)
+    private static let file = ChecksummedNumbersFile(name: name, magic: "cairn-id", wordCount: 6)
 
     /// The file's contents: cluster ID, node ID, incarnation and store ID.
     private let words: [UInt64]
@@ -31,7 +31,7 @@ struct IdentityFile {
         switch try Self.file.read(from: files) {
         case .nothing, .damaged: return true
         case .version(let version):
-            throw IdentityError.unknownVersion(version, known: SinglePageFile.versionKnown)
+            throw IdentityError.unknownVersion(version, known: ChecksummedNumbersFile.versionKnown)
         case .words(let found):
             guard found[0..<2] == words[0..<2] else { throw IdentityError.otherCluster }
             guard found[2] == words[2] else {

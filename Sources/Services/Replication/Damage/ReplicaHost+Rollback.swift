@@ -73,7 +73,7 @@ extension ReplicaHost {
 /// Stores the last known positions of the peers' journals.
 enum PeerJournalPositionsFile {
     private static let nodeCountMax = 64
-    private static let file = SinglePageFile(
+    private static let file = ChecksummedNumbersFile(
         name: "peers", magic: "cairn-mk", wordCount: 4 * nodeCountMax)
 
     static func write(_ marks: [NodeID: JournalMark], to files: any FileSystem) throws(FileError) {

@@ -5,7 +5,7 @@ package import Raft
 /// A replica that has applied the entry may have acknowledged it, and skipping would lose that
 /// write. So every member has to be halted at the entry, unless the operator vouches for it.
 package struct SkipSafetyCheck: Sendable {
-    package enum Obstacle: Equatable, Sendable {
+    package enum UnsafeReason: Equatable, Sendable {
         /// No member is halted at the entry that the operator wants to skip.
         case notHalted
         /// These members have already applied the entry that the operator wants to skip.
@@ -35,7 +35,9 @@ package struct SkipSafetyCheck: Sendable {
 
     /// The reason why the entry can't be skipped, or nil if it can. The operator vouches that no
     /// member in `absent` applied it.
-    package func obstacle(voters: NodeSet, members: NodeSet, without absent: NodeSet) -> Obstacle? {
+    package func obstacle(voters: NodeSet, members: NodeSet, without absent: NodeSet)
+        -> UnsafeReason?
+    {
         guard !halted.isEmpty else { return .notHalted }
         guard past.isEmpty else { return .applied(past) }
         guard voters.intersection(halted).count > voters.count / 2 else { return .noMajority }

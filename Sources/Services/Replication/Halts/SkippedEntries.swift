@@ -20,7 +20,7 @@ enum SkippedEntries {
     }
 
     /// Thrown when this replica has executed an entry that the group has skipped (invariant 3).
-    struct WasApplied: Error {
+    struct SkippedEntryAppliedError: Error {
         let group: UInt64
         let index: LogIndex
     }

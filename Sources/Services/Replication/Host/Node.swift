@@ -182,7 +182,7 @@ func isOutOfSpace(_ error: any Error) -> Bool {
     case let error as FileError: error.kind == .full
     case let error as StoreError: error.kind == .full
     case let error as JournalError: error.isOutOfSpace
-    case OpenError.noRoom: true
+    case LogOpenError.noRoom: true
     default: false
     }
 }

@@ -5,8 +5,8 @@ internal import World
 /// The host's work with the journal: one batch at a time, on the journal's lane (invariant 1).
 extension ReplicaHost {
     private struct LogBatchResult: Sendable {
-        var writes: [GroupWrite]
-        var left = LogWriter.UnwrittenPart()
+        var writes: [GroupLogWrite]
+        var left = LogWriter.UnwrittenBatchRemainder()
         var hasSpace = true
         var reads: [(group: UInt64, read: LogRead, found: LogWriter.ReadResult)]
         /// The groups whose logs were reopened to restart their replicas. `restart` is nil if the
@@ -101,7 +101,7 @@ extension ReplicaHost {
         measure(done)
         var numbers: [UInt64: WriteSequenceNumber] = [:]
         var left = done.left.places[...]
-        var undone: [GroupWrite] = []
+        var undone: [GroupLogWrite] = []
         for (place, write) in done.writes.enumerated() {
             if left.first != place {
                 numbers[write.group] = write.write.number

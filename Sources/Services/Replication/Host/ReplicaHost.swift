@@ -72,7 +72,7 @@ package actor ReplicaHost {
 
     var log: LogWriter?
     let logLane: any Lane
-    var logQueue = LogQueue()
+    var logQueue = JournalWorkQueue()
     /// Scrubs the next part of the journal.
     var scrubbing = PeriodicTask()
 
@@ -82,7 +82,7 @@ package actor ReplicaHost {
     var stateFolder: StateFolder?
     let stateLane: any Lane
     let flushLane: any Lane
-    var stateQueue = StateQueue()
+    var stateQueue = ApplierJobQueue()
     var stateFlush = StateFlush()
     /// Holds back the committed entries of groups that are halted after repeated crashes, or are
     /// about to skip an entry. Usually empty.
@@ -110,7 +110,7 @@ package actor ReplicaHost {
 
     // MARK: Callers and peers
 
-    var newRequests = ArrivedRequestTracker()
+    var newRequests = GroupsWithNewRequests()
     var queries = RunningQueries()
     var numberNext: UInt64
     var peers: [NodeID: Peer]
@@ -319,7 +319,7 @@ package actor ReplicaHost {
         let loss = groups[group]?.loss ?? LostLogEntries()
         for write in effects.writes {
             logQueue.append(
-                GroupWrite(
+                GroupLogWrite(
                     group: group, incarnation: slot.core.incarnation, loss: loss,
                     write: write))
         }

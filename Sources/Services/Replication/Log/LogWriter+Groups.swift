@@ -70,7 +70,7 @@ struct RecoveredGroupRecord: Sendable {
     /// Otherwise the stored state has a later starting point.
     var founding: LogBase = .founding(.empty)
 
-    init(_ log: RecoveredGroup) throws(OpenError) {
+    init(_ log: RecoveredGroup) throws(LogOpenError) {
         guard let kept = decoded(GroupHardState.self, log.hardState.opaque),
             let start = LogBase(kept.start)
         else { throw .unreadable(group: log.hardState.group) }
@@ -95,13 +95,13 @@ extension LogWriter {
                 group, .founding(founding ?? .empty),
                 again ? Incarnation(origin.random.next() | 1) : setup.identity.incarnation)
             guard case .done = try carryOut(task) else {
-                throw OpenError.noRoom(groupCount: setup.groups.count)
+                throw LogOpenError.noRoom(groupCount: setup.groups.count)
             }
         }
         return groups
     }
 
-    func known(_ groups: [UInt64]) throws(OpenError) -> [UInt64: RecoveredGroupRecord] {
+    func known(_ groups: [UInt64]) throws(LogOpenError) -> [UInt64: RecoveredGroupRecord] {
         var known: [UInt64: RecoveredGroupRecord] = [:]
         for group in groups where group != RemovedGroups.recordNumber {
             guard let log = journal.state(of: group) else { continue }
@@ -129,7 +129,7 @@ extension LogWriter {
                 if case .checkpointTooLarge = error { return .refused(error) }
                 throw error
             }
-            groups[group] = Tail(base: base, last: base.index)
+            groups[group] = LogTailBounds(base: base, last: base.index)
         case .remove(let group, let absence):
             try batch.reset(group: group, index: 0, term: 0)
             try batch.set(Self.hardState(of: group, .founding(.empty), .void, absence))

@@ -5,7 +5,7 @@ internal import World
 
 extension LogWriter {
     /// The values that all Raft cores of this node share.
-    struct CoreParameters: Sendable {
+    struct RaftReplicaParameters: Sendable {
         let identity: NodeIdentity
         let settings: Raft.Settings
         let random: any RandomSource
@@ -47,7 +47,7 @@ extension LogWriter {
         }
         let writer = LogWriter(
             journal: journal, sequenceFound: sequenceFound,
-            origin: CoreParameters(
+            origin: RaftReplicaParameters(
                 identity: setup.identity, settings: setup.settings.raft, random: world.random),
             files: world.files, settings: setup.journal, lane: lane)
         let known = try writer.assumeIsolated { writer in
@@ -65,7 +65,7 @@ extension LogWriter {
         var restarts: [UInt64: InitialState] = [:]
         for (group, state) in found.sorted(by: { $0.key < $1.key }) {
             let restart = try Self.openReplica(group, state, origin, journal, batch)
-            groups[group] = Tail(base: restart.base, last: restart.lastIndex)
+            groups[group] = LogTailBounds(base: restart.base, last: restart.lastIndex)
             restarts[group] = restart
         }
         return restarts
@@ -76,7 +76,7 @@ extension LogWriter {
     func reopen(_ group: UInt64, _ state: GroupStartupState) throws -> InitialState? {
         do {
             let restart = try Self.openReplica(group, state, origin, journal, batch)
-            groups[group] = Tail(base: restart.base, last: restart.lastIndex)
+            groups[group] = LogTailBounds(base: restart.base, last: restart.lastIndex)
             promises[group] = nil
             return restart
         } catch let error as JournalError where error.isOutOfSpace {
@@ -86,7 +86,8 @@ extension LogWriter {
     }
 
     private static func openReplica(
-        _ group: UInt64, _ state: GroupStartupState, _ origin: CoreParameters, _ journal: Journal,
+        _ group: UInt64, _ state: GroupStartupState, _ origin: RaftReplicaParameters,
+        _ journal: Journal,
         _ batch: Batch
     ) throws -> InitialState {
         while true {
@@ -133,7 +134,7 @@ extension LogWriter {
     ) throws {
         guard let kept = decoded(GroupHardState.self, log.hardState.opaque),
             let keptBase = LogBase(kept.start)
-        else { throw OpenError.unreadable(group: group) }
+        else { throw LogOpenError.unreadable(group: group) }
         restart.hardState = Raft.HardState(
             term: Term(log.hardState.term),
             vote: log.hardState.vote == 0 ? nil : NodeID(log.hardState.vote - 1),
@@ -157,7 +158,7 @@ extension LogWriter {
         let isOnlyCopy =
             try (isBehind || !isLogWhole)
             && membership(of: log, from: keptBase, journal).isOnlyCopy(at: restart.id)
-        if isOnlyCopy, isBehind || state.isLost { throw OpenError.onlyCopyLost(group: group) }
+        if isOnlyCopy, isBehind || state.isLost { throw LogOpenError.onlyCopyLost(group: group) }
         guard !isBehind, log.isTrusted || isOnlyCopy else {
             // The log is unreliable: either the state was abandoned, or lost records may have
             // truncated entries that are still here. Those entries may not be a prefix of any
@@ -228,7 +229,7 @@ extension LogWriter {
             if let end = stored.entries.last {
                 index = end.index + 1
             } else {
-                guard stored.lost != nil else { throw OpenError.unreadable(group: group) }
+                guard stored.lost != nil else { throw LogOpenError.unreadable(group: group) }
                 lost = lost ?? index
                 index += 1
             }
@@ -276,7 +277,7 @@ extension LogWriter {
             restart.logByteCount += entry.payload.count + Raft.Entry.overheadByteCount
             guard UInt32(entry.kind) == LogEntryKind.membership.rawValue else { return }
             guard case .membership(let membership)? = Payload(.membership, entry.payload)
-            else { throw OpenError.unreadable(group: group) }
+            else { throw LogOpenError.unreadable(group: group) }
             restart.memberships.append(
                 IndexedMembership(index: LogIndex(entry.index), membership: membership))
         }
@@ -304,7 +305,7 @@ extension GroupHardState {
     }
 }
 
-enum OpenError: Error, CustomStringConvertible {
+enum LogOpenError: Error, CustomStringConvertible {
     case unreadable(group: UInt64)
     case onlyCopyLost(group: UInt64)
     case noRoom(groupCount: Int)

@@ -4,7 +4,7 @@ internal import Schema
 internal import World
 
 /// One write of a group's core, with its additional data for the journal.
-package struct GroupWrite: Sendable {
+package struct GroupLogWrite: Sendable {
     let group: UInt64
     let incarnation: Incarnation
     let loss: LostLogEntries
@@ -17,7 +17,7 @@ package actor LogWriter {
     private let lane: any Lane
     let journal: Journal
     let batch: Batch
-    let origin: CoreParameters
+    let origin: RaftReplicaParameters
     /// The sequence number of the last batch when the journal was opened. `UInt64.max` if the
     /// journal knows that batches are missing.
     nonisolated let sequenceFound: UInt64
@@ -25,17 +25,17 @@ package actor LogWriter {
     private let batchByteCountMax: Int
     /// The journal's maximum size.
     nonisolated let journalByteCount: Int
-    var groups: [UInt64: Tail] = [:]
+    var groups: [UInt64: LogTailBounds] = [:]
     /// The last term and vote that were made durable ahead of a group's entries, which didn't fit.
     /// Older writes that are retried later must not undo them.
     var promises: [UInt64: Raft.HardState] = [:]
     /// The groups' log bounds from before the current batch, for undoing a failed write.
-    private var undo: [(group: UInt64, tail: Tail)] = []
+    private var undo: [(group: UInt64, tail: LogTailBounds)] = []
     private var coder = Coder()
     private let probed = AlignedBuffer(capacity: AlignedBuffer.alignment)
 
     /// The bounds of a group's log in the journal, once the current batch is durable.
-    struct Tail: Sendable {
+    struct LogTailBounds: Sendable {
         var base: LogBase
         var last: LogIndex
     }
@@ -45,7 +45,7 @@ package actor LogWriter {
     }
 
     init(
-        journal: sending Journal, sequenceFound: UInt64, origin: CoreParameters,
+        journal: sending Journal, sequenceFound: UInt64, origin: RaftReplicaParameters,
         files: any FileSystem,
         settings: JournalSettings, lane: any Lane
     ) {
@@ -60,7 +60,7 @@ package actor LogWriter {
     }
 
     /// The part of a batch of writes that isn't durable.
-    struct UnwrittenPart: Sendable {
+    struct UnwrittenBatchRemainder: Sendable {
         /// The positions of the writes that have to be repeated.
         var places: [Int] = []
         /// For each group, the number of the write whose term and vote are durable, although its
@@ -72,7 +72,7 @@ package actor LogWriter {
     /// group's writes are durable up to the first one with entries, and terms and votes of the
     /// others are durable as well. The journal is told which entries the groups no longer need. The
     /// rest has to be written again. A thrown error terminates the process.
-    func write(_ writes: [GroupWrite]) throws(JournalError) -> UnwrittenPart {
+    func write(_ writes: [GroupLogWrite]) throws(JournalError) -> UnwrittenBatchRemainder {
         var durableCount = 0
         for (place, write) in writes.enumerated() {
             if !batch.isEmpty, batch.byteCount + Self.byteCount(of: write) > batchByteCountMax {
@@ -82,7 +82,7 @@ package actor LogWriter {
             try add(write)
         }
         if !batch.isEmpty, try !commit() { return try writeWithoutEntries(writes, durableCount) }
-        return UnwrittenPart()
+        return UnwrittenBatchRemainder()
     }
 
     /// Writes the batch. Returns false if the journal is full; then none of the batch is written.
@@ -103,8 +103,8 @@ package actor LogWriter {
     /// A full journal still accepts writes without entries, so that a node can vote and follow.
     /// Releases free space, so they are written first, even if they are queued after writes that
     /// don't fit.
-    private func writeWithoutEntries(_ writes: [GroupWrite], _ first: Int)
-        throws(JournalError) -> UnwrittenPart
+    private func writeWithoutEntries(_ writes: [GroupLogWrite], _ first: Int)
+        throws(JournalError) -> UnwrittenBatchRemainder
     {
         var left: [Int] = []
         var blocked: Set<UInt64> = []
@@ -119,15 +119,15 @@ package actor LogWriter {
         }
         let remaining = left.map { writes[$0] }
         try release(remaining)
-        return UnwrittenPart(places: left, promised: try promise(remaining))
+        return UnwrittenBatchRemainder(places: left, promised: try promise(remaining))
     }
 
     /// Makes terms and votes of the remaining writes durable without their entries. The commit
     /// index and other data depend on the entries, and stay as they were.
-    private func promise(_ writes: [GroupWrite])
+    private func promise(_ writes: [GroupLogWrite])
         throws(JournalError) -> [(group: UInt64, number: WriteSequenceNumber)]
     {
-        var latest: [UInt64: GroupWrite] = [:]
+        var latest: [UInt64: GroupLogWrite] = [:]
         for write in writes { latest[write.group] = write }
         var promised: [(group: UInt64, number: WriteSequenceNumber)] = []
         for (group, write) in latest.sorted(by: { $0.key < $1.key }) {
@@ -148,7 +148,7 @@ package actor LogWriter {
         return promised
     }
 
-    private func release(_ writes: [GroupWrite]) throws(JournalError) {
+    private func release(_ writes: [GroupLogWrite]) throws(JournalError) {
         var truncated: Set<UInt64> = []
         for write in writes {
             // A group's writes after a pending truncation describe the truncated log, not the log
@@ -167,11 +167,11 @@ package actor LogWriter {
     }
 
     /// An upper bound for the size of a write, including the sector headers around each entry.
-    private static func byteCount(of write: GroupWrite) -> Int {
+    private static func byteCount(of write: GroupLogWrite) -> Int {
         write.write.entries.reduce(16 << 10) { $0 + $1.byteCount + $1.byteCount / 8 + 128 }
     }
 
-    private func add(_ groupWrite: GroupWrite) throws(JournalError) {
+    private func add(_ groupWrite: GroupLogWrite) throws(JournalError) {
         let (group, write) = (groupWrite.group, groupWrite.write)
         guard var tail = groups[group] else { preconditionFailure("no group \(group) here") }
         undo.append((group, tail))
@@ -208,7 +208,8 @@ package actor LogWriter {
         groups[group] = tail
     }
 
-    private func opaque(_ state: Raft.HardState, _ write: GroupWrite, _ base: LogBase) -> [UInt8] {
+    private func opaque(_ state: Raft.HardState, _ write: GroupLogWrite, _ base: LogBase) -> [UInt8]
+    {
         var bytes: [UInt8] = []
         let message = GroupHardState(commit: state.commit, base, write.loss)
         do { try coder.encode(message, into: &bytes) } catch {

@@ -41,13 +41,13 @@ extension ReplicaHost {
         }
     }
 
-    private func snapshotsAreDone(_ reports: [SnapshotReport], hasMore: Bool) {
+    private func snapshotsAreDone(_ reports: [SnapshotJobResult], hasMore: Bool) {
         snapshotQueue.endBatch(hasMore: hasMore)
         for report in reports where !hasFailed { take(report) }
         if snapshotQueue.hasJobs { scheduleRound() }
     }
 
-    private func take(_ report: SnapshotReport) {
+    private func take(_ report: SnapshotJobResult) {
         switch report {
         case .built(let group, let index, let byteCount):
             step(group, .snapshotBuilt(index, byteCount: byteCount))

@@ -50,7 +50,7 @@ package enum SnapshotJob: Sendable {
     }
 }
 
-package enum SnapshotReport: Sendable {
+package enum SnapshotJobResult: Sendable {
     case built(UInt64, LogIndex, byteCount: UInt64?)
     case verified(UInt64, SnapshotDescription)
     case checked(UInt64)
@@ -123,13 +123,15 @@ package actor SnapshotManager {
     package var isBusy: Bool { !tasks.isEmpty }
 
     /// Executes the jobs. A thrown error terminates the process.
-    package func carryOut(_ jobs: [SnapshotJob]) throws(FileError) -> [SnapshotReport] {
-        var reports: [SnapshotReport] = []
+    package func carryOut(_ jobs: [SnapshotJob]) throws(FileError) -> [SnapshotJobResult] {
+        var reports: [SnapshotJobResult] = []
         for job in jobs { try carryOut(job, &reports) }
         return reports
     }
 
-    private func carryOut(_ job: SnapshotJob, _ reports: inout [SnapshotReport]) throws(FileError) {
+    private func carryOut(_ job: SnapshotJob, _ reports: inout [SnapshotJobResult])
+        throws(FileError)
+    {
         switch job {
         case .build(let source):
             tasks.append(
@@ -178,7 +180,7 @@ package actor SnapshotManager {
         sums = sums.filter { !$0.key.hasPrefix("\(folder.path)/\(group)-") }
     }
 
-    private func goOn(_ reports: inout [SnapshotReport]) {
+    private func goOn(_ reports: inout [SnapshotJobResult]) {
         guard !tasks.isEmpty else { return }
         let outcome = tasks[0].goOn(byteCountMax: byteCountMaxAtOnce)
         guard let outcome else {
@@ -215,7 +217,7 @@ package actor SnapshotManager {
 
     private func compare(
         _ group: UInt64, _ place: SnapshotPullPosition, _ source: GroupStateSnapshot?
-    ) throws(FileError) -> SnapshotReport {
+    ) throws(FileError) -> SnapshotJobResult {
         var blocks: LocalSnapshotBlocks
         if let known = held[group], known.id == place.id {
             blocks = known

@@ -265,7 +265,7 @@ package actor Applier {
                 outcome.reports.append(.inconsistent(group, reason: error.reason))
             } catch let error as WithheldEntry {
                 giveUp(error.group, .withheld(from: error.index))
-            } catch let error as SkippedEntries.WasApplied {
+            } catch let error as SkippedEntries.SkippedEntryAppliedError {
                 giveUp(error.group, .appliedSkippedEntry(error.index))
             }
         }
@@ -436,7 +436,7 @@ package actor Applier {
                 $0.index == command.number
             })
         {
-            throw SkippedEntries.WasApplied(
+            throw SkippedEntries.SkippedEntryAppliedError(
                 group: group.machine.group, index: LogIndex(command.number))
         }
         return (try carryOut(command, index, &group), command.trace)

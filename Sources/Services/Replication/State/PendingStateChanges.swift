@@ -12,7 +12,7 @@ enum CachedKeyValueHash: Sendable {
 /// Keys and values are stored contiguously in reused memory, and are found by hash. So a change
 /// needs no allocation and no ordered search. Keys are sorted only for range scans, and for the
 /// write to the store.
-struct PendingStateChanges: ChangedValues, Sendable {
+struct PendingStateChanges: ChangedRowValues, Sendable {
     private struct Change {
         var known: CachedKeyValueHash
         var valueStart: Int

@@ -6,7 +6,7 @@ internal import World
 
 // Reading chunks whose lengths the caller doesn't know, for backups.
 extension StorageClient {
-    /// The size limit of one answer.
+    /// The maximum number of chunk bytes in one answer.
     private static let byteCountMaxAnswered = 4 << 20
 
     /// Reads as many of these chunks as fit in one answer, in order. `duration` is the timeout of
@@ -43,9 +43,9 @@ extension StorageClient {
         return contents
     }
 
-    /// Returns a chunk's size even if its only replica is condemned or deleted, because a backup
-    /// also covers earlier times. Returns 0 if the chunk doesn't exist, and nil if too few owners
-    /// answer.
+    /// Returns a chunk's size even if its only replica is marked for deletion or deleted, because a
+    /// backup also covers earlier times. Returns 0 if the chunk doesn't exist, and nil if too few
+    /// owners answer.
     private func byteCountOfAnyCopy(_ id: Digest, until deadline: Instant) async -> Int? {
         guard let view else { return nil }
         let states = await states(of: id, at: Set(view.owners(of: id)))

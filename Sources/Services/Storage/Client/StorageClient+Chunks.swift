@@ -22,7 +22,8 @@ package struct ChunkBytes: Sendable {
 //    later (hinted handoff).
 // 3. A read tries the nearest owner first, and the next one as soon as that one fails or is slow.
 extension StorageClient {
-    /// Stores a chunk on a quorum of its owners (rule 1). After an error, some replicas may exist.
+    /// Stores a chunk on a quorum of the nodes that own it (rule 1). After an error, some replicas
+    /// may exist.
     package func store(_ chunk: ChunkBuffer, until deadline: Instant) async throws(StorageError) {
         while true {
             guard let view else {
@@ -41,7 +42,7 @@ extension StorageClient {
         }
     }
 
-    /// Runs `store` in a new task on this lane.
+    /// Runs `store` in a new task on the client's executor.
     package func storing(
         _ chunk: ChunkBuffer, until deadline: Instant
     ) -> Task<Void, any Error> {
@@ -83,8 +84,8 @@ extension StorageClient {
         _ chunk: ChunkBuffer, at node: UInt64, _ epoch: UInt64, until deadline: Instant
     ) async throws(StorageError) {
         if node == own, let local {
-            // The buffer is still being sent to others, and its replica on disk gets another
-            // header.
+            // Copy the chunk for the local node: the original buffer is still being sent to other
+            // nodes, and writing to disk changes its header.
             let capacity = ChunkBuffer.capacity(for: chunk.byteCount)
             // Allocate outside the pool if necessary. Memory stays bounded, because each original
             // buffer counts against a limit.
@@ -99,8 +100,8 @@ extension StorageClient {
         _ = try await ask(node, .store(piece), sending: chunk, until: deadline)
     }
 
-    /// Records owed replicas (rule 2). If this fails, the comparison of partitions finds the
-    /// missing replica.
+    /// Records which nodes missed a chunk's write, for hinted handoff (rule 2). If this fails,
+    /// anti-entropy finds the missing replica.
     private func owe(
         _ chunk: Digest, _ attempt: ChunkWriteAttempt, until deadline: Instant
     ) async {
@@ -146,13 +147,14 @@ extension StorageClient {
         return try result.get()
     }
 
-    /// The memory that the result of `reading` takes at most.
+    /// The maximum memory that reading a chunk of this size takes.
     package static func bufferByteCount(forChunkOf byteCount: Int) -> Int {
         BufferPool.size(for: ChunkBuffer.capacity(for: byteCount))
     }
 
-    /// Reads a chunk of a file in a task of its own, on this lane. The caller limits the memory of
-    /// such reads. If no owner has a good replica, this node reports the chunk as lost from then on.
+    /// Reads a chunk of a file in a task of its own, on the client's executor. The caller limits
+    /// the memory of such reads. If no owner has a good replica, this node reports the chunk as
+    /// lost from then on.
     package func reading(
         _ id: Digest, _ range: Range<Int>, until deadline: Instant
     ) -> Task<ChunkBytes, any Error> {
@@ -172,8 +174,8 @@ extension StorageClient {
         }
     }
 
-    /// Throws if one of these chunks of files turns out to be unreadable. Asks the owners once, and
-    /// reads only a few chunks that lack replicas, so success doesn't prove that all can be read.
+    /// Throws if one of these chunks turns out to be unreadable. Queries the owning nodes once, and
+    /// reads only a few under-replicated chunks, so success doesn't prove that all are readable.
     package func checkReadable(_ ids: [Digest], until deadline: Instant) async throws(StorageError)
     {
         let soon = min(deadline, now + .seconds(1))
@@ -189,7 +191,8 @@ extension StorageClient {
     private func readNext(_ read: ReadChunk, _ attempt: ChunkReadAttempt, _ deadline: Instant) {
         guard let node = attempt.next() else { return }
         Task(executorPreference: lane) { await self.read(read, at: node, attempt, deadline) }
-        // Busy nodes send chunks for maintenance slowly on purpose.
+        // Wait longer before hedging a maintenance read, because busy nodes throttle those on
+        // purpose.
         ring(at: now + Self.hedgeDelay * (read.purpose == .maintenance && isBusy ? 8 : 1)) {
             [self] in
             if attempt.isLast(node) { readNext(read, attempt, deadline) }
@@ -233,9 +236,9 @@ extension StorageClient {
 
     // MARK: Copying and listing
 
-    /// Stores again those chunks that are under-replicated or condemned. Garbage collection may
-    /// have started on chunks that were uploaded a while ago. `duration` is the timeout of each
-    /// step.
+    /// Stores again those chunks that are under-replicated or marked for deletion. Garbage
+    /// collection may have started on chunks that were uploaded a while ago. `duration` is the
+    /// timeout of each step.
     package func keepStored(
         _ chunks: [(id: Digest, byteCount: Int)], within duration: Duration
     ) async throws(StorageError) {
@@ -255,12 +258,13 @@ extension StorageClient {
             id, 0..<byteCount, until: deadline, fromOthers: fromOthers,
             isLastCopy: isLastCopy)
         let capacity = ChunkBuffer.capacity(for: byteCount)
-        // The pool already limits these allocations, through the read buffers.
+        // Allocating outside the pool is safe, because each copy needs a read buffer, and the pool
+        // limits those.
         let buffer = pool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity)
         let chunk = ChunkBuffer(id, in: buffer)
         _ = bytes.buffer.withBytes { chunk.append($0.extracting(bytes.range)) }
-        // The length may come from a client, and a part of a chunk must not be stored under the
-        // whole chunk's hash.
+        // Verify the hash: the length may come from a client, and a truncated chunk must not be
+        // stored under the whole chunk's hash.
         guard chunk.matchesHash else { throw .malformed }
         // Compute the checksum now, so that the disk's thread doesn't have to.
         _ = chunk.checksum
@@ -302,7 +306,7 @@ private final class ChunkWriteAttempt: @unchecked Sendable {
     private(set) var pending: Set<UInt64>
     private(set) var stored: Set<UInt64> = []
     private(set) var failures: [UInt64: StorageError] = [:]
-    /// Called once, with nil if enough owners have stored the chunk.
+    /// Called once with the write's error, or with nil if enough owners have stored the chunk.
     var whenDecided: ((StorageError?) -> Void)?
 
     init(_ tables: [[UInt64]]) {
@@ -363,7 +367,7 @@ private final class ChunkReadAttempt: @unchecked Sendable {
         return nodes[askedCount - 1]
     }
 
-    /// Whether this node was asked last, and no node has answered yet.
+    /// Whether the read is still pending, and `node` is the replica that was tried most recently.
     func isLast(_ node: UInt64) -> Bool {
         whenDecided != nil && nodes[askedCount - 1] == node
     }

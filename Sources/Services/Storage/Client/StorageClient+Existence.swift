@@ -19,7 +19,7 @@ extension StorageClient {
         guard !ids.isEmpty else { return [] }
         while true {
             guard let view else { throw Self.noPlacement }
-            let count = ReplicaTally(ids, by: view, nearest: own)
+            let count = ChunkReplicaTally(ids, by: view, nearest: own)
             await withCheckedContinuation { continuation in
                 count.whenDone = { continuation.resume() }
                 ask(count.first, count, view.epoch, deadline)
@@ -35,7 +35,7 @@ extension StorageClient {
     }
 
     private func ask(
-        _ questions: [ReplicaTally.Question], _ count: ReplicaTally, _ epoch: UInt64,
+        _ questions: [ChunkReplicaTally.Question], _ count: ChunkReplicaTally, _ epoch: UInt64,
         _ deadline: Instant
     ) {
         for (node, places) in questions {
@@ -46,7 +46,7 @@ extension StorageClient {
     }
 
     private func ask(
-        _ places: [Int], at node: UInt64, _ count: ReplicaTally, _ epoch: UInt64,
+        _ places: [Int], at node: UInt64, _ count: ChunkReplicaTally, _ epoch: UInt64,
         _ deadline: Instant
     ) async {
         do throws(StorageError) {
@@ -56,7 +56,7 @@ extension StorageClient {
         if count.needsRest { askRest(count, epoch, deadline) }
     }
 
-    private func askRest(_ count: ReplicaTally, _ epoch: UInt64, _ deadline: Instant) {
+    private func askRest(_ count: ChunkReplicaTally, _ epoch: UInt64, _ deadline: Instant) {
         ask(count.takeRest(), count, epoch, deadline)
     }
 
@@ -72,7 +72,7 @@ extension StorageClient {
     }
 }
 
-/// Four bytes for each chunk: little-endian, and all bits set for a missing chunk.
+/// Encodes chunk lengths as four little-endian bytes each, with all bits set for a missing chunk.
 extension ChunkLengths {
     init(_ counts: [Int?]) {
         var bytes = [UInt8](repeating: 255, count: 4 * counts.count)
@@ -95,13 +95,15 @@ extension ChunkLengths {
 /// Tracks which owners have confirmed each chunk. Uses bit sets instead of an array per chunk.
 ///
 /// `@unchecked Sendable`: used in the client's isolation only.
-private final class ReplicaTally: @unchecked Sendable {
+private final class ChunkReplicaTally: @unchecked Sendable {
     /// A node, and the indices in `ids` of the chunks that it is asked about.
     typealias Question = (node: UInt64, places: [Int])
 
-    /// Sets of a chunk's owners have a bit for each index in `owners`.
+    /// The state of one chunk's check. Its sets of nodes are bit masks, with a bit for each index
+    /// in `owners`.
     private struct Chunk {
-        /// Three owners from the current table, then three from the next one. 0 means no owner.
+        /// The nodes that own the chunk: three from the current placement, then three from the next
+        /// one. 0 means no node.
         var owners = [6 of UInt64](repeating: 0)
         var asked: UInt8 = 0
         var holders: UInt8 = 0
@@ -113,12 +115,13 @@ private final class ReplicaTally: @unchecked Sendable {
     }
 
     let ids: [Digest]
-    /// The first round of queries (rule 1).
+    /// The first round of queries, which goes to only a write quorum of each chunk's owners (rule
+    /// 1).
     private(set) var first: [Question] = []
     /// Called once, when the result is known.
     var whenDone: (() -> Void)?
     private var chunks: [Chunk] = []
-    /// The replicas that are needed in the current table and in the next one.
+    /// The number of replicas that a chunk needs in the current placement and in the next one.
     private let needed: (current: Int, next: Int)
     private var failures: [UInt64: StorageError] = [:]
     private var answerCountMissing = 0
@@ -150,7 +153,8 @@ private final class ReplicaTally: @unchecked Sendable {
         answerCountMissing = first.count
     }
 
-    /// Does nothing unless the node is an owner that hasn't been asked yet.
+    /// Adds a chunk to a node's query, unless the node doesn't own the chunk or was already asked
+    /// about it.
     private static func ask(
         _ node: UInt64, about chunk: inout Chunk, _ place: Int, _ questions: inout [Question]
     ) {
@@ -200,7 +204,8 @@ private final class ReplicaTally: @unchecked Sendable {
         whenDone = nil
     }
 
-    /// Whether it is known that the first owners aren't enough.
+    /// Whether the first round of queries has proved insufficient, so that the remaining owners
+    /// must be queried.
     var needsRest: Bool {
         whenDone != nil && !hasAskedAll && (answerCountMissing == 0 || !failures.isEmpty)
     }

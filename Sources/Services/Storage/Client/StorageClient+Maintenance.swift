@@ -8,8 +8,8 @@ internal import World
 extension StorageClient {
     private static let answerTime = Duration.seconds(10)
 
-    /// Returns each node's partition digests. Omits nodes that don't answer, or don't know that
-    /// epoch.
+    /// Returns each node's partition digests. Omits nodes that don't answer, or don't know the
+    /// given placement epoch.
     func digests(
         of nodes: Set<UInt64>, since epoch: UInt64 = 0
     ) async -> [UInt64: [PartitionDigests.Partition]] {
@@ -72,7 +72,8 @@ extension StorageClient {
         return state
     }
 
-    /// The problems, storage report and led groups of each node that answers.
+    /// Fetches from each reachable node its problems, its storage report and the Raft groups that
+    /// it leads.
     package func problems(of nodes: Set<UInt64>) async -> [UInt64: NodeProblems] {
         await gather(nodes) { client, node in
             if node == client.own { return await client.local?.problems() }

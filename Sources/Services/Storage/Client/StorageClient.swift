@@ -15,7 +15,8 @@ package actor StorageClient {
     let lane: any Lane
     package nonisolated let pool: BufferPool
     /// Recycles the buffers of downloads. Slow readers hold them for long, so they must not come
-    /// from the pools that writes depend on. The callers limit their number, not this pool.
+    /// from the pools that writes depend on. Callers limit the number of buffers in use; this pool
+    /// doesn't.
     let downloadPool = BufferPool(byteCountMax: 64 << 20)
     /// Whether this client's requests are background work, which yields to user requests.
     let isForMaintenance: Bool
@@ -131,7 +132,8 @@ package actor StorageClient {
 
     // MARK: Requests
 
-    /// `byteCount` is how many raw bytes the reply may have.
+    /// Sends a request to a storage node. `byteCount` is the maximum number of raw bytes in the
+    /// reply.
     func ask(
         _ node: UInt64, _ call: StorageCallCall, sending chunk: ChunkBuffer? = nil,
         receiving byteCount: Int = 0, forDownload: Bool = false, until deadline: Instant
@@ -283,7 +285,7 @@ package actor StorageClient {
 
     // MARK: Time
 
-    /// Runs `ring` at that time, or a little later.
+    /// Calls the closure at `due`, or a little later.
     func ring(at due: Instant, _ ring: @escaping () -> Void) {
         alarms.append(ScheduledCallback(due: due, ring: ring))
         armTimer()

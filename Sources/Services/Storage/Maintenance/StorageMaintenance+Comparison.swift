@@ -15,7 +15,7 @@ internal import World
 //    partition count as below the target.
 // 4. A chunk that this node has deleted is fetched again only if two other owners have it. A single
 //    holder has missed the deletion.
-// 5. While a cluster grows to more replicas, the owners of the next table set the target.
+// 5. While the replica count grows, the owners in the next placement set the target.
 extension StorageMaintenance {
     func runAntiEntropy() async {
         while !isStopped {
@@ -68,13 +68,14 @@ extension StorageMaintenance {
             }
             guard let next = larger?.owners(of: partition) else { continue }
             let counts = (owners + next).map { Int(digests[$0]?[partition].count ?? 0) }
-            // Rule 5: while the cluster grows, count the chunks that the next owners still lack.
+            // Rule 5: while the replica count grows, count the chunks that the owners in the next
+            // placement still lack.
             uncopiedCount += (counts.max() ?? 0) - (counts.suffix(next.count).min() ?? 0)
         }
         backlogs.comparison = differing.isEmpty ? nil : await backlog(in: differing, digests)
         belowTargetCount += await getMissing(
             in: leastReplicatedFirst(differing, digests), digests.keys, view)
-        // A full node continues reporting the replicas that it can't take.
+        // A node with a full disk keeps reporting the replicas that it has no space to fetch.
         if await node.byteCountFree >= ChunkBuffer.byteCountMax { backlogs.comparison = nil }
         guard await isCurrent(view) else { return false }
         statistics.partitionCount = UInt32(countedCount)
@@ -85,7 +86,7 @@ extension StorageMaintenance {
     }
 
     /// Fetches missing chunks (rule 2). Returns the number of under-replicated chunks in the
-    /// partitions that this node counts.
+    /// partitions whose statistics this node reports.
     private func getMissing(
         in partitions: [Int], _ answering: some Collection<UInt64>, _ view: PlacementView
     ) async -> Int {
@@ -96,7 +97,8 @@ extension StorageMaintenance {
         for start in stride(from: 0, to: partitions.count, by: 256) {
             var missing: [MissingChunk] = []
             for (place, partition) in partitions[start...].prefix(256).enumerated() {
-                // Thousands of lists in a row would delay users. All pauses together take a minute.
+                // Pause under user load, because listing thousands of partitions in a row would
+                // delay requests. The pauses total about a minute.
                 if place % 4 == 3, await client.isBusy { await pause(.milliseconds(40)) }
                 let owners = view.current.owners(of: partition)
                 var lists: [UInt64: [Digest: Int]] = [:]
@@ -109,8 +111,8 @@ extension StorageMaintenance {
                 let all = lists.values.reduce(into: [:]) { $0.merge($1) { one, _ in one } }
                 for (id, byteCount) in all {
                     let copyCount = lists.values.count { $0[id] != nil }
-                    // Rule 4: don't fetch a deleted chunk from a single owner, which has missed the
-                    // deletion.
+                    // Rule 4: don't fetch a chunk that this node has deleted if only one other
+                    // owner has it. That owner has missed the deletion.
                     if copyCount < 2, known[id] == nil, await hasDeleted(id) {
                         if view.collector(of: partition) == client.own { garbage.strays.insert(id) }
                         continue

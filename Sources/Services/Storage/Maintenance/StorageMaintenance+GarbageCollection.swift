@@ -20,7 +20,8 @@ internal import World
 // 7. A new owner may fetch a chunk after it was condemned. So it also collects its own replicas.
 extension StorageMaintenance {
     struct GarbageCollectorState {
-        /// A batch of condemned chunks, with each owner's condemnation numbers.
+        /// A batch of chunks that are marked for deletion, with the number that each owner gave
+        /// each mark. The deletion must present these numbers.
         struct CondemnedBatch {
             let chunks: [Digest]
             let numbers: [UInt64: [UInt64]]
@@ -30,23 +31,26 @@ extension StorageMaintenance {
         }
 
         var condemned: [CondemnedBatch] = []
-        /// All chunks in `condemned`. Searches skip them, because a new condemnation would void the
-        /// old one.
+        /// All chunks that are marked for deletion. Searches for garbage skip them, because marking
+        /// a chunk again would void the earlier mark.
         var waiting: Set<Digest> = []
         /// The chunks that the previous search found unreferenced. An upload in progress adds its
-        /// references later, so a chunk is condemned only if two searches in a row find it.
+        /// references later, so a chunk is marked for deletion only if two searches in a row find
+        /// it.
         var suspected: Set<Digest> = []
         /// The chunks that the current search has found unreferenced.
         var found: Set<Digest> = []
         /// Chunks that only one other owner has, because it missed their deletion.
         var strays: Set<Digest> = []
-        /// Nodes that leave the placement, and didn't answer when this search began.
+        /// Nodes that are leaving the chunk placement, and didn't answer when this search for
+        /// garbage began.
         var silent: Set<UInt64> = []
     }
 
-    /// The number of chunks in one reference query. Each query takes a shard a few milliseconds.
+    /// The number of chunks per query that asks a shard whether files refer to them. Each query
+    /// takes the shard a few milliseconds.
     private static let askedCount = 64
-    /// The limit on tracked chunks, which take 50 MB of memory.
+    /// The maximum number of garbage candidates that are tracked. This many take 50 MB of memory.
     private static let suspectedCountMax = 1_000_000
 
     func runGarbageCollection() async {
@@ -62,7 +66,8 @@ extension StorageMaintenance {
         }
     }
 
-    /// Runs beside the search, so that new garbage doesn't wait for the deletion of older garbage.
+    /// The deletion loop. It runs concurrently with the search for garbage, so that new garbage
+    /// doesn't wait for the deletion of older garbage.
     func runDeletion() async {
         while !isStopped {
             await pause(min(max(settings.condemnedTime / 4, .milliseconds(100)), .seconds(60)))
@@ -70,7 +75,8 @@ extension StorageMaintenance {
         }
     }
 
-    /// Waits for the next search. Returns early if the disk becomes nearly full.
+    /// Waits until the next search for garbage is due. Returns early if the disk becomes nearly
+    /// full.
     private func waitForNextCollection() async {
         let step = min(settings.garbageCollectionInterval, .seconds(10))
         var rested = Duration.zero
@@ -81,7 +87,7 @@ extension StorageMaintenance {
         } while !isStopped && rested < settings.garbageCollectionInterval
     }
 
-    /// Finds unreferenced chunks and condemns them (rules 1 and 2).
+    /// Finds unreferenced chunks and marks them for deletion (rules 1 and 2).
     private func condemnGarbage(_ view: PlacementView) async {
         var last: Digest?
         while !isStopped, await client.view?.epoch == view.epoch,
@@ -141,7 +147,8 @@ extension StorageMaintenance {
         garbage.waiting.formUnion(chunks)
     }
 
-    /// Deletes condemned chunks that are due and still unreferenced (rules 3 to 5).
+    /// Deletes the marked chunks whose grace period is over and that are still unreferenced (rules
+    /// 3 to 5).
     private func deleteGarbage() async {
         guard let times = await groups.times(), let view = await client.view else { return }
         let due = garbage.condemned.filter { $0.due <= times.lowerBound }
@@ -177,7 +184,9 @@ extension StorageMaintenance {
         }
     }
 
-    /// After a recovery that went back in time, files may refer to deleted chunks again.
+    /// Purges the retained bytes of chunks that were deleted longer ago than `age`. It checks for
+    /// references first, because after a rollback of the metadata, files may refer to deleted
+    /// chunks again.
     private func purge(olderThan age: Duration) async {
         var last: Digest?
         while !isStopped, let deleted = try? await node.deleted(olderThan: age, after: last) {
@@ -191,7 +200,8 @@ extension StorageMaintenance {
                 var purged: [Digest] = []
                 for (id, isReferenced) in zip(part, areReferenced) {
                     if isReferenced {
-                        // Reading stores the chunk again. That may fail, as on a full disk.
+                        // Reading a deleted chunk restores it. Check that this worked, since it may
+                        // fail on a full disk.
                         guard (try? await node.read(id, for: .maintenance)) != nil,
                             (try? await node.state(of: id))?.byteCount != nil
                         else { continue }

@@ -15,8 +15,8 @@ internal import World
 // 5. A chunk that a download couldn't find counts as lost until it can be read, or no file needs it.
 extension StorageMaintenance {
     private static let intervalWhileMissing = Duration.seconds(60)
-    /// An accident loses either all chunks or a few. In both cases, this many are enough to alert
-    /// the operator.
+    /// The maximum number of lost chunks that a search collects. An accident loses either all
+    /// chunks or a few, and in both cases this many are enough to alert the operator.
     private static let missingCountMax = 1_000
 
     func runLossDetection() async {

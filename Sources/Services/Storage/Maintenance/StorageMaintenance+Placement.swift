@@ -47,8 +47,8 @@ extension StorageMaintenance {
         }
     }
 
-    /// Fetches a partition's chunks (rules 1 and 2), and returns whether this node now has all of
-    /// them. `digests` come from the former owners.
+    /// Fetches the chunks of a partition that is newly assigned to this node (rules 1 and 2), and
+    /// returns whether it now has all of them. `digests` come from the former owners.
     private func takeOver(
         _ partition: Int, _ digests: [UInt64: [PartitionDigests.Partition]], _ view: PlacementView
     ) async -> Bool {
@@ -56,8 +56,9 @@ extension StorageMaintenance {
         let owners = all.filter { view.addresses[$0] != nil }
         let copyCountMin = max(1, PlacementView.writeQuorum(of: all) - all.count + owners.count)
         var listCountMissing = max(0, owners.count - copyCountMin + 1)
-        // Most partitions of a small cluster are empty, and need no lists. Equal digests wouldn't
-        // do: a replica that this node has from before may be condemned.
+        // Most partitions of a small cluster are empty, so their chunks needn't be listed. A digest
+        // equal to this node's wouldn't be enough to skip the listing, because a local replica may
+        // be marked for deletion.
         let known = owners.compactMap { digests[$0]?[partition] }
         if known.count >= listCountMissing, known.allSatisfy({ $0.count == 0 }) { return true }
         // Throttle under user load, because listing thousands of partitions in a row would delay
@@ -99,9 +100,10 @@ extension StorageMaintenance {
                     await pace(copy.byteCount, isThrottled: client.isBusy)
                 }
             } catch {
-                // The other replicas owed to this node would fail in the same way.
+                // Stop the hinted handoff to this node: sending its other chunks would fail in the
+                // same way.
                 if error.kind == .noAnswer || error.kind == .refused(.disk) { return }
-                // A chunk that was deleted meanwhile isn't owed any more.
+                // A chunk that was deleted meanwhile no longer needs to be handed off.
                 guard error.kind == .refused(.missing) else { continue }
             }
             try? await node.paid(chunk, to: other)
@@ -125,7 +127,8 @@ extension StorageMaintenance {
                 var dropped: [Digest] = []
                 for (id, _) in page.chunks where await handOff(id, view) {
                     dropped.append(id)
-                    // Drop in small batches, while the owners' answers are still recent.
+                    // Drop local replicas in small batches, while the owners' confirmations that
+                    // they have the chunks are still recent.
                     guard dropped.count == 16 else { continue }
                     try? await node.drop(dropped, view.epoch)
                     dropped = []
@@ -140,7 +143,8 @@ extension StorageMaintenance {
         }
     }
 
-    /// Whether this node may drop its replica: all owners have the chunk, or it is damaged garbage.
+    /// Whether this node may drop its replica: all owners have the chunk, or the replica is damaged
+    /// and no file needs it.
     private func handOff(_ id: Digest, _ view: PlacementView) async -> Bool {
         for owner in view.current.owners(of: id.partition) {
             let deadline = await client.now + Self.answerTime

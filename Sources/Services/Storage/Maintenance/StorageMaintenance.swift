@@ -14,8 +14,8 @@ internal import World
 /// - `+Losses`: finds chunks that files refer to and no node has.
 package actor StorageMaintenance {
     package struct Settings: Sendable {
-        /// The interval between comparisons with the other owners. The short one applies after a
-        /// comparison has found a difference.
+        /// The interval between anti-entropy comparisons with other nodes. The short interval
+        /// applies after a comparison has found a difference.
         package var comparisonInterval = Duration.seconds(15)
         package var comparisonIntervalShort = Duration.seconds(5)
         /// The maximum repair rate, in bytes per second.
@@ -29,8 +29,9 @@ package actor StorageMaintenance {
         /// The interval between searches for garbage. Searches run continuously while the disk is
         /// nearly full.
         package var garbageCollectionInterval = Duration.seconds(6 * 3_600)
-        /// The delay between condemning and deleting a chunk, by the shards' clocks. It must be
-        /// longer than a save may rely on its check that chunks are stored (`Drive.Limits`).
+        /// The delay between marking a chunk for deletion and deleting it, by the shards' clocks.
+        /// It must be longer than a save may rely on its check that chunks are stored
+        /// (`Drive.Limits`).
         package var condemnedTime = Duration.seconds(3_600)
         /// The interval between purges of deleted chunks.
         package var purgeInterval = Duration.seconds(60)
@@ -44,8 +45,8 @@ package actor StorageMaintenance {
 
     /// The requests that a storage node sends to the control group and the shards.
     package struct Groups: Sendable {
-        /// Reports the partitions that this node has taken over, as a bitmap. Returns false on
-        /// failure.
+        /// Reports to the control group, as a bitmap, the newly assigned partitions whose chunks
+        /// this node has fetched. Returns false on failure.
         let confirm: @Sendable (_ epoch: UInt64, _ partitions: [UInt8]) async -> Bool
         /// Whether files refer to the chunks. Nil if not every shard has answered.
         package let areReferenced: @Sendable ([Digest]) async -> [Bool]?
@@ -78,35 +79,38 @@ package actor StorageMaintenance {
     let groups: Groups
     private(set) var settings: Settings
     private(set) var isStopped = false
-    /// The partitions that were confirmed in `epoch`.
+    /// The newly assigned partitions that this node has reported as fully fetched, in the placement
+    /// `epoch`.
     var confirmed: Set<Int> = []
     var epoch: UInt64 = 0
     /// The maintenance statistics. `report` adds the disk's own numbers.
     var statistics = StorageReport()
     /// Damaged replicas on this node that could not be replaced yet, and why.
     var unrepaired: [Digest: FetchOutcome] = [:]
-    /// Chunks that the last comparison found at other owners, where no replica could be read.
+    /// Chunks that other nodes listed in the last anti-entropy comparison, but of which no replica
+    /// could be read.
     var unreadable: Set<Digest> = []
-    /// Chunks of files that no node has, by the last search.
+    /// Chunks that files refer to and no node has, according to the last search for lost chunks.
     var missing: Set<Digest> = []
     var isSearchDue = false
-    /// The placement of the last comparison, and the table of the last search for lost chunks. The
-    /// results of each say nothing about another placement.
+    /// The placements under which the last anti-entropy comparison and the last search for lost
+    /// chunks ran. Their results are valid only for those placements.
     var countedView: PlacementView?
     var searchedTable: PlacementTable?
     var backlogs: (comparison: Backlog?, placement: Backlog?)
     var garbage = GarbageCollectorState()
     var scrubPace = ScrubPace.usual
-    /// For each bandwidth budget, the time until which it is spent. The key says whether the work
-    /// yields to user requests.
+    /// For each of the two bandwidth budgets, the time until which it is used up. The key is true
+    /// for work that yields to user requests.
     private var budgetsUsedUntil: [Bool: Instant] = [:]
 
     private static let interval = Duration.seconds(1)
-    /// The polling interval until the first count or search can begin. Status commands wait for
-    /// both.
+    /// The polling interval until the first count of replicas or search for lost chunks can begin.
+    /// Status commands wait for both.
     static let pollInterval = Duration.milliseconds(200)
     private static let checkpointInterval = Duration.seconds(30)
-    /// The unsaved bytes that trigger a checkpoint. Recovery scans this much in a second or two.
+    /// A checkpoint is taken after this many bytes are written. Crash recovery scans this much in a
+    /// second or two.
     private static let byteCountUnsavedMax = 128 << 20
     static let answerTime = Duration.seconds(30)
     /// Limits on concurrent transfers. Few bytes are allowed, because user requests come first.
@@ -114,15 +118,15 @@ package actor StorageMaintenance {
     private static let byteCountAtOnce = 4 << 20
     private static let copyCountAtOnce = 64
     private static let copyCountAtOnceBusy = 8
-    /// The minimum charge per chunk: a small chunk delays users as much as this many bytes of a
-    /// large one.
+    /// The minimum bytes that a chunk counts against the repair rate limit: a small chunk delays
+    /// users as much as this many bytes of a large one.
     static let byteCountChargedMin = 32 << 10
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe client.lane.asUnownedSerialExecutor()
     }
 
-    /// Creates the actor, which runs on the client's lane.
+    /// Creates the actor, which shares the storage client's serial executor.
     package init(
         of node: StorageNode, _ client: StorageClient, _ groups: Groups,
         _ settings: Settings = Settings()
@@ -212,7 +216,8 @@ package actor StorageMaintenance {
             (report.partitionCount, report.checked) = (0, 0)
         }
         if searchedTable != view?.current { report.searched = nil }
-        // The other owners count the chunks of a failed disk.
+        // If this node's disk has failed, the other owners report its chunks as under-replicated,
+        // so don't count them twice.
         if diskFailure != nil { report.belowTargetCount = 0 }
         let digests = await node.digests
         report.chunkCount = UInt64(digests.count)
@@ -261,8 +266,8 @@ package actor StorageMaintenance {
     }
 
     /// Sorts partitions so that those with the fewest holders come first, since throttled repair
-    /// may take days. A node counts if it has at least nine tenths of the chunks of the fullest:
-    /// uploads are always in progress.
+    /// may take days. A node counts as a holder if it has at least nine tenths as many chunks as
+    /// the fullest owner, which allows for uploads in progress.
     func leastReplicatedFirst(
         _ partitions: [Int], _ digests: [UInt64: [PartitionDigests.Partition]]
     ) -> [Int] {
@@ -278,7 +283,7 @@ package actor StorageMaintenance {
     struct MissingChunk {
         let id: Digest
         let byteCount: Int
-        /// Replicas that are known to exist.
+        /// The number of replicas that are known to exist.
         let copyCount: Int
     }
 
@@ -326,13 +331,15 @@ package actor StorageMaintenance {
         return left
     }
 
-    /// Charges a chunk to a budget that all tasks share, and waits until the budget allows more.
+    /// Counts a chunk against the bandwidth limit that all maintenance tasks share, and waits until
+    /// the limit allows more.
     func pace(_ byteCount: Int, isThrottled: Bool) async {
         let rate =
             isThrottled ? min(settings.repairRate, settings.repairRateBusy) : settings.repairRate
         let charged = isThrottled ? max(byteCount, Self.byteCountChargedMin) : byteCount
         let now = await client.now
-        // The work itself and late timers take time, which counts as waiting.
+        // Credit the time spent on the work itself and on late timers against the rate limiter's
+        // pause.
         let credit = Duration.milliseconds(isThrottled ? 600 : 100)
         let owed = max(budgetsUsedUntil[isThrottled, default: now] - now, .zero - credit)
         let wait = owed + .seconds(Double(charged) / Double(rate))

@@ -3,7 +3,8 @@ internal import Crypto
 internal import KeyValue
 internal import World
 
-/// Writes the chunks of a node's disk, on a blocking lane. Other lanes read (`AsyncChunkReader`).
+/// Writes chunks to a node's disk, on a serial executor that may block. Reads run on other
+/// executors (`AsyncChunkReader`).
 actor AsyncChunkWriter {
     private let lane: any Lane
     private var store: ChunkStore?
@@ -17,7 +18,7 @@ actor AsyncChunkWriter {
         self.lane = lane
     }
 
-    /// Opens the store, which runs crash recovery. Returns a reader for each lane.
+    /// Opens the store, which runs crash recovery. Returns a reader for each reading executor.
     func open(
         _ disk: StorageNode.Disk, _ settings: ChunkStore.Settings, readers lanes: [any Lane]
     ) throws(ChunkError) -> ([AsyncChunkReader], ChunkInventory) {
@@ -52,7 +53,7 @@ actor AsyncChunkWriter {
 
     func checkpoint() throws(ChunkError) { try store?.checkpoint() }
 
-    /// Returns why the disk is out of service, if it is.
+    /// Checks the disk. Returns the error that took it out of service, or nil if it is healthy.
     func probe() -> ChunkError? {
         store?.probe()
         return store?.failure
@@ -114,7 +115,7 @@ actor AsyncChunkWriter {
     }
 }
 
-/// Reads chunks on a blocking lane of its own.
+/// Reads chunks on its own serial executor, which may block.
 actor AsyncChunkReader {
     private let lane: any Lane
     private let reader: ChunkReader

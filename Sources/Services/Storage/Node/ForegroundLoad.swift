@@ -6,8 +6,8 @@ internal import World
 package final class ForegroundLoad: Sendable {
     /// The requests per second that make a node busy. A few polling clients stay below this.
     private static let requestCountMin = 10
-    /// How long a node then counts as busy. This is longer than the pause between two throttled
-    /// transfers.
+    /// How long a node counts as busy after its request rate was high. This is longer than the
+    /// pause between two throttled transfers.
     static let busyTime = Duration.seconds(5)
     /// The pause between two slices of a maintenance read or write on a busy node.
     static let slicePause = Duration.milliseconds(10)

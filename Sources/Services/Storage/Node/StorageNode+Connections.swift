@@ -22,7 +22,7 @@ final class InboundStorageConnection: @unchecked Sendable {
         let chunk: ChunkBuffer
         let range: Range<Int>
         /// Whether the chunk is sent in small pieces with pauses, because user requests share the
-        /// lane.
+        /// executor.
         let isThrottled: Bool
         var offset = 0
     }
@@ -126,8 +126,8 @@ extension StorageNode {
             }
         case .digest:
             answer(ticket, caller) { (node) throws(StorageError) in
-                // Read the epoch first. Writers with an older placement are already refused, so the
-                // digests include all their chunks.
+                // Read the placement epoch before the digests. Writes under older epochs are
+                // already refused, so the digests include every chunk written under them.
                 let epoch = node.epoch
                 let digests = try await node.confirmedDigests()
                 return .digests(ChunkDigests(digests: digests.encoded, epoch: epoch))
@@ -189,7 +189,7 @@ extension StorageNode {
     private func send(
         _ reply: StorageReplyReply, _ ticket: UInt64, _ caller: InboundStorageConnection
     ) {
-        // The send is refused only if the connection is closed, or the caller never reads.
+        // Sending fails only if the connection is closed, or the peer never reads its replies.
         let outcome = frame.send(
             StorageReply(ticket: ticket, isBusy: demand.isBusy, reply: reply), on: caller.link)
         if outcome == .refused { caller.link.abort() }
@@ -213,7 +213,7 @@ extension StorageNode {
             }
             caller.arriving[ticket] = ChunkBuffer(Digest(piece.chunk), in: buffer)
         }
-        // A refused chunk's other pieces may still come.
+        // Ignore further pieces of a chunk that was already refused.
         guard let chunk = caller.arriving[ticket] else { return }
         guard chunk.byteCount == Int(piece.offset),
             chunk.byteCount + bytes.byteCount <= Int(piece.byteCount),

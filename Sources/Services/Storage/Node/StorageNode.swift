@@ -19,7 +19,8 @@ package actor StorageNode {
         package var chunks = ChunkStore.Settings()
         /// The memory limit for chunks in flight.
         package var byteCountMax = 128 << 20
-        /// The number of reader lanes for user requests. Repair and scrub share one more.
+        /// The number of executors that read chunks for user requests. Repair and scrub share one
+        /// more.
         package var readerCount = 2
 
         package init() {}
@@ -106,7 +107,7 @@ package actor StorageNode {
             settings)
     }
 
-    /// Rule 2: callers with an older placement epoch are refused.
+    /// Advances the node's placement epoch. Callers with an older epoch are then refused (rule 2).
     package func follow(_ epoch: UInt64) { self.epoch = max(self.epoch, epoch) }
 
     /// Closes the connections of nodes that the cluster has removed.
@@ -114,7 +115,8 @@ package actor StorageNode {
         for caller in callers.values where !isMember(caller.link) { caller.link.close() }
     }
 
-    /// Sets the source of this process's problems, which gateways fetch for administrators.
+    /// Sets the callback that lists this process's health problems, which gateways fetch for
+    /// administrators.
     package func setProblemSource(_ problems: @escaping @Sendable () async -> NodeProblems) {
         self.problems = problems
     }
@@ -167,7 +169,8 @@ package actor StorageNode {
             }
             if let error { throw error }
         }
-        // A new owner may have asked for the list of chunks meanwhile.
+        // Check the placement epoch again: during the write, a new owner of the partition may have
+        // listed its chunks and missed this one.
         try check(epoch)
     }
 
@@ -241,8 +244,9 @@ package actor StorageNode {
         return inventory.byteCounts(of: ids, at: lane.time)
     }
 
-    /// Lists the chunks of a partition. This node has to know the caller's placement, and so
-    /// refuses older writers from now on: the list has every chunk that they could store here.
+    /// Lists the chunks of a partition. This node must already know the caller's placement epoch,
+    /// and so refuses writes under older epochs. The list therefore has every chunk that such
+    /// writes could store here.
     func list(
         _ partition: Int, after id: Digest?, _ epoch: UInt64
     ) async throws(StorageError) -> (chunks: [(Digest, Int)], hasMore: Bool) {
@@ -282,7 +286,8 @@ package actor StorageNode {
         get async { await disk.digests }
     }
 
-    /// Returns the digests as proof of replicas, or throws if the disk has failed (rule 4).
+    /// Returns the partition digests, which other nodes take as proof that this node has the
+    /// replicas. Throws if the disk has failed (rule 4).
     func confirmedDigests() async throws(StorageError) -> PartitionDigests {
         try checkDisk()
         return await disk.digests
@@ -307,7 +312,7 @@ package actor StorageNode {
         do throws(ChunkError) { try await disk.replace(chunk) } catch { throw StorageError(error) }
     }
 
-    /// Removes chunks that other nodes own in that placement.
+    /// Removes the local replicas of chunks that belong to other nodes in the placement `epoch`.
     func drop(_ chunks: [Digest], _ epoch: UInt64) async throws(StorageError) {
         try check(epoch)
         do throws(ChunkError) { try await disk.remove(chunks) } catch { throw StorageError(error) }
@@ -327,7 +332,7 @@ package actor StorageNode {
 
     // MARK: Garbage
 
-    /// How long chunks stay condemned, unless they are deleted before.
+    /// How long a chunk's deletion mark lasts if the chunk isn't deleted.
     private static let condemnationTime = Duration.seconds(86_400)
 
     func condemn(_ chunks: [Digest], _ epoch: UInt64) async throws(StorageError) -> [UInt64] {
@@ -379,7 +384,8 @@ package actor StorageNode {
 
     // MARK: Maintenance
 
-    /// Limits how much the next start must scan. Call this every few minutes, and before stopping.
+    /// Takes a checkpoint, which limits how much the next start must scan. Call this every few
+    /// minutes, and before stopping.
     package func checkpoint() async throws(StorageError) {
         let byteCount = byteCountUnsaved
         do throws(ChunkError) { try await disk.checkpoint() } catch { throw StorageError(error) }

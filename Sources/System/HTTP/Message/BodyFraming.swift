@@ -11,10 +11,10 @@ struct BodyFraming {
 
     /// Scans the fields once, without copying them.
     init(_ handle: OpaquePointer, isHTTP11: Bool) throws(HTTPError) {
-        var scan = Scan()
+        var scan = FramingHeaderSummary()
         unsafe withUnsafeMutablePointer(to: &scan) { scan in
             let visit: MHD_KeyValueIteratorN = { context, _, name, nameCount, value, valueCount in
-                let scan = unsafe context!.assumingMemoryBound(to: Scan.self)
+                let scan = unsafe context!.assumingMemoryBound(to: FramingHeaderSummary.self)
                 unsafe scan.pointee.see(
                     UnsafeRawBufferPointer(start: name, count: nameCount),
                     UnsafeRawBufferPointer(start: value, count: valueCount))
@@ -46,7 +46,7 @@ struct BodyFraming {
         expectsContinue = scan.expectsContinue
     }
 
-    private struct Scan {
+    private struct FramingHeaderSummary {
         var hostCount = 0
         var lengthCount = 0
         var encodingCount = 0

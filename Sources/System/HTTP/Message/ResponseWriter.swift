@@ -12,23 +12,23 @@ package import World
     private var request: Request?
     private let byteCount: Int?
     private var byteCountWritten = 0
-    private var pending: Pending?
-    private var end = End.open
+    private var pending: PendingBodyWrite?
+    private var end = CompletionState.open
     private var reason = ConnectionError.closed
 
-    private enum End {
+    private enum CompletionState {
         case open
         case finished
         case failed
     }
 
-    private enum Source {
+    private enum BodyBytes {
         case array([UInt8])
         case buffer(AlignedBuffer, from: Int)
     }
 
-    private struct Pending {
-        let source: Source
+    private struct PendingBodyWrite {
+        let source: BodyBytes
         let byteCount: Int
         var byteCountTaken = 0
         let continuation: CheckedContinuation<Void, any Error>?
@@ -43,7 +43,7 @@ package import World
     init(request: Request, bytes: [UInt8]) {
         self.request = request
         byteCount = bytes.count
-        pending = Pending(source: .array(bytes), byteCount: bytes.count, continuation: nil)
+        pending = PendingBodyWrite(source: .array(bytes), byteCount: bytes.count, continuation: nil)
         end = .finished
     }
 
@@ -64,7 +64,7 @@ package import World
         try await write(.buffer(buffer, from: range.lowerBound), byteCount: range.count)
     }
 
-    nonisolated(nonsending) private func write(_ source: Source, byteCount: Int) async throws {
+    nonisolated(nonsending) private func write(_ source: BodyBytes, byteCount: Int) async throws {
         guard let request else { throw reason }
         request.loop.checkIsolated()
         precondition(pending == nil && end == .open, "a response has one writer at a time")
@@ -76,7 +76,8 @@ package import World
         try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Void, _>) in
             // This closure may run in a later turn of the loop, after the request has ended.
             guard self.request != nil else { return continuation.resume(throwing: reason) }
-            pending = Pending(source: source, byteCount: byteCount, continuation: continuation)
+            pending = PendingBodyWrite(
+                source: source, byteCount: byteCount, continuation: continuation)
             request.connection?.bodyToSendIsReady()
         }
     }

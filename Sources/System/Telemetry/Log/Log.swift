@@ -11,7 +11,7 @@ package import World
 ///    why messages are constant strings: variable data belongs in the fields.
 /// 3. A level that is off costs one relaxed load: fields are not even evaluated.
 /// 4. Every timestamp comes from the clock that was passed in, so under a simulator's clock, with
-///    `Delivery.immediate`, the same run writes the same bytes.
+///    `DeliveryMode.immediate`, the same run writes the same bytes.
 ///
 /// Call `flush` before the process exits. A crash loses the queued lines: a few milliseconds'
 /// worth, unless the sink was slow.
@@ -29,7 +29,7 @@ package final class Log: Sendable {
         package init() {}
     }
 
-    package enum Delivery: Sendable {
+    package enum DeliveryMode: Sendable {
         /// The caller writes to the sink. This is for the simulator and for tests.
         case immediate
         /// The log's own thread writes to the sink.
@@ -70,7 +70,7 @@ package final class Log: Sendable {
     package init(
         _ options: Options = Options(), clock: any Clock, metrics: MetricsRegistry,
         to sink: any LogSink,
-        delivery: Delivery
+        delivery: DeliveryMode
     ) {
         node = options.node
         queueByteCountMax = options.queueByteCountMax

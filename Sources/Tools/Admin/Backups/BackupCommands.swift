@@ -129,15 +129,15 @@ struct BackupCommands {
         action: .backupExport)
 
     private let settings: Settings
-    private let nodeFolders: any NodeFolders
+    private let nodeFolders: any NodeDataFolders
     private var folder: String { settings[Self.backups] }
 
-    init(_ settings: Settings, _ folders: any NodeFolders) {
+    init(_ settings: Settings, _ folders: any NodeDataFolders) {
         self.settings = settings
         nodeFolders = folders
     }
 
-    func run(_ job: AdminJob) async throws {
+    func run(_ job: AdminSubcommand) async throws {
         switch job {
         case .backupCreate: try await create()
         case .backupList: try list()

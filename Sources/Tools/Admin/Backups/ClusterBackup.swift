@@ -57,7 +57,7 @@ struct ClusterBackup {
     }
 
     private func makeOnce(isLogOnly: Bool, attempt: Int) async throws -> CreatedBackup {
-        let members = BackupSourceOrder(try await candidates(), attempt: attempt - 1)
+        let members = BackupReplicaPreference(try await candidates(), attempt: attempt - 1)
         guard let id = await cluster.client.cluster else {
             throw ClientError.refused(.notDone(.notNow, "no node has reported its cluster ID"))
         }
@@ -68,7 +68,7 @@ struct ClusterBackup {
     }
 
     private func carryOut(
-        _ run: BackupRun, _ members: BackupSourceOrder<Endpoint>
+        _ run: BackupRun, _ members: BackupReplicaPreference<Endpoint>
     ) async throws -> CreatedBackup {
         try await withThrowingTaskGroup {
             (asking: inout ThrowingTaskGroup<CompletedRequest, any Error>) in
@@ -139,7 +139,7 @@ struct ClusterBackup {
     }
 
     private func answer(
-        _ ask: BackupRun.BackupRequest, _ members: BackupSourceOrder<Endpoint>
+        _ ask: BackupRun.BackupRequest, _ members: BackupReplicaPreference<Endpoint>
     ) async throws -> BackupRun.Answer {
         switch ask {
         case .groups: return .groups(try await groups())
@@ -174,7 +174,7 @@ struct ClusterBackup {
     }
 
     private func askFirst(
-        _ members: BackupSourceOrder<Endpoint>, _ group: UInt64, _ body: ClientRequestBody
+        _ members: BackupReplicaPreference<Endpoint>, _ group: UInt64, _ body: ClientRequestBody
     ) async throws -> ClientAnswerBody {
         guard let member = members.first(of: group) else { throw NoReplicaError(group: group) }
         return try await cluster.connection(to: member).ask(body)

@@ -40,7 +40,7 @@ struct GroupCommands {
 
     let admin: AdminCommands
 
-    func run(_ job: AdminJob) async throws {
+    func run(_ job: AdminSubcommand) async throws {
         let look = try await ClusterStatus.take(admin.cluster)
         switch job {
         case .groupList: admin.say(look.groupTable, JSONValue(array(look.groups.map(\.json))))

@@ -82,7 +82,7 @@ struct ShardCommands {
 
     let admin: AdminCommands
 
-    func run(_ job: AdminJob) async throws {
+    func run(_ job: AdminSubcommand) async throws {
         switch job {
         case .shardList: try await list()
         case .shardAdd: try await add()

@@ -111,7 +111,7 @@ struct NodeCommands {
         self.admin = admin
     }
 
-    func run(_ job: AdminJob) async throws {
+    func run(_ job: AdminSubcommand) async throws {
         switch job {
         case .nodeList:
             let look = try await ClusterStatus.take(cluster)

@@ -54,7 +54,7 @@ struct TokenCommands {
     private var settings: Settings { admin.settings }
     private var cluster: ClusterConnection { admin.cluster }
 
-    func run(_ job: AdminJob) async throws {
+    func run(_ job: AdminSubcommand) async throws {
         switch job {
         case .tokenCreate:
             try await create(

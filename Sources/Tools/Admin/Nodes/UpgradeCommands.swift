@@ -26,7 +26,7 @@ struct UpgradeCommands {
 
     let admin: AdminCommands
 
-    func run(_ job: AdminJob) async throws {
+    func run(_ job: AdminSubcommand) async throws {
         switch job {
         case .upgradeStatus: try await status()
         default: try await finish()

@@ -77,7 +77,7 @@ struct StorageCommands {
 
     let admin: AdminCommands
 
-    func run(_ job: AdminJob) async throws {
+    func run(_ job: AdminSubcommand) async throws {
         if job == .chunkLocate { return try await locate() }
         let look =
             job == .storageStatus

@@ -32,7 +32,7 @@ struct ClientBenchmark {
             HelpSection("Load", [callers, connections, size, keys, seconds]),
             ClusterConnectionFlags.section,
         ]
-        func kind(_ name: String, _ summary: String, _ job: AdminJob) -> AdminCLICommand {
+        func kind(_ name: String, _ summary: String, _ job: AdminSubcommand) -> AdminCLICommand {
             Command(name, summary: summary, sections: sections, action: job)
         }
         return Command(
@@ -48,11 +48,11 @@ struct ClientBenchmark {
     }()
 
     private let settings: Settings
-    private let job: AdminJob
+    private let job: AdminSubcommand
     private let loop: EventLoop
     private let clients: [ClusterClient]
 
-    init(_ settings: Settings, _ job: AdminJob) throws {
+    init(_ settings: Settings, _ job: AdminSubcommand) throws {
         self.settings = settings
         self.job = job
         let loop = try EventLoop(name: "bench", isPreferred: true)
@@ -122,7 +122,7 @@ struct ClientBenchmark {
         }
 
         private let loop: EventLoop
-        private let job: AdminJob
+        private let job: AdminSubcommand
         private let keyCount: UInt64
         private let value: [UInt8]
         private var begin: Instant
@@ -137,7 +137,7 @@ struct ClientBenchmark {
             unsafe loop.asUnownedSerialExecutor()
         }
 
-        init(_ settings: Settings, _ job: AdminJob, on loop: EventLoop) {
+        init(_ settings: Settings, _ job: AdminSubcommand, on loop: EventLoop) {
             self.loop = loop
             self.job = job
             keyCount = UInt64(settings[ClientBenchmark.keys])

@@ -71,7 +71,7 @@ struct KeyValueCommands {
         let description: String
     }
 
-    func run(_ job: AdminJob) async throws {
+    func run(_ job: AdminSubcommand) async throws {
         switch job {
         case .kvGet: try await get()
         case .kvRange: try await range()

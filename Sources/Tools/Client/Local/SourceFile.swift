@@ -7,7 +7,7 @@ internal import World
 ///
 /// Bytes from `read` belong to one state of the file only if `verifyUnchanged` succeeds afterwards.
 struct SourceFile: Sendable {
-    struct Changed: Error, CustomStringConvertible {
+    struct ChangedWhileReading: Error, CustomStringConvertible {
         var description: String {
             "the file changed while it was being read; try again when no program is writing to it"
         }
@@ -38,7 +38,7 @@ struct SourceFile: Sendable {
             let target = try path.linkTarget()
             guard let status = try path.status(), status.kind == .symbolicLink,
                 status.byteCount == target.count
-            else { throw Changed() }
+            else { throw ChangedWhileReading() }
             self.status = status
             content = .link(target: target)
             return
@@ -85,7 +85,7 @@ struct SourceFile: Sendable {
         case .link(let target): return Array(target[range])
         case .file(let descriptor):
             let bytes = try descriptor.read(range.count, at: range.lowerBound)
-            guard bytes.count == range.count else { throw Changed() }
+            guard bytes.count == range.count else { throw ChangedWhileReading() }
             return bytes
         }
     }
@@ -94,7 +94,7 @@ struct SourceFile: Sendable {
         guard case .file(let descriptor) = content else { return }
         // Files in /proc are longer than `stat` reports.
         let rest = try descriptor.read(1, at: status.byteCount)
-        guard rest.isEmpty, try descriptor.status() == status else { throw Changed() }
+        guard rest.isEmpty, try descriptor.status() == status else { throw ChangedWhileReading() }
     }
 
     /// Reads the whole file. Throws if the file changed during the read.

@@ -249,7 +249,7 @@ extension Transfers {
 
 /// Matches remote names to the entries of one local folder.
 private struct LocalNameMatcher {
-    private struct Claim: Hashable {
+    private struct ClaimedLocalName: Hashable {
         let lowercasedName: String
         let identity: FileStatus.Identity
     }
@@ -257,7 +257,7 @@ private struct LocalNameMatcher {
     private let folder: LocalPath
     /// The folder's names in their local spelling. Only names outside ASCII need this listing.
     private var spellings: Set<FileName>?
-    private var claims: Set<Claim> = []
+    private var claims: Set<ClaimedLocalName> = []
 
     init(in folder: LocalPath) { self.folder = folder }
 
@@ -276,7 +276,8 @@ private struct LocalNameMatcher {
             }
         }
         guard let status else { return (path, nil) }
-        let claim = Claim(lowercasedName: name.text.lowercased(), identity: status.identity)
+        let claim = ClaimedLocalName(
+            lowercasedName: name.text.lowercased(), identity: status.identity)
         guard claims.insert(claim).inserted else {
             throw TransferError(
                 "another remote name differs only in case, and leads to the same local file; "

@@ -39,7 +39,7 @@ extension Transfers {
                 try file.source.verifyUnchanged()
                 return try Self.complete(begun.id, client)
             }
-        } catch let error as SourceFile.Changed {
+        } catch let error as SourceFile.ChangedWhileReading {
             // Cancel the upload: no later `cairn put` can resume it, so it would only hold quota.
             _ = try? await run { try $0.call(API.CancelUpload { $0.upload = begun.id }) }
             throw error
@@ -87,7 +87,7 @@ extension Transfers {
             guard response.status == 202 else {
                 return try APIClient.output(API.SavedFile.self, of: response).item
             }
-            let unfinished = try APIClient.output(API.UnfinishedCompletion.self, of: response)
+            let unfinished = try APIClient.output(API.UploadVerificationCursor.self, of: response)
             request.cursor = unfinished.cursor
         }
     }

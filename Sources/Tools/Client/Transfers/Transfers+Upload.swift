@@ -99,7 +99,7 @@ extension Transfers {
             } catch {
                 // A pipe can't be read twice.
                 let mayRetry = attempt < Self.attemptCountMax && file.status != nil
-                guard error is SourceFile.Changed, mayRetry else {
+                guard error is SourceFile.ChangedWhileReading, mayRetry else {
                     return report(.failed(file.source.text, error))
                 }
             }

@@ -245,13 +245,13 @@ extension Transfers {
         return (plan, pairs)
     }
 
-    private enum Comparison: Sendable { case equal, attributesDiffer, differs }
+    private enum FileComparison: Sendable { case equal, attributesDiffer, differs }
 
     /// Compares a local file with its remote version, and reports it if unchanged. A read error is
     /// left for the upload to report.
     private func compare(
         _ file: UploadPlan.File
-    ) async -> (file: UploadPlan.File, comparison: Comparison) {
+    ) async -> (file: UploadPlan.File, comparison: FileComparison) {
         guard !options.uploadsAll, let status = file.status, let existing = file.existing,
             existing.byteCount == status.byteCount
         else { return (file, .differs) }

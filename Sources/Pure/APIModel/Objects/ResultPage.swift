@@ -1,6 +1,6 @@
 extension API {
     /// One page of a list.
-    package struct Page<Element: APIObject>: APIObject {
+    package struct ResultPage<Element: APIObject>: APIObject {
         package var items: [Element] = []
         package var total: Int?
         package var hasMore = false
@@ -58,7 +58,7 @@ extension API {
     }
 
     /// The conditions of a request that changes a file (RFC 9110, section 13).
-    package struct ConditionHeaders: FieldTable {
+    package struct PreconditionHeaders: FieldTable {
         package var ifMatch: String?
         package var ifNoneMatch: String?
 

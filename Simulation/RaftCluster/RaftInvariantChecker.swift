@@ -19,15 +19,15 @@ internal import VirtualWorld
 /// 11. Messages and memory stay within the settings.
 /// 12. A member enters a new term as a candidate only after a pre-vote, or when its leader hands
 ///     over to it. That leader has to know that the member has the whole log on disk.
-package struct Checker: Sendable {
+package struct RaftInvariantChecker: Sendable {
     /// The committed entries, starting at index 1.
-    package private(set) var committed: [Committed] = []
-    package private(set) var coverage = Coverage()
+    package private(set) var committed: [CommittedLogEntry] = []
+    package private(set) var coverage = CoverageCounters()
     /// The latest outcome of each answered proposal.
     package private(set) var outcomes: [ProposalID: ProposalOutcome] = [:]
     package private(set) var readOutcomes: [ReadID: ReadOutcome] = [:]
 
-    package struct Committed: Hashable, Sendable {
+    package struct CommittedLogEntry: Hashable, Sendable {
         package let term: Term
         package let payload: Payload
         /// The term of the leader that committed the entry.
@@ -36,11 +36,11 @@ package struct Checker: Sendable {
 
     private var leaders: [Term: TermLeader] = [:]
     private var votes: [Vote: NodeID] = [:]
-    private var entries: [EntryID: KnownEntry] = [:]
+    private var entries: [EntryID: ObservedLogEntry] = [:]
     private var holders: [EntryID: [MemberIncarnation]] = [:]
     private var states: [LogIndex: UInt64] = [:]
     private var floors: [ReadID: LogIndex] = [:]
-    private var proposals: [ProposalID: KnownProposal] = [:]
+    private var proposals: [ProposalID: ObservedProposal] = [:]
     private var refused: [[UInt8]: ProposalID] = [:]
     private var doubled: Set<ProposalID> = []
     private var membership: Membership?
@@ -62,7 +62,7 @@ package struct Checker: Sendable {
         let term: Term
     }
 
-    private struct KnownEntry: Sendable {
+    private struct ObservedLogEntry: Sendable {
         var payload: Payload
         let previousTerm: Term?
     }
@@ -72,7 +72,7 @@ package struct Checker: Sendable {
         let incarnation: Incarnation
     }
 
-    private struct KnownProposal: Sendable {
+    private struct ObservedProposal: Sendable {
         let first: [UInt8]
         let member: NodeID
     }
@@ -115,7 +115,7 @@ package struct Checker: Sendable {
         _ id: ProposalID, _ commands: [[UInt8]], at member: ClusterMember
     ) {
         guard let first = commands.first else { return }
-        proposals[id] = KnownProposal(first: first, member: member.id)
+        proposals[id] = ObservedProposal(first: first, member: member.id)
     }
 
     /// Records that the network duplicated a proposal. One copy's answer says nothing about the
@@ -205,7 +205,8 @@ package struct Checker: Sendable {
             defer { previousTerm = entry.term }
             let place = EntryID(index: entry.index, term: entry.term)
             guard var known = entries[place] else {
-                entries[place] = KnownEntry(payload: entry.payload, previousTerm: previousTerm)
+                entries[place] = ObservedLogEntry(
+                    payload: entry.payload, previousTerm: previousTerm)
                 continue
             }
             if known.payload == .withheld {
@@ -478,7 +479,7 @@ package struct Checker: Sendable {
                 + "\(NodeSet(holders.map(\.id))) of \(membership.configuration) ever had on disk"
         }
         committed.append(
-            Committed(term: term, payload: entry.payload, leaderTerm: replica.term))
+            CommittedLogEntry(term: term, payload: entry.payload, leaderTerm: replica.term))
         if case .command(let bytes) = entry.payload, let id = refused[bytes] {
             return "(9) \(id) was refused, and is committed at \(index)"
         }

@@ -6,7 +6,7 @@ package import World
 
 /// Operations on the data folders of nodes on this machine. The `Node` module knows their layout,
 /// and the program injects the implementation.
-package protocol NodeFolders: Sendable {
+package protocol NodeDataFolders: Sendable {
     /// A token that authenticates the folder's owner to its node, as the cluster itself.
     func ownersToken(in folder: String) throws -> (node: PeerName, token: AccessToken)
 

@@ -7,7 +7,7 @@ package import World
 /// A sealed value is a 16-byte salt, a 16-byte tag and the ciphertext. Each value has its own
 /// AES-GCM key, which is derived from the salt and the context. So the value opens only in the same
 /// context, and one long-lived key can seal any number of values.
-package struct Sealer: Sendable {
+package struct TokenEncryptor: Sendable {
     private let key: SecretBytes
     private let random: any RandomSource
 
@@ -47,13 +47,13 @@ package struct Sealer: Sendable {
         return bytes
     }
 
-    /// Tells this key from others, and reveals nothing about it.
+    /// A number that identifies the encryption key without revealing anything about it.
     package var fingerprint: UInt64 {
         let digest = code(of: [Array("fingerprint".utf8)])
         return (0..<8).reduce(0) { $0 << 8 | UInt64(digest.bytes[$1]) }
     }
 
-    /// Authenticates a list of byte strings without encrypting them.
+    /// Computes a message authentication code for a list of byte strings.
     func code(of parts: [[UInt8]]) -> Digest {
         let bytes = lengthPrefixed(parts)
         var hmac = HMAC(key: key)

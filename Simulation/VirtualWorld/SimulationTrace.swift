@@ -1,7 +1,7 @@
 internal import World
 
 /// The record of a run: a hash of all events and, on demand, a readable line for each.
-package struct Trace {
+package struct SimulationTrace {
     /// FNV-1a over every line and the time of every event. Two runs with equal digests did the same
     /// things in the same order.
     package private(set) var digest: UInt64 = 0xcbf2_9ce4_8422_2325

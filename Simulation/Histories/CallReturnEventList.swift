@@ -1,7 +1,7 @@
 /// A doubly linked list of calls and answers, sorted by time. An operation's two events can be
 /// removed and restored in constant time, in last-out, first-in order. An event is identified by
 /// its position in the full list.
-struct EventList {
+struct CallReturnEventList {
     struct Event {
         let time: UInt64
         let operation: Int

@@ -1,5 +1,5 @@
 /// The numbers of passed and failed cases. The description is the last line that a command prints.
-package struct Summary: Sendable, CustomStringConvertible {
+package struct CaseResultCounts: Sendable, CustomStringConvertible {
     package var passedCount = 0
     package var failedCount = 0
 

@@ -61,7 +61,7 @@ enum IdempotentCommand: Sendable {
     case unsettled(group: UInt64, CommandID)
 }
 
-struct GroupQueue: Sendable {
+struct GroupRequestQueue: Sendable {
     /// The reason why requests are held back, and the time of the next attempt.
     struct Backoff: Sendable {
         var failure: Failure

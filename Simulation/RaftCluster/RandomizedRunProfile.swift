@@ -4,7 +4,7 @@ internal import VirtualWorld
 /// The mix of events and settings for one random run. Each run leaves out some kinds of events and
 /// stresses others, since a mixture of everything reaches few of the states that need many events
 /// of one kind.
-struct RandomRunProfile: Sendable {
+struct RandomizedRunProfile: Sendable {
     enum Action: Sendable {
         case deliver, double, drop, persist, apply, tick, tickOne, propose, read, logRead, build
         case flush, crash, start, cut, isolate, heal, stall, impair, change, transfer, campaign

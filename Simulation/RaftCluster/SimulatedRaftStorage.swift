@@ -1,7 +1,7 @@
 package import Raft
 
 /// The durable data of a member: its log, its hard state, its flushed state.
-package struct Store: Hashable, Sendable {
+package struct SimulatedRaftStorage: Hashable, Sendable {
     package var incarnation: Incarnation
     package private(set) var hardState = HardState()
     /// The Raft term in the last complete write. A newer term may have been stored without its

@@ -1,10 +1,10 @@
 package import CommandLine
 
 /// A CLI command, as opposed to `Replication.Command`, which is an entry of a Raft log.
-typealias AdminCLICommand = Command<AdminJob>
+typealias AdminCLICommand = Command<AdminSubcommand>
 
 /// The action that an administrator's command performs.
-package enum AdminJob: Sendable {
+package enum AdminSubcommand: Sendable {
     case tokenCreate, tokenList, tokenRevoke
     case status, watch, doctor, audit
     case nodeList, nodeDescribe, nodeAdd, nodeSet, nodeRemove, nodeForget, nodeReplace
@@ -25,12 +25,12 @@ package enum AdminJob: Sendable {
     case placementSimulate
     case benchPut, benchGet, benchMixed
 
-    package static let commands: [Command<AdminJob>] = [
+    package static let commands: [Command<AdminSubcommand>] = [
         TokenCommands.command, AdminCommands.command, KeyValueCommands.command,
         PlacementCommands.command, ClientBenchmark.command,
     ]
 
-    package func run(_ settings: Settings, with folders: any NodeFolders) async throws {
+    package func run(_ settings: Settings, with folders: any NodeDataFolders) async throws {
         switch self {
         case .tokenCreate, .tokenList, .tokenRevoke:
             try await TokenCommands(admin: AdminCommands(settings)).run(self)

@@ -1,5 +1,5 @@
 /// The jobs that wait for the state machine, which gets one batch at a time.
-struct StateQueue {
+struct ApplierJobQueue {
     private var jobs: [ApplierJob] = []
     /// Jobs to retry at the next tick.
     private var held: [ApplierJob] = []

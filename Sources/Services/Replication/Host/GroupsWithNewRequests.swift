@@ -1,5 +1,5 @@
 /// Tracks which groups have received requests since the host last processed a batch.
-struct ArrivedRequestTracker {
+struct GroupsWithNewRequests {
     private var groups: Set<UInt64> = []
     /// The total size of the new commands.
     private(set) var byteCount = 0

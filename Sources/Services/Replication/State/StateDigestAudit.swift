@@ -4,7 +4,7 @@ internal import Schema
 
 /// The result of checking a group's stored state: its applied index, its stored digest, and the
 /// digest of its pairs.
-package struct StateAudit: Equatable, Sendable {
+package struct StateDigestAudit: Equatable, Sendable {
     package let index: LogIndex
     package let kept: StateDigest
     package let counted: StateDigest

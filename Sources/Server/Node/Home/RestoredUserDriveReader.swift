@@ -6,19 +6,21 @@ internal import Schema
 
 /// A drive in a restored backup. It answers queries with its owner's permissions, without a running
 /// cluster.
-struct RestoredDrive {
+struct RestoredUserDriveReader {
     let ownerName: String
     private let owner: UInt64
     private let shard: UInt64
     private let time: UInt64
 
     /// The drives of all accounts. A drive that was never used refuses queries with `noDrive`.
-    static func all(at time: UInt64, in applier: isolated Applier) throws -> [RestoredDrive] {
+    static func all(at time: UInt64, in applier: isolated Applier) throws
+        -> [RestoredUserDriveReader]
+    {
         var slots = SlotMap { _ in StateMachineFactory.firstShard }
         if case .slots(let answer) = try control(.slots(SlotsQuery()), applier) {
             slots.take(answer)
         }
-        var drives: [RestoredDrive] = []
+        var drives: [RestoredUserDriveReader] = []
         while true {
             let query = AccountsQuery(after: drives.last?.owner ?? 0, countMax: 1000)
             guard case .accounts(let answer) = try control(.accounts(query), applier) else {
@@ -27,7 +29,7 @@ struct RestoredDrive {
             for info in answer.accounts {
                 let shard = slots.shard(of: SharedWithMeDrives.drive(ofAccount: info.account))
                 drives.append(
-                    RestoredDrive(
+                    RestoredUserDriveReader(
                         ownerName: info.row.name, owner: info.account, shard: shard, time: time))
             }
             guard answer.hasMore else { return drives }

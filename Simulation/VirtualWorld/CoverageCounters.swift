@@ -1,6 +1,7 @@
 /// How often runs reached each state of interest. A search that never reaches them proves little.
 /// Each state is reported under the name of its enum case.
-package struct Coverage<Landmark: CaseIterable & RawRepresentable<Int> & Sendable>: Sendable,
+package struct CoverageCounters<Landmark: CaseIterable & RawRepresentable<Int> & Sendable>:
+    Sendable,
     CustomStringConvertible
 {
     private var counts = [Int](repeating: 0, count: Landmark.allCases.count)
@@ -9,7 +10,7 @@ package struct Coverage<Landmark: CaseIterable & RawRepresentable<Int> & Sendabl
 
     package mutating func note(_ landmark: Landmark) { counts[landmark.rawValue] += 1 }
 
-    package mutating func add(_ other: Coverage) {
+    package mutating func add(_ other: CoverageCounters) {
         for place in counts.indices { counts[place] += other.counts[place] }
     }
 

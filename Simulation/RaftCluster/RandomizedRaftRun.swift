@@ -3,13 +3,13 @@ internal import VirtualWorld
 
 /// One seeded run of a cluster, with work and faults. In a final phase without faults, the cluster
 /// must elect a leader and answer all requests.
-package struct RandomRun: Sendable {
+package struct RandomizedRaftRun: Sendable {
     package let seed: UInt64
     package private(set) var cluster: Cluster
     package private(set) var stepCount = 0
 
     private var draws: SeededGenerator
-    private let profile: RandomRunProfile
+    private let profile: RandomizedRunProfile
     private let founderCount: Int
     private var nextID: UInt64 = 1
     private var nextIncarnation: UInt64 = 1_000
@@ -22,11 +22,11 @@ package struct RandomRun: Sendable {
     private var asked: [PendingRequest] = []
 
     private struct PendingRequest: Sendable {
-        enum Question: Sendable {
+        enum ProposalOrRead: Sendable {
             case proposal(ProposalID)
             case read(ReadID)
         }
-        let question: Question
+        let question: ProposalOrRead
         let member: NodeID
         let life: UInt64
     }
@@ -50,11 +50,11 @@ package struct RandomRun: Sendable {
     /// Runs a seed. If it fails, runs it again to record the timeline.
     package static func check(
         seed: UInt64, memberCount: Int, stepCount: Int = 1_200
-    ) throws(Failure) -> RandomRun {
-        var run = RandomRun(seed: seed, memberCount: memberCount)
+    ) throws(Failure) -> RandomizedRaftRun {
+        var run = RandomizedRaftRun(seed: seed, memberCount: memberCount)
         run.run(stepCount: stepCount)
         guard let rule = run.cluster.failure else { return run }
-        var again = RandomRun(seed: seed, memberCount: memberCount)
+        var again = RandomizedRaftRun(seed: seed, memberCount: memberCount)
         again.record()
         again.run(stepCount: stepCount)
         var timeline = again.cluster.journal ?? []
@@ -67,7 +67,7 @@ package struct RandomRun: Sendable {
     package init(seed: UInt64, memberCount: Int) {
         self.seed = seed
         draws = SeededGenerator(seed: seed)
-        profile = RandomRunProfile(&draws)
+        profile = RandomizedRunProfile(&draws)
         founderCount = memberCount
         cluster = Cluster(settings: profile.settings, seed: seed)
         let isWitnessed = profile.hasWitness && memberCount > 2
@@ -115,7 +115,7 @@ package struct RandomRun: Sendable {
         }
     }
 
-    private mutating func perform(_ action: RandomRunProfile.Action) {
+    private mutating func perform(_ action: RandomizedRunProfile.Action) {
         let id = anyone()
         switch action {
         case .deliver: deliver()
@@ -407,7 +407,7 @@ package struct RandomRun: Sendable {
         }
     }
 
-    private mutating func wait(ticks: Int, until isDone: (RandomRun) -> Bool) -> Bool {
+    private mutating func wait(ticks: Int, until isDone: (RandomizedRaftRun) -> Bool) -> Bool {
         for _ in 0..<ticks {
             if cluster.failure != nil || isDone(self) { return true }
             for _ in 0..<min(cluster.packets.count, 400) { cluster.deliver(0) }

@@ -1,9 +1,9 @@
 internal import Raft
 
 /// The work that waits for the journal, which gets one batch at a time.
-struct LogQueue {
+struct JournalWorkQueue {
     struct Batch: Sendable {
-        var writes: [GroupWrite] = []
+        var writes: [GroupLogWrite] = []
         var reads: [(group: UInt64, read: LogRead)] = []
         var reopenings: [(group: UInt64, found: GroupStartupState)] = []
         var tasks: [GroupLifecycleTask] = []
@@ -35,7 +35,7 @@ struct LogQueue {
 
     // MARK: Queueing
 
-    mutating func append(_ write: GroupWrite) { next.writes.append(write) }
+    mutating func append(_ write: GroupLogWrite) { next.writes.append(write) }
 
     mutating func append(_ task: GroupLifecycleTask) { next.tasks.append(task) }
 
@@ -48,7 +48,7 @@ struct LogQueue {
     }
 
     /// Puts writes that the journal has left undone before all newer ones.
-    mutating func retry(_ writes: [GroupWrite]) { next.writes.insert(contentsOf: writes, at: 0) }
+    mutating func retry(_ writes: [GroupLogWrite]) { next.writes.insert(contentsOf: writes, at: 0) }
 
     mutating func dropWritesAndReads(of group: UInt64) {
         next.writes.removeAll { $0.group == group }

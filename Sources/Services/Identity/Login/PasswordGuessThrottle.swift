@@ -5,16 +5,18 @@ internal import World
 ///
 /// An attempt counts as soon as it is admitted, so parallel attempts can't overtake the count. It is
 /// given back unless the guess was wrong.
-final class GuessThrottle: Sendable {
+final class PasswordGuessThrottle: Sendable {
     enum Key: Hashable {
-        /// Attempts from a network at any account.
+        /// Password attempts from one network, for any account.
         case logins(network: String)
-        /// Attempts from a network at any link.
+        /// Password attempts from one network, for any public link.
         case links(network: String)
-        /// Attempts at one link from anywhere. The link is named by the hash of its code.
+        /// Password attempts for one public link, from anywhere. The link is identified by the hash
+        /// of its code.
         case link([UInt8])
 
-        /// One network can't empty a link's bucket, which is larger and refills as fast.
+        /// The token bucket's size and refill interval. A link's bucket is larger than a network's
+        /// and refills as fast, so one network can't empty it.
         fileprivate var limit: (size: Int, interval: Duration) {
             switch self {
             case .logins: (10, .seconds(2))
@@ -29,7 +31,8 @@ final class GuessThrottle: Sendable {
 
     init(clock: any Clock) { self.clock = clock }
 
-    /// Counts an attempt for all keys, or for none.
+    /// Counts a password attempt against all the keys' limits, or throws and counts it against
+    /// none.
     func admit(_ keys: [Key]) throws {
         let now = clock.now()
         for (index, key) in keys.enumerated() {

@@ -4,7 +4,7 @@ package import Schema
 ///
 /// Followers come first, because they have less to do. A group's first member holds its exported
 /// state. To spread that load, a follower is preferred if it is first for fewer other groups.
-package struct BackupSourceOrder<Member: Hashable & Sendable>: Sendable {
+package struct BackupReplicaPreference<Member: Hashable & Sendable>: Sendable {
     private var members: [UInt64: [Member]] = [:]
 
     /// Orders the members for one backup attempt. Each attempt, counted from 0, starts with a

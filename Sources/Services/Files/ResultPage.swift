@@ -4,9 +4,9 @@ internal import KeyValue
 internal import Schema
 
 /// One page of a list. A page can be short, or even empty, without being the last.
-package struct Page<Element: Sendable>: Sendable {
+package struct ResultPage<Element: Sendable>: Sendable {
     package var elements: [Element]
-    /// Requests the next page. Nil on the last page.
+    /// The cursor for requesting the next page. Nil on the last page.
     package var cursor: String?
     /// The length of the whole list, if it is known.
     package var total: Int?
@@ -33,7 +33,8 @@ struct CursorScope {
 
     /// `parameters` are all values that select or order the list, such as the drive and the folder.
     init(_ list: String, _ parameters: [any CustomStringConvertible], for caller: Caller) {
-        // A guest's cursors are bound to the link. An account's are valid with or without a link.
+        // A guest's cursors are valid only with the same public link. A logged-in user's cursors
+        // are valid with or without a link.
         let link = caller.account == .guest ? caller.actor.link.map { [UInt8]($0.token) } : nil
         context = lengthPrefixed(
             [Array(list.utf8), [UInt8](fixed: caller.account.rawValue), link ?? []]

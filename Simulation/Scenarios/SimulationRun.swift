@@ -9,7 +9,7 @@ internal import World
 
 /// Executes a plan. Then checks that the cluster has recovered, and that all observations were
 /// correct.
-package struct Run {
+package struct SimulationRun {
     package struct Report: Sendable {
         package let plan: Plan
         /// The first check that failed.
@@ -19,7 +19,7 @@ package struct Run {
         package internal(set) var nanoseconds: UInt64 = 0
         package internal(set) var operationCount = 0
         package internal(set) var faults: [String: Int] = [:]
-        package internal(set) var coverage = Coverage()
+        package internal(set) var coverage = CoverageCounters()
         /// The longest wait of a caller after all faults ended.
         package internal(set) var longestWait: Duration = .zero
         /// The disks' random crashes, as faults of a plan.
@@ -59,7 +59,7 @@ package struct Run {
     static func report(
         of plan: Plan, keepsTimeline: Bool = false, after prepare: (SimulatedCluster) -> Void
     ) -> Report {
-        let run = Run(plan, keepsTimeline: keepsTimeline)
+        let run = SimulationRun(plan, keepsTimeline: keepsTimeline)
         prepare(run.cluster)
         return run.go()
     }
@@ -268,17 +268,18 @@ package struct Run {
         return cluster.groupNumbers.contains { group in
             let executed = cluster.record.indexExecuted(in: group)
             let indexes = (cluster.groups[group] ?? []).filter { !$0.isWitness && !$0.isLost }.map {
-                (try? StateAudit(of: group, in: MemoryStore(on: $0.device)))?.index
+                (try? StateDigestAudit(of: group, in: MemoryStore(on: $0.device)))?.index
             }
             return indexes.contains { $0 != indexes[0] || $0.map { $0 < executed } ?? false }
         }
     }
 
     private func digestFlaw(of group: UInt64) throws(StoreError) -> String? {
-        var first: StateAudit?
+        var first: StateDigestAudit?
         for node in cluster.groups[group] ?? [] where !node.isWitness && !node.isLost {
             let name = "\(node.machine.name), group \(group)"
-            guard let audit = try StateAudit(of: group, in: MemoryStore(on: node.device)) else {
+            guard let audit = try StateDigestAudit(of: group, in: MemoryStore(on: node.device))
+            else {
                 return "\(name): no state"
             }
             guard audit.kept == audit.counted else {

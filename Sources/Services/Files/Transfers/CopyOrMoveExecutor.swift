@@ -13,16 +13,17 @@ internal import World
 ///    nothing in it has changed since the survey began.
 /// 4. Every read and write is the caller's own, so the shards check the caller's rights at each step.
 /// 5. A request does a bounded amount of work, and at least one step.
-struct TransferRun {
+struct CopyOrMoveExecutor {
     let files: Files
     let caller: Caller
     var state: TransferState
-    /// The work of this request, counted in copied items.
+    /// The work that this request has done, measured in copied items.
     var work = 0
     private let end: Instant
 
     static let workMax = 1_000
-    /// The children that one step visits. Their operations fit into one command.
+    /// The number of a folder's children that one step handles. Their operations fit into one
+    /// command.
     private static let stepItemCount: UInt32 = 100
     private static let requestTime = Duration.seconds(2)
 
@@ -45,7 +46,8 @@ struct TransferRun {
     var key: IdempotencyKey { IdempotencyKey(id: state.request, digest: state.digest) }
     var isSpent: Bool { work >= Self.workMax || work > 0 && files.clock.now() > end }
 
-    /// Starts the survey, or resumes after the top of the copy if the request is a retry.
+    /// Starts the scan of the source that precedes copying. If the request is a retry and the
+    /// copy's top-level item exists, resumes from there.
     mutating func begin(if precondition: Precondition) async throws {
         if let first = try await files.firstAnswer(to: caller.request, in: targetDrive, caller) {
             return try adopt(first)
@@ -64,7 +66,8 @@ struct TransferRun {
         if entry.kind == .folder { state.pending = [TransferFolder(entry.item, to: 0)] }
     }
 
-    /// Returns the copy if the transfer is complete.
+    /// Does this request's part of the transfer. Returns the copied item if the transfer is
+    /// complete.
     mutating func advance() async throws -> Item? {
         if state.isMove, state.copy != nil,
             try await files.firstAnswer(to: key.part(1), in: sourceDrive, caller) != nil
@@ -81,7 +84,8 @@ struct TransferRun {
             } catch {
                 guard state.copy != nil else { throw error }
                 state = before
-                // The client gets a token for the work so far. Its next request meets the error.
+                // Return a continuation token for the work done so far. The client's next request
+                // then gets the error.
                 if hasProgressed { return nil }
                 throw interrupted(by: error)
             }
@@ -92,7 +96,8 @@ struct TransferRun {
 
     // MARK: Steps
 
-    /// Surveys or copies the next children of the folder on top of the stack.
+    /// Scans or copies, depending on the phase, the next children of the folder on top of the
+    /// stack.
     private mutating func visitPage() async throws {
         guard var folder = state.pending.last else { return }
         let question = ListQuery(
@@ -141,7 +146,8 @@ struct TransferRun {
         state.pending += subfolders
     }
 
-    /// A move must not take items to the trash that it hasn't copied (invariant 3).
+    /// Handles children that the caller can't see. A copy skips them. A move fails, because it must
+    /// not trash items that it hasn't copied (invariant 3).
     private mutating func noteUnseenChildren() async throws {
         guard state.copy == nil else { return state.skippedCount += 1 }
         guard try await source().info.entry.folder?.changeLast ?? 0 == state.survey.changeLast
@@ -175,8 +181,8 @@ struct TransferRun {
         work += 1
     }
 
-    /// Continues from the command that has created the top of the copy. Its memo is the survey of the
-    /// first attempt, so a retry still notices the changes since then.
+    /// Resumes from the answer of the command that created the copy's top-level item. The answer
+    /// holds the first attempt's scan of the source, so a retry still notices changes since then.
     private mutating func adopt(_ answer: DriveAnswer) throws {
         guard let survey = answer.memo.flatMap({ decoded(TransferSurvey.self, $0) }),
             let result = answer.results.first, let copy = result.item
@@ -265,7 +271,7 @@ struct TransferRun {
         .conflict, "transfer_conflict",
         "the item is being changed, so nothing was moved; try again when the changes have ended")
 
-    /// Adds to a refusal that a partial copy exists.
+    /// Extends an error's message to say that a partial copy exists.
     private func interrupted(by error: any Error) -> any Error {
         guard let refusal = ServiceError(error), refusal.kind != .unavailable else { return error }
         return ServiceError(
@@ -284,7 +290,7 @@ extension TransferFolder {
 extension TransferCounts {
     fileprivate mutating func add(_ entry: EntryRow) {
         itemCount += 1
-        // The limit keeps sums from overflowing, and no drive has space for that much.
+        // Cap the total size so that sums can't overflow. No drive has space for that much anyway.
         byteCount = min(byteCount + (entry.byteCount ?? 0), Limits.driveByteCountMax)
     }
 }

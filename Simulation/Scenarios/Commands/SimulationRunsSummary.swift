@@ -2,9 +2,9 @@ internal import JSON
 internal import VirtualWorld
 
 /// The combined results of many runs.
-package struct Summary: Sendable {
+package struct SimulationRunsSummary: Sendable {
     package struct Failure: Sendable {
-        package let run: NamedPlan
+        package let run: NamedSimulationPlan
         package let flaw: CheckFailure
 
         /// The failed check, and the `cairn-sim` command to run next.
@@ -27,7 +27,7 @@ package struct Summary: Sendable {
     package private(set) var nanoseconds: UInt64 = 0
     package private(set) var operationCount = 0
     package private(set) var faults: [String: Int] = [:]
-    package private(set) var coverage = Coverage()
+    package private(set) var coverage = CoverageCounters()
     /// The longest wait of a caller after the cluster was healed.
     package private(set) var longestWait: Duration = .zero
     /// The total real time.
@@ -35,7 +35,7 @@ package struct Summary: Sendable {
 
     package init() {}
 
-    mutating func add(_ report: Run.Report, of run: NamedPlan) -> Failure? {
+    mutating func add(_ report: SimulationRun.Report, of run: NamedSimulationPlan) -> Failure? {
         if run.path == nil { seedCount += 1 } else { fileCount += 1 }
         seedCounts[run.scenario, default: 0] += 1
         eventCount += report.eventCount

@@ -4,7 +4,7 @@ internal import World
 
 /// `cairn-sim speed`: the simulator's speed on one core of this machine. It measures CPU time, so
 /// other load on the machine doesn't count.
-package enum SpeedCommand {
+package enum SimulatorBenchmarkCommand {
     /// Each result is the median of three runs.
     package static func run(print: (String) -> Void) {
         let events = middle {

@@ -5,7 +5,7 @@ internal import World
 
 /// Serves `page`, `sort` and `order` for a list whose handler only follows cursors, and `limit` and
 /// `cursor` for one whose handler returns everything. It sees only what the handler shows the caller.
-struct ListReader {
+struct ListPaginator {
     typealias Query = [(name: String, value: String)]
 
     private static let skippedCountMax = 10_000

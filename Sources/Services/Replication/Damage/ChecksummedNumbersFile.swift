@@ -12,7 +12,7 @@ internal import World
 ///
 /// Numbers are little-endian. The checksum covers all bytes before it, and has the same position in
 /// every version.
-struct SinglePageFile {
+struct ChecksummedNumbersFile {
     enum Contents {
         case nothing
         case damaged

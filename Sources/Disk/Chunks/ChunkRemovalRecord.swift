@@ -3,7 +3,7 @@ internal import Crypto
 internal import World
 
 /// A durable record of removed chunks: 44 bytes for each, with its hash and location.
-enum RemovalRecord {
+enum ChunkRemovalRecord {
     struct Removal: Equatable {
         var id: Digest
         var place: ChunkLocation

@@ -12,13 +12,14 @@ internal import Storage
 //    storage nodes confirm them, so garbage collection spares them even if the source is deleted.
 // 3. The owner of the source may have stated a false checksum for several chunks. So such a checksum
 //    is only copied into the caller's own drive.
-extension TransferRun {
+extension CopyOrMoveExecutor {
     /// An item that is ready to be created in the target.
     struct PreparedItem {
         var info: ItemInfo
         var content: Content?
         var details: DetailsRow?
-        /// The time before the storage nodes confirmed the chunks that `content` lists.
+        /// A time taken just before the storage nodes confirmed that they have the chunks in
+        /// `content`.
         var checked: UInt64?
 
         fileprivate var inlineByteCount: Int {
@@ -28,14 +29,16 @@ extension TransferRun {
         }
     }
 
-    /// The limit on the content and details in one command.
+    /// The maximum number of bytes of file content and item details in one command.
     private static let commandByteCountMax = 256 << 10
-    /// The work of declaring one page of chunks, counted in copied items.
+    /// Declaring one page of a file's chunks counts as much against a request's work budget as
+    /// copying this many items.
     private static let pageWork = 50
     private static let listedChunkCountMax = 8
 
-    /// Returns the number of each child's copy, or nil for a child that was skipped. Returns nil if
-    /// the request is spent in the middle of a large file. The next request repeats the step.
+    /// Copies children into a folder. Returns the item number of each copy, or nil for a skipped
+    /// child. The whole result is nil if the request's work budget runs out in the middle of a
+    /// large file; the next request then repeats the step.
     mutating func copy(_ children: [ItemInfo], into folder: UInt64) async throws -> [UInt64?]? {
         var copies: [UInt64: UInt64] = [:]
         var batch: [PreparedItem] = []
@@ -45,7 +48,7 @@ extension TransferRun {
                 batch.append(draft)
             } catch let found as ExistingCopy {
                 copies[child.entry.item] = found.number
-            } catch is SourceGone {}
+            } catch is SourceItemDeleted {}
             guard let last = batch.last else { continue }
             // A large file is saved at once, so a transfer has only one upload in progress.
             if last.upload != nil
@@ -133,7 +136,7 @@ extension TransferRun {
     // MARK: Reading the source
 
     /// The item was deleted or hidden after its folder was listed.
-    private struct SourceGone: ServiceErrorConvertible {
+    private struct SourceItemDeleted: ServiceErrorConvertible {
         var serviceError: ServiceError { DriveError(code: .noItem).serviceError }
     }
 
@@ -143,7 +146,8 @@ extension TransferRun {
         let number: UInt64?
     }
 
-    /// Returns nil if the request is spent before all chunks of a large file are declared.
+    /// Prepares an item's copy. Returns nil if the request's work budget runs out before all chunks
+    /// of a large file are declared.
     mutating func draft(of info: ItemInfo, into folder: UInt64) async throws -> PreparedItem? {
         var draft = PreparedItem(info: info)
         guard sourceDrive != targetDrive else { return draft }
@@ -189,7 +193,7 @@ extension TransferRun {
     private func read(_ question: DriveQueryQuestion) async throws -> DriveQueryAnswerAnswer {
         do { return try await files.query(question, in: sourceDrive, caller) } catch let error
             as DriveError where [.noItem, .noVersion, .forbidden].contains(error.code)
-        { throw SourceGone() }
+        { throw SourceItemDeleted() }
     }
 
     private func existingCopy(of source: ItemInfo, in folder: UInt64) async throws -> ExistingCopy?
@@ -210,7 +214,8 @@ extension TransferRun {
 
     // MARK: Large files
 
-    /// Declares a file's chunks in an upload of the target drive. Returns nil if pages remain.
+    /// Registers a file's chunks with an upload in the target drive. Returns nil if more pages of
+    /// chunks remain for a later request.
     private mutating func declare(
         _ first: ManifestAnswer, of file: UInt64, in folder: UInt64
     ) async throws -> UInt64? {
@@ -229,7 +234,7 @@ extension TransferRun {
                 }
                 try await files.checkStored(ChunkList.decoded(chunks))
             }
-        } catch let error as SourceGone {
+        } catch let error as SourceItemDeleted {
             await files.cancel(upload, in: targetDrive, caller)
             throw error
         }
@@ -258,7 +263,7 @@ extension TransferRun {
     }
 }
 
-extension TransferRun.PreparedItem {
+extension CopyOrMoveExecutor.PreparedItem {
     fileprivate var upload: UInt64? {
         guard case .upload(let reference) = content?.source else { return nil }
         return reference.number
