@@ -510,13 +510,13 @@ import Testing
         let enable = DriveOperationAction.updateLink(
             UpdateLink(item: .item(story.middle), token: Self.token, isDisabled: false))
         #expect(try story.shard.refused(enable) == .noLink)
+        let promote = UpdateGrant(item: .item(story.file), principal: Self.ann, role: .editor)
+        #expect(try story.shard.refused(.updateGrant(promote)) == .noGrant)
         _ = try story.shard.done(Self.link(story.middle, password: [1], isDisabled: true))
         _ = try story.shard.done(enable)
         let informed = Actor(user: 0, link: ActorLink(token: Self.token, password: [1]))
         #expect(try story.role(story.file, informed) == .viewer)
         #expect(try story.role(story.file, Self.byLink) == nil)
-        let promote = UpdateGrant(item: .item(story.file), principal: Self.ann, role: .editor)
-        #expect(try story.shard.refused(.updateGrant(promote)) == .noGrant)
     }
 
     static let token = FixedBytes<32> { UInt8($0) }

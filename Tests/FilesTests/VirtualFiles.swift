@@ -36,11 +36,13 @@ final class VirtualFiles: @unchecked Sendable {
         machine = VirtualWorld.Machine(name: "a", simulator: simulator)
         let network = VirtualNetwork(simulator: simulator)
         let alone = try Membership(voters: [Member(1, incarnation: 1)])
-        let setup = NodeSetup(
+        var small = NodeSetup(
             identity: NodeIdentity(cluster: ClusterID(high: 1, low: 1), node: 1, incarnation: 1),
             endpoint: Endpoint(host: "a", port: 7000),
             groups: [StateMachineFactory.control: alone, 1: alone],
             store: StoreID(high: 1, low: 1), isNew: true)
+        small.journal.segmentByteCount = 8 << 20
+        let setup = small
         let (device, notifier) = (InMemoryDisk(), DriveChangeNotifier())
         machine.boot { [self] process in
             let world = process.world(on: network)

@@ -10,7 +10,7 @@ import Testing
             let server = try RunningServer(folder: folder)
             let anna = try TestUser("anna", of: server)
             func create() throws -> (id: String, token: String) {
-                let made = try anna.cairn("token", "create", "backup", "--json").output
+                let made = try anna.cairn("api-token", "create", "backup", "--json").output
                 return (try value(of: "token_id", in: made), try value(of: "token", in: made))
             }
             func run(_ token: String, _ words: String...) throws -> Run {

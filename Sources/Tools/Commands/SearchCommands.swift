@@ -12,24 +12,31 @@ struct SearchCommands {
         help: "Words in the name, or their beginnings.")
     private static let type = Key(
         optional: "type", .string,
-        help: "file, folder, a media type such as image, or an extension such as pdf.", reach: .flag)
+        help: "file, folder, a media type such as image, or an extension such as pdf.", reach: .flag
+    )
     private static let owner = Key(
         optional: "owner", .string, help: "Only items of this user, or `me`.", reach: .flag)
-    private static let tag = Key(optional: "tag", .string, help: "Only items with this tag.", reach: .flag)
-    private static let folder = Key(optional: "in", .path, help: "Search only in this folder.", reach: .flag)
+    private static let tag = Key(
+        optional: "tag", .string, help: "Only items with this tag.", reach: .flag)
+    private static let folder = Key(
+        optional: "in", .path, help: "Search only in this folder.", reach: .flag)
     private static let newer = Key(
-        optional: "newer-than", .time, help: "Only items modified since then, such as 7d or 2027-01-31.", reach: .flag)
+        optional: "newer-than", .time,
+        help: "Only items modified since then, such as 7d or 2027-01-31.", reach: .flag)
     private static let older = Key(
         optional: "older-than", .time, help: "Only items modified before then.", reach: .flag)
     private static let sizeMin = Key(
-        optional: "min-size", .byteCount(0...Int.max), help: "Only files of at least this size.", reach: .flag)
+        optional: "min-size", .byteCount(0...Int.max), help: "Only files of at least this size.",
+        reach: .flag)
     private static let sizeMax = Key(
-        optional: "max-size", .byteCount(0...Int.max), help: "Only items of at most this size.", reach: .flag)
+        optional: "max-size", .byteCount(0...Int.max), help: "Only items of at most this size.",
+        reach: .flag)
     private static let limit = Key(
         "limit", .integer(1...1_000_000), default: 50, help: "The maximum number of results.",
         reach: .flag)
     private static let recentLimit = Key(
-        "limit", .integer(1...1_000), default: 20, help: "The maximum number of files.", reach: .flag)
+        "limit", .integer(1...1_000), default: 20, help: "The maximum number of files.",
+        reach: .flag)
     private static let item = Key(
         optional: "path", .path, help: "A file or folder. Defaults to your whole drive.")
     private static let marksRead = Key(flag: "mark-read", help: "Mark the notifications as read.")
@@ -41,7 +48,8 @@ struct SearchCommands {
                 Example("cairn search report --type pdf --newer-than 30d", "Finds recent reports.")
             ], arguments: [words],
             sections: [
-                HelpSection("Options", [type, owner, tag, folder, newer, older, sizeMin, sizeMax, limit]),
+                HelpSection(
+                    "Options", [type, owner, tag, folder, newer, older, sizeMin, sizeMax, limit]),
                 FileCommands.connection,
             ], action: CommandAction { try SearchCommands($0).search() }),
         Command(
@@ -49,7 +57,8 @@ struct SearchCommands {
             sections: [HelpSection("Options", [recentLimit]), FileCommands.connection],
             action: CommandAction { try SearchCommands($0).listRecent() }),
         Command(
-            "starred", summary: "List your starred files and folders.", sections: [FileCommands.connection],
+            "starred", summary: "List your starred files and folders.",
+            sections: [FileCommands.connection],
             action: CommandAction { try SearchCommands($0).listStarred() }),
         Command(
             "activity", summary: "Show who changed what, newest first.", arguments: [item],
@@ -81,7 +90,9 @@ struct SearchCommands {
         search.sizeMin = settings[Self.sizeMin]
         search.sizeMax = settings[Self.sizeMax]
         if let path = settings[Self.folder] {
-            try FileCommandError.cannot("search in \"\(path)\"") { search.folder = try client.item(at: path).id }
+            try FileCommandError.cannot("search in \"\(path)\"") {
+                search.folder = try client.item(at: path).id
+            }
         }
         var results: [API.Item] = []
         repeat {
@@ -105,7 +116,8 @@ struct SearchCommands {
 
     private func listStarred() throws {
         let items = try client.list(API.ListStarred())
-        settings.say(try lines(for: items).joined(separator: "\n"), object([("items", items.json.content)]))
+        settings.say(
+            try lines(for: items).joined(separator: "\n"), object([("items", items.json.content)]))
     }
 
     private func listActivity() throws {
@@ -113,7 +125,8 @@ struct SearchCommands {
         if let path = settings[Self.item] {
             try FileCommandError.cannot("show the activity of \"\(path)\"") {
                 let id = try client.item(at: path).id
-                changes = try client.list(API.ListItemActivity { $0.item = id }, limit: fetchedCount)
+                changes = try client.list(
+                    API.ListItemActivity { $0.item = id }, limit: fetchedCount)
             }
         } else {
             changes = try client.list(API.ListActivity(), limit: fetchedCount)
@@ -122,7 +135,8 @@ struct SearchCommands {
             var table = Table(["time", "user", "change", "name"])
             for change in changes {
                 table.add([
-                    secondsText(change.time.preciseText), change.userName ?? "", change.type.rawValue, change.name,
+                    secondsText(change.time.preciseText), change.userName ?? "",
+                    change.type.rawValue, change.name,
                 ])
             }
             return table.text
@@ -135,7 +149,8 @@ struct SearchCommands {
             var table = Table(["time", "status", "notification"])
             for notification in notifications {
                 table.add([
-                    secondsText(notification.time.preciseText), notification.isRead ? "read" : "unread",
+                    secondsText(notification.time.preciseText),
+                    notification.isRead ? "read" : "unread",
                     notification.sentence,
                 ])
             }
@@ -169,7 +184,8 @@ struct SearchCommands {
             let path = item.path ?? item.name
             let owner = item.ownerName ?? item.owner
             return Terminal.escaped(
-                item.id.hasPrefix(ownDrive) ? path : "id:\(item.id)  \(path.dropFirst()) (owned by \(owner))")
+                item.id.hasPrefix(ownDrive)
+                    ? path : "id:\(item.id)  \(path.dropFirst()) (owned by \(owner))")
         }
     }
 }
