@@ -30,7 +30,7 @@ import VirtualWorld
             var credentials = Credentials(from: "192.0.2.1")
             (credentials.link, credentials.token) = ((code, nil), token)
             return try await authenticator.admit(
-                credentials, needing: Requirement([.link, .session], writes: false))
+                credentials, needing: AuthRequirement([.link, .session], writes: false))
         }
     }
 
