@@ -80,6 +80,11 @@ import Testing
         #expect(try feed.next() == ["delete \(scene.folder)"])
         #expect(try feed.next() == [])
         try scene.anna.ask("DELETE", "files/\(file)")
+        // Otherwise `share` would mistake the revoked share for the new one.
+        for _ in 0..<300 {
+            if try !scene.bob.ask("GET", "shared-with-me").text.contains(scene.folder) { break }
+            usleep(50_000)
+        }
         _ = try scene.share(scene.folder)
     }
 
