@@ -49,6 +49,25 @@ import Testing
         #expect(try Self.names(shard, "rep").count == 4)
     }
 
+    @Test func `long paths end a page early, and nothing is skipped`() throws {
+        var shard = try Shard()
+        var parent = WellKnownItem.root
+        for _ in 0..<40 {
+            parent = try shard.folder(String(repeating: "x", count: 255), in: parent)
+        }
+        let names = (100..<160).map { "zq \($0)" }
+        for name in names { _ = try shard.folder(name, in: parent) }
+        for order in [nil, ListOrder.name] {
+            let query = SearchQuery(text: "zq", countMax: 1_000, order: order)
+            guard case .found(let page) = try shard.ask(.search(query)) else {
+                Issue.record("the search was refused")
+                return
+            }
+            #expect(page.items.count < names.count && page.cursor != nil)
+            #expect(try Self.names(shard, query) == names)
+        }
+    }
+
     @Test func `the rarest of several words is looked up, page by page`() throws {
         var limits = Limits()
         limits.searchedRowCountMax = 3

@@ -10,11 +10,11 @@ extension Transaction {
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
         var answer = ActivityAnswer()
         var next = min(query.before ?? .max, drive.changeNext)
-        var seenCount = 0
+        var (seenCount, pathByteCount) = (0, 0)
         var (savedFiles, paths) = ([] as Set<UInt64>, [:] as [UInt64: String])
         while next > drive.changeFirst {
             guard answer.changes.count < countMax, seenCount < limits.searchedRowCountMax,
-                seenCount == 0 || hasPageBudget
+                pathByteCount < Self.pathsByteCountMax, seenCount == 0 || hasPageBudget
             else {
                 answer.before = next
                 return answer
@@ -36,6 +36,7 @@ extension Transaction {
                     let file = try fileInTree(change.item, &paths)
                 else { continue }
                 found.info = file
+                pathByteCount += file.path?.utf8.count ?? 0
             }
             answer.changes.append(found)
         }

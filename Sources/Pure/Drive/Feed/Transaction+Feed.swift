@@ -123,8 +123,8 @@ extension Transaction {
             timeSeen: try timeOfChange(sequence - 1))
     }
 
-    /// A page of changes ends early once its item paths total this many bytes.
-    private static let pathsByteCountMax = 512 << 10
+    /// A page of changes or search results ends early once its item paths total this many bytes.
+    static let pathsByteCountMax = 512 << 10
 
     private func path(of change: ChangeRow, _ known: inout [UInt64: String]) throws(Failure)
         -> String?

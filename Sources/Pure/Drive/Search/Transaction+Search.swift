@@ -43,15 +43,23 @@ extension Transaction {
         }
     }
 
-    func search(_ query: SearchQuery) throws(Failure) -> SearchAnswer {
-        try withPaths(searched(query))
-    }
-
-    private func withPaths(_ answer: SearchAnswer) throws(Failure) -> SearchAnswer {
+    /// Adds the paths, and ends the page early if they are long. `cursors` has, for each item, the
+    /// cursor that continues after it.
+    private func withPaths(_ answer: SearchAnswer, cursors: [[UInt8]]) throws(Failure)
+        -> SearchAnswer
+    {
         var answer = answer
         var paths: [UInt64: String] = [:]
+        var byteCount = 0
         for place in answer.items.indices {
-            answer.items[place].path = try path(of: answer.items[place].parent, &paths)
+            guard byteCount < Self.pathsByteCountMax else {
+                answer.items = Array(answer.items.prefix(place))
+                answer.cursor = cursors[place - 1]
+                break
+            }
+            let above = try path(of: answer.items[place].parent, &paths)
+            answer.items[place].path = above
+            byteCount += above.utf8.count
         }
         return answer
     }
@@ -70,7 +78,7 @@ extension Transaction {
         return path
     }
 
-    private func searched(_ query: SearchQuery) throws(Failure) -> SearchAnswer {
+    func search(_ query: SearchQuery) throws(Failure) -> SearchAnswer {
         if let folder = query.folder { _ = try visible(folder) }
         guard let order = query.order else { return try found(query) }
         var all = query
@@ -100,7 +108,7 @@ extension Transaction {
         if page.count < sorted.count, let last = page.last {
             answer.cursor = last.key
         }
-        return answer
+        return try withPaths(answer, cursors: page.map(\.key))
     }
 
     /// Returns results in the order of the index rows.
@@ -179,10 +187,9 @@ extension Transaction {
     func stars(_ query: StarsQuery) throws(Failure) -> SearchAnswer {
         guard actor.user != 0 else { throw refusal(.forbidden) }
         let all = SearchQuery(countMax: query.countMax, cursor: query.cursor)
-        return try withPaths(
-            page(
-                keys.stars(of: actor.user), all,
-                info: { (_, number, item) throws(Failure) in try found(number, item, all) }))
+        return try page(
+            keys.stars(of: actor.user), all,
+            info: { (_, number, item) throws(Failure) in try found(number, item, all) })
     }
 
     // MARK: Pages
@@ -208,6 +215,7 @@ extension Transaction {
         var answer = SearchAnswer()
         var seenCount = 0
         var last: [UInt8]?
+        var cursors: [[UInt8]] = []
         try scan(prefix, after: query.cursor?[...], descending: descending) {
             (rest, _) throws(Failure) in
             guard answer.items.count < countMax, seenCount < limits.searchedRowCountMax,
@@ -220,11 +228,16 @@ extension Transaction {
             guard let number = Self.lastNumber(rest),
                 let item = try row(ItemRow.self, at: keys.item(number))
             else { throw damaged("an index row", prefix + rest) }
-            if let info = try info(rest, number, item) { answer.items.append(info) }
+            if let info = try info(rest, number, item) {
+                answer.items.append(info)
+                cursors.append(Array(rest))
+            }
             last = Array(rest)
             return true
         }
-        return answer
+        // A sorted search adds the paths after sorting.
+        guard query.order == nil else { return answer }
+        return try withPaths(answer, cursors: cursors)
     }
 
     /// Parses the item number at the end of an index key. The number stands alone, or follows a

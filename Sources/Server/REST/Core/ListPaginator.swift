@@ -12,6 +12,8 @@ struct ListPaginator {
     /// The maximum length of a list that can be sorted, since sorting happens in memory.
     private static let sortedCountMax = 2_000
     private static let readCountMax = 100
+    /// Reading stops once the paths of all elements read, or of those kept, total this many bytes.
+    private static let pathsByteCountMax = (read: 8 << 20, kept: 2 << 20)
     private static let offsetPrefix = "offset."
     /// The names of the JSON fields in which list responses hold their elements.
     private static let elementNames = ["items", "results", "versions"]
@@ -121,6 +123,7 @@ struct ListPaginator {
     {
         let filters = query.filter { !(added + ["limit", "cursor"]).contains($0.name) }
         var (cursor, skipped, elements) = (start, skipped, [JSONValue]())
+        var readByteCount = 0
         for _ in 0..<Self.readCountMax {
             var query = filters
             if !added.contains("limit") {
@@ -133,8 +136,21 @@ struct ListPaginator {
             skipped -= min(skipped, found.count)
             cursor = answer["cursor"]?.string
             if cursor == nil || elements.count >= count { return (answer, elements) }
+            readByteCount += Self.pathByteCount(of: found)
+            guard readByteCount < Self.pathsByteCountMax.read,
+                Self.pathByteCount(of: elements) < Self.pathsByteCountMax.kept
+            else {
+                throw FieldError(
+                    "can't be used, because the paths in this list are too long; leave out `page`, "
+                        + "`sort` and `order`, and use `cursor`",
+                    name: parameters.page == nil ? "sort" : "page", in: .query)
+            }
         }
         throw error
+    }
+
+    private static func pathByteCount(of elements: [JSONValue]) -> Int {
+        elements.reduce(0) { $0 + ($1["path"]?.string?.utf8.count ?? 0) }
     }
 
     private static func replacingElements(of answer: JSONValue, with elements: [JSONValue])

@@ -9,6 +9,14 @@ package import World
 extension Files {
     /// One request makes at most this many queries for items.
     private static let searchQueryCountMax = 24
+    /// A page ends early once its item paths total this many bytes.
+    private static let pagePathsByteCountMax = 512 << 10
+    /// The list of recent files has no cursor, so it is refused once its paths total this many bytes.
+    private static let recentPathsByteCountMax = 1 << 20
+
+    private static func pathByteCount(of items: [Item]) -> Int {
+        items.reduce(0) { $0 + ($1.path?.utf8.count ?? 0) }
+    }
 
     package func search(_ filter: SearchFilter, _ page: PageRequest, for caller: Caller)
         async throws
@@ -96,6 +104,7 @@ extension Files {
         var items: [Item] = []
         var following: (drives: ArraySlice<DriveID>, isComplete: Bool) = ([], only != nil)
         for _ in 0..<Self.searchQueryCountMax where items.count < page.limit {
+            guard Self.pathByteCount(of: items) < Self.pagePathsByteCountMax else { break }
             if owner == nil || owner == place.drive.owner {
                 let asked = question(UInt32(clamping: page.limit - items.count), place.inDrive)
                 let found = try await found(asked, in: place.drive, mayBeGone: only == nil, caller)
@@ -164,6 +173,12 @@ extension Files {
                     guard let info = change.info else { continue }
                     recent.append(
                         (Item(found: info, in: drive), WallTime(stored: change.change.time)))
+                }
+                guard Self.pathByteCount(of: recent.map { $0.file }) < Self.recentPathsByteCountMax
+                else {
+                    throw ServiceError(
+                        .invalid, "bad_query",
+                        "the paths of these files are too long for one answer; lower `limit`")
                 }
                 guard let before = page.before else { break }
                 question.before = before
