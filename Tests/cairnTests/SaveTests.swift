@@ -220,6 +220,12 @@ import Testing
                 #expect(answers[0] == answers[1], "\(way): \(condition)")
             }
         }
+        // The precondition fails before the chunks are read back, which would find the wrong checksum.
+        let end = try visitor.begin(
+            "late", ["la", "te"], place.merging(["checksum": sha256("x")]) { one, _ in one })
+        let refused = try visitor.send(
+            .init("POST", "files/upload/complete", end.body, ["If-Match: *"]))
+        #expect(refused.outcome.hasPrefix("412"))
         #expect(try saver.content(of: "inbox/secret") == "kept")
     }
 }

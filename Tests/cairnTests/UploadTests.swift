@@ -77,6 +77,14 @@ import Testing
                 upload.chunkURL?.hasSuffix("/v1/files/upload/\(upload.id)/chunks/{hash}") == true)
             _ = try client.send("DELETE", "uploads/\(upload.id)")
         }
+        let sizes = Array(repeating: "1", count: 3_001).joined(separator: ",")
+        let long =
+            "--cut\r\nContent-Disposition: form-data; name=\"metadata\"\r\n\r\n"
+            + #"{"name":"d","size":3001,"chunk_sizes":[\#(sizes)]}"# + "\r\n--cut--\r\n"
+        let outcome = try refusal {
+            _ = try client.send("POST", "files/upload", .bytes(Array(long.utf8)), Self.formType)
+        }
+        #expect(outcome == "400 bad_form")
     }
 
     /// A form whose folder comes after its file.

@@ -18,7 +18,7 @@ extension RESTService {
             try start.read(body: APICall.json(body), .reject)
             return .json(try await startUpload(start, call).json)
         }
-        let form = try Form(request)
+        let form = try Form(call, charging: authenticator.admission.memory)
         guard request.header("Repr-Digest") == nil, request.header("Content-Digest") == nil else {
             throw Form.invalid("a form states its file's SHA-256 in the field `checksum`")
         }
@@ -58,19 +58,32 @@ extension RESTService {
 /// A multipart form that is being read. As a `ByteSource`, it yields the bytes of its file.
 private final class Form: ByteSource {
     private static let names = API.UploadForm.fields.map(\.description.name)
-    /// The limit on chunks that a form may list. Forms don't count against the client's memory
-    /// budget, so longer lists have to come as JSON.
+    /// The limit on chunks that a form may list. Longer lists have to come as JSON.
     private static let chunkCountMax = 3_000
     private static let listByteCountMax = 256 << 10
+    /// The size limit for all fields together.
+    private static let fieldByteCountMax = 512 << 10
+    /// Fields up to this total size don't count against the client's memory budget, like a small
+    /// JSON body.
+    private static let freeByteCount = 16 << 10
+    /// The memory that the largest allowed fields take once they are parsed.
+    private static let parsedByteCountMax = 3 << 20
 
+    private let call: APICall
+    private let memory: FairShare
     private let reader: FormReader
     /// The form fields read so far. A later value of a field replaces an earlier one.
     private var members: [JSONMember] = []
     /// The values of the fields that can be repeated.
     private var lists: [String: [JSONValue]] = [:]
     private var fieldCount = 0
+    private var fieldByteCount = 0
 
-    init(_ request: Request) throws { reader = try FormReader(request) }
+    init(_ call: APICall, charging memory: FairShare) throws {
+        self.call = call
+        self.memory = memory
+        reader = try FormReader(call.request)
+    }
 
     nonisolated(nonsending) func read(into buffer: AlignedBuffer) async throws {
         try await reader.read(into: buffer)
@@ -85,21 +98,30 @@ private final class Form: ByteSource {
             switch part.name {
             case "file": return part
             case "metadata":
-                let json = try APICall.json(
-                    await reader.readAll(byteCountMax: Self.listByteCountMax))
+                let json = try APICall.json(await readField(byteCountMax: Self.listByteCountMax))
                 // Validating the fields here also bounds how many of them are kept in memory.
                 _ = try API.FormMetadata { try $0.read(body: json, .reject) }
-                if case .object(let added) = json.content { added.forEach(set) }
+                if case .object(let added) = json.content {
+                    for member in added {
+                        if case .array(let values) = member.value.content,
+                            values.count > Self.chunkCountMax
+                        {
+                            throw Self.invalid(
+                                "`\(member.name)` is too long for a form; send the request as JSON")
+                        }
+                        set(member)
+                    }
+                }
             case "chunk_hashes", "chunk_hashes[]":
                 try await append(to: "chunk_hashes", .string())
             case "chunk_sizes", "chunk_sizes[]":
                 try await append(to: "chunk_sizes", .integer(0...Int.max))
             case "size":
-                let bytes = try await reader.readAll(byteCountMax: 32)
+                let bytes = try await readField(byteCountMax: 32)
                 let text = String(decoding: bytes, as: UTF8.self)
                 set(JSONMember("size", Int(text)?.json ?? text.json))
             case let name where Self.names.contains(name):
-                let bytes = try await reader.readAll(byteCountMax: 8 << 10)
+                let bytes = try await readField(byteCountMax: 8 << 10)
                 set(JSONMember(name, String(decoding: bytes, as: UTF8.self).json))
             default:
                 throw Self.invalid(
@@ -110,9 +132,24 @@ private final class Form: ByteSource {
         throw Self.invalid("the form has too many fields; send each one once")
     }
 
+    /// Reads a field's value. The memory for large fields is reserved in one step, because requests
+    /// that each held a part could deadlock. It stays reserved until the request ends.
+    private func readField(byteCountMax: Int) async throws -> [UInt8] {
+        let bytes = try await reader.readAll(byteCountMax: byteCountMax)
+        fieldByteCount += bytes.count
+        guard fieldByteCount <= Self.fieldByteCountMax else {
+            throw Self.invalid("the form's fields exceed 512 KiB; send the request as JSON")
+        }
+        if fieldByteCount > Self.freeByteCount, call.bodyMemory == nil {
+            call.bodyMemory = try await memory.acquire(
+                Self.parsedByteCountMax, for: call.caller.client)
+        }
+        return bytes
+    }
+
     /// Reads a form field that holds a list, as a JSON array or as comma-separated values.
     private func append(to name: String, _ element: ValueSchema) async throws {
-        let bytes = try await reader.readAll(byteCountMax: Self.listByteCountMax)
+        let bytes = try await readField(byteCountMax: Self.listByteCountMax)
         let words = bytes.split { "[]\", \t\r\n".utf8.contains($0) }
         guard words.count + lists[name, default: []].count <= Self.chunkCountMax,
             words.allSatisfy({ $0.count <= 64 })

@@ -79,10 +79,6 @@ extension Files {
         if let cursor = try await checkPages(of: id, manifest.pageCount, completion, caller) {
             return .unfinished(cursor: cursor)
         }
-        var checksum = stated ?? completion.checksum
-        if checksum == nil || id.drive != caller.drive {
-            checksum = try await readBack(expecting: checksum, of: id, manifest, caller)
-        }
         let item = ItemID(drive: id.drive, number: mark.item)
         var file = UploadRequest(draft.name.map { .name($0, in: item) } ?? .file(item))
         file.modified = draft.modified.map { WallTime(stored: $0) }
@@ -91,9 +87,16 @@ extension Files {
         file.earlierConditions = draft.conditions
         file.precondition = completion.precondition
         file.copiesOnConflict = draft.copiesOnConflict == true || completion.copiesOnConflict
-        let content = Content(
-            checksum: checksum?.fixed, source: .upload(UploadReference(number: id.number)))
         do {
+            var checksum = stated ?? completion.checksum
+            if checksum == nil || id.drive != caller.drive {
+                if let first = try await checkDestination(of: file, caller) {
+                    return .saved(try SavedFile(first.results, in: id.drive, for: caller))
+                }
+                checksum = try await readBack(expecting: checksum, of: id, manifest, caller)
+            }
+            let content = Content(
+                checksum: checksum?.fixed, source: .upload(UploadReference(number: id.number)))
             let answer = try await save(content, as: file, caller, request: caller.request)
             return .saved(try SavedFile(answer.results, in: id.drive, for: caller))
         } catch let error as DriveError where error.code == .changed && !draft.conditions.isEmpty {
@@ -145,6 +148,29 @@ extension Files {
     ) async throws -> [(id: Digest, byteCount: Int)] {
         let question = UploadQuery(upload: id.number, page: page)
         return ChunkList.decoded(try await queryUpload(question, in: id.drive, caller).chunks ?? [])
+    }
+
+    /// Refuses a file whose name or preconditions would fail its save, so that it isn't read back in
+    /// vain. Returns the first answer instead if an earlier attempt has saved the file meanwhile.
+    private func checkDestination(
+        of file: UploadRequest, _ caller: Caller
+    ) async throws -> DriveAnswer? {
+        // A draft has room for the conditions of only one request.
+        let lists = [file.earlierConditions, file.precondition.conditions].filter { !$0.isEmpty }
+        for conditions in lists.isEmpty ? [[]] : lists {
+            var begin = file.beginning
+            begin.draft?.conditions = conditions
+            do {
+                _ = try await query(.mayUpload(begin), in: file.drive, caller)
+            } catch let error as DriveError {
+                // The save decides the rest, since limits on new uploads don't apply to this one.
+                guard error.code == .changed || error.code == .nameTaken else { continue }
+                guard let first = try await firstAnswer(to: caller.request, in: file.drive, caller)
+                else { throw error }
+                return first
+            }
+        }
+        return nil
     }
 
     /// Reads the upload's chunks back to compute the file's checksum (invariant 3). Returns nil if
