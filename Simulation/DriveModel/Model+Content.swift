@@ -39,7 +39,7 @@ extension Model {
         case .small(let small):
             guard !small.data.isEmpty else { break }
             (version.data, version.byteCount) = (small.data, UInt64(small.data.count))
-            let equal = earlier.suffix(limits.comparedVersionCount).last {
+            let equal = compared(among: earlier[...]).last {
                 $0.data == small.data && $0.checksum == content.checksum
             }
             if let equal {
@@ -92,6 +92,7 @@ extension Model {
 
     mutating func save(_ save: SaveFile) throws(Refusal) -> DriveResult {
         var (number, item) = try file(save.item)
+        try requireMayReplace(number)
         let version = try take(
             save.content, modified: save.modified ?? time,
             after: save.baseVersion == item.versionLast ? item.versions : [])
@@ -134,6 +135,7 @@ extension Model {
 
     mutating func restore(_ restore: RestoreVersion) throws(Refusal) -> DriveResult {
         var (number, item) = try file(restore.item)
+        try requireMayReplace(number)
         guard var version = item.versions.first(where: { $0.number == restore.version }) else {
             throw Refusal(code: .noVersion)
         }

@@ -39,8 +39,26 @@ extension Model {
 
     func charge(of version: ModelFileVersion, after earlier: ArraySlice<ModelFileVersion>) -> UInt64
     {
-        let held = earlier.suffix(limits.comparedVersionCount).flatMap(\.pieces)
+        let held = compared(among: earlier).flatMap(\.pieces)
         return version.pieces.filter { !held.contains($0) }.reduce(0) { $0 + $1.byteCount }
+    }
+
+    /// The earlier versions that the next one is compared with.
+    func compared(among earlier: ArraySlice<ModelFileVersion>) -> ArraySlice<ModelFileVersion> {
+        var found = earlier.suffix(limits.comparedVersionCount)
+        while found.dropFirst().reduce(0, { $0 + $1.chargedChunkCount })
+            >= limits.comparedChunkCount
+        {
+            found.removeFirst()
+        }
+        return found
+    }
+
+    /// Refuses a guest's change to the content of a symbolic link.
+    func requireMayReplace(_ number: UInt64) throws(Refusal) {
+        if actor.user == 0, items[number]?.type?.lowercased() == "inode/symlink" {
+            throw Refusal(code: .forbidden)
+        }
     }
 
     /// Sets what the quota needs to know about a version's content.

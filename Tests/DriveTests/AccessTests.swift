@@ -297,6 +297,25 @@ import Testing
         #expect(try story.shard.done(Self.link(story.file, expires: end)).item == story.file)
     }
 
+    @Test func `a guest can't overwrite a symbolic link`() throws {
+        var shard = try Shard()
+        let file = try shard.file("a")
+        let content = Content(source: .small(SmallContent(data: [1])))
+        var write = WriteFile(item: .item(file), content: content)
+        guard case .putLink(var link) = Self.link(file) else { throw Unanswered() }
+        link.role = .editor
+        _ = try shard.done(.putLink(link))
+        shard.actor = Self.byLink
+        _ = try shard.done(.write(write))
+        shard.actor = Actor(user: Shard.owner)
+        write.type = "inode/symlink"
+        _ = try shard.done(.write(write))
+        shard.actor = Self.byLink
+        write.type = nil
+        #expect(try shard.refused(.write(write)) == .forbidden)
+        #expect(try shard.refused(ContentTests.save(file, base: 2, content)) == .forbidden)
+    }
+
     @Test func `an editor can't grant access below a denial`() throws {
         var story = try AccessFixture()
         let bob = Principal(kind: .user, number: 21)

@@ -84,6 +84,20 @@ import Testing
         #expect(row.byteCountUsed == 0 && row.byteCountOfMetadata == 0)
     }
 
+    @Test func `the comparison stops at its limit of chunks, also after a deletion`() throws {
+        var limits = Limits()
+        limits.comparedChunkCount = 2
+        var shard = try Shard(limits: limits)
+        let file = try #require(try shard.done(ContentTests.make("a", Self.chunks(1, 1))).item)
+        let saves = [Self.chunks(2, 3), Self.chunks(1, 1, 1, 2), Self.chunks(1, 4)]
+        for (base, content) in zip(UInt64(1)..., saves) {
+            _ = try shard.done(ContentTests.save(file, base: base, content))
+        }
+        #expect(try shard.row()?.byteCountUsed == 800 && shard.problems() == [])
+        _ = try shard.done(.deleteVersion(DeleteVersion(item: .item(file), version: 2)))
+        #expect(try shard.row()?.byteCountUsed == 500 && shard.problems() == [])
+    }
+
     @Test func `metadata costs quota`() throws {
         var shard = try Shard(limits: Limits(), byteCountMax: 20_000)
         let folder = try shard.folder("a")

@@ -173,6 +173,9 @@ package struct Limits: Sendable {
     /// compared with. Bytes that are found there cost no quota.
     package var comparedVersionCount = 20
     package var comparedPageCount: UInt32 = 16
+    /// The comparison looks no further back once it has passed this many chunks of earlier
+    /// versions. So the previous version is always compared.
+    package var comparedChunkCount = 16_384
     /// Whether metadata, such as items, grants and comments, counts against the quota.
     package var chargesMetadata = true
     /// Bytes by which metadata may exceed the quota, so that a full drive stays usable. A smaller

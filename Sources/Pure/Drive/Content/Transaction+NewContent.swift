@@ -61,7 +61,10 @@ extension Transaction {
     }
 
     func compare(_ version: inout VersionRow, with earlier: [VersionRow]) throws(Failure) {
-        let shared = try sharedByteCounts(of: earlier + [version]).last ?? 0
+        let isKnown =
+            version.manifest != nil && earlier.contains { $0.manifest == version.manifest }
+        let shared =
+            try isKnown ? version.byteCount : sharedByteCounts(of: earlier + [version]).last ?? 0
         version.byteCountShared = shared == 0 ? nil : shared
     }
 

@@ -79,6 +79,7 @@ extension Transaction {
 
     func save(_ save: SaveFile) throws(Failure) -> DriveResult {
         let (walk, entry) = try editableFile(save.item)
+        try requireMayReplace(entry)
         let isConflict = save.baseVersion != entry.version ?? 0
         let version = try version(
             of: save.content, modified: save.modified ?? time, for: isConflict ? nil : entry)
@@ -88,6 +89,7 @@ extension Transaction {
 
     func restore(_ restore: RestoreVersion) throws(Failure) -> DriveResult {
         let (walk, entry) = try editableFile(restore.item)
+        try requireMayReplace(entry)
         guard restore.version != entry.version else {
             return result(walk.number, walk.item.name, entry)
         }
@@ -128,6 +130,13 @@ extension Transaction {
         try put(row)
         try updateAging(of: walk, entry)
         return result(walk.number, walk.item.name, entry)
+    }
+
+    /// Refuses a guest's change to the content of a symbolic link, because clients would create a
+    /// link to the guest's target on their machines.
+    func requireMayReplace(_ entry: EntryRow) throws(Failure) {
+        guard actor.user == 0, entry.type?.lowercased() == "inode/symlink" else { return }
+        throw refusal(.forbidden, item: entry.item)
     }
 
     func editableFile(_ reference: ItemReference) throws(Failure) -> (AncestorWalk, EntryRow) {

@@ -37,6 +37,7 @@ extension Transaction {
                     modified: write.modified, type: write.type ?? write.defaultType,
                     content: write.content, mode: write.mode))
         case .file(let walk, var entry):
+            try requireMayReplace(entry)
             let version = try version(
                 of: write.content, modified: write.modified ?? time, for: isConflict ? nil : entry)
             if isConflict {
