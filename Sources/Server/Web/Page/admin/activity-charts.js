@@ -17,7 +17,7 @@ const chartKinds = [
     {
         title: "Requests per minute",
         format: (count) => count.toLocaleString("en"),
-        lines: [["All", "requests"], ["Over the limit", "throttled"], ["Failed", "failed"]],
+        lines: [["All", "requests"], ["Refused as too frequent", "throttled"], ["Failed", "failed"]],
     },
     {
         title: "Response time",

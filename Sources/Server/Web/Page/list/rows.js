@@ -63,7 +63,7 @@ function moreButton() {
 }
 
 function sizeCell(item) {
-    if (item.type === "file") return sizeText(item.size ?? 0);
+    if (item.type === "file") return item.size === undefined ? "–" : sizeText(item.size);
     if (item.child_count === undefined) return "";
     return item.child_count === 0 ? "Empty" : countText(item.child_count, "item");
 }
