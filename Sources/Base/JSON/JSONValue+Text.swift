@@ -71,6 +71,12 @@ extension JSONValue {
 
     private static func write(_ string: String, into text: inout String) {
         text += "\""
+        defer { text += "\"" }
+        // Most strings need no escapes, and appending them whole is much faster.
+        let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
+        if string.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x7f && $0 != quote && $0 != backslash }) {
+            return text += string
+        }
         for scalar in string.unicodeScalars {
             switch scalar {
             case "\"": text += "\\\""
@@ -84,6 +90,5 @@ extension JSONValue {
             default: text.unicodeScalars.append(scalar)
             }
         }
-        text += "\""
     }
 }
