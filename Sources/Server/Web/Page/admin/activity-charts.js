@@ -17,7 +17,7 @@ const chartKinds = [
     {
         title: "Requests per minute",
         format: (count) => count.toLocaleString("en"),
-        lines: [["All", "requests"], ["Refused as too frequent", "throttled"], ["Failed", "failed"]],
+        lines: [["All", "requests"], ["Rate-limited", "throttled"], ["Failed", "failed"]],
     },
     {
         title: "Response time",
