@@ -147,6 +147,7 @@ let package = Package(
             uses: [
                 "Accounts", "Cluster", "Coding", "Control", "Crypto", "KeyValue", "Schema", "World",
             ]),
+        module("Sync", in: "Services", uses: ["Chunking", "Crypto", "Reconcile", "World"]),
         module("Accounts", in: "Services", uses: ["CArgon2", "Coding", "Crypto", "Schema"]),
         module(
             "Storage", in: "Services",
@@ -158,10 +159,12 @@ let package = Package(
         module("Journal", in: "Disk", uses: ["Coding", "World"]),
 
         module("APIModel", in: "Pure", uses: ["Coding", "Crypto", "JSON", "World"]),
+        module("Chunking", in: "Pure", uses: ["Crypto"]),
         module("Control", in: "Pure", uses: ["KeyValue", "Placement", "Schema"]),
         module("Drive", in: "Pure", uses: ["KeyValue", "Schema"]),
         module("Placement", in: "Pure"),
         module("Raft", in: "Pure"),
+        module("Reconcile", in: "Pure", uses: ["Crypto", "World"]),
         module("Requests", in: "Pure", uses: ["Schema"]),
 
         module("Coding", in: "Base", uses: ["CISAL", "CZstd"]),

@@ -1,0 +1,198 @@
+package import Chunking
+package import Reconcile
+package import World
+
+/// The remote folder, as one device sees it. Calls may overlap, and throw `ServerError`. A call
+/// that fails with `.unavailable` may still take effect, even later.
+package protocol SyncServer: AnyObject, Sendable {
+    /// The id of the synced folder, which is the root of all three trees.
+    var root: SyncID { get }
+
+    /// A page of everything below `folder`, without the folder itself. Pages aren't a snapshot, but
+    /// together with the changes since their cursor they give the whole subtree.
+    func tree(below folder: SyncID, page: String?) async throws -> TreePage
+    /// The items below `root` that have changed since `cursor`. If none has, the call waits for up
+    /// to `wait`. The children of a folder that enters or leaves the tree aren't reported.
+    func changes(since cursor: String, wait: Duration) async throws -> ChangePage
+
+    /// Applies changes in order, and returns an outcome for each. A refused change doesn't affect
+    /// the others. `cursor` says which changes the device has seen.
+    func commit(_ changes: [ServerChange], key: String, cursor: String) async throws
+        -> [ChangeOutcome]
+    /// The outcomes of the commit with this key. Nil means that the server doesn't know the key,
+    /// and will refuse it from now on. The server forgets keys after `SyncLimits.keyLifetime`.
+    func outcomes(ofCommit key: String, cursor: String) async throws -> [ChangeOutcome]?
+
+    /// The bytes of each range. A result is `.notFound` if its version no longer exists.
+    func fetch(_ ranges: [VersionRange]) async throws -> [Result<[UInt8], ServerError>]
+    func chunks(of id: SyncID, version: UInt64) async throws -> [ChunkInfo]
+    /// The versions of a file that the server still has, newest first.
+    func versions(of id: SyncID) async throws -> [ServerVersion]
+
+    /// Reserves space for content that a later commit saves. The file `replacing` is the likely
+    /// target, which lets the server skip the chunks that it has.
+    func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload
+    func uploadChunk(_ bytes: [UInt8], _ chunk: ChunkInfo, at index: Int, of upload: String)
+        async throws
+    func cancelUpload(_ upload: String) async throws
+
+    /// Records that this device is up to date as of `cursor`, for the list of devices.
+    func reportSynced(cursor: String) async throws
+    /// Makes a waiting call of `changes` return or fail soon.
+    func interruptWaiting()
+}
+
+package enum SyncLimits {
+    /// The most changes in a commit, and the most ranges in a fetch.
+    package static let batchCountMax = 256
+    /// The most bytes of content in a commit, and in a fetch.
+    package static let batchByteCountMax = 4 << 20
+    /// The largest content that travels in a commit. It is never more than one chunk.
+    package static let smallByteCountMax = 256 << 10
+    package static let keyLifetime = Duration.seconds(24 * 3600)
+}
+
+package struct TreePage: Sendable {
+    package var items: [ServerItem]
+    package var nextPage: String?
+    /// The position of the feed before the first page was read.
+    package var cursor: String
+
+    package init(items: [ServerItem], nextPage: String?, cursor: String) {
+        self.items = items
+        self.nextPage = nextPage
+        self.cursor = cursor
+    }
+}
+
+package struct ChangePage: Sendable {
+    /// The current states of the changed items. They may be newer than `cursor`.
+    package var items: [ServerItem]
+    /// Items that were deleted or are now outside the folder. The device may never have seen them.
+    package var gone: [SyncID]
+    package var cursor: String
+    package var hasMore: Bool
+
+    package init(items: [ServerItem], gone: [SyncID], cursor: String, hasMore: Bool) {
+        self.items = items
+        self.gone = gone
+        self.cursor = cursor
+        self.hasMore = hasMore
+    }
+}
+
+/// One conditional change. It is refused if an item isn't at the expected revision, if a name is
+/// taken, or if an item or a parent is outside the synced folder.
+package struct ServerChange: Hashable, Sendable {
+    package enum Action: Hashable, Sendable {
+        /// Creates an item. Folders have no `source`. If `restoring` is a file in the trash, also
+        /// inside a trashed folder, that file returns with its id, versions and shares.
+        case create(SyncItem, source: ContentSource?, restoring: SyncID?)
+        /// Sets place, mode and modification time. With a `source`, it also saves a new version.
+        case update(SyncID, revision: UInt64, to: SyncItem, source: ContentSource?)
+        /// Moves an item to the trash. A folder is refused if another commit has changed anything
+        /// below it since the commit's cursor.
+        case trash(SyncID, revision: UInt64)
+    }
+
+    package var action: Action
+    /// If set, this change and the one before it are both applied, or neither is.
+    package var isJoined: Bool
+
+    package init(_ action: Action, isJoined: Bool = false) {
+        self.action = action
+        self.isJoined = isJoined
+    }
+}
+
+package enum ContentSource: Hashable, Sendable {
+    case bytes([UInt8])
+    case upload(String)
+    /// A version that the server has, of any file in the synced folder.
+    case version(of: SyncID, UInt64)
+}
+
+package enum ChangeOutcome: Hashable, Sendable {
+    /// The item as the change left it. Nil after `trash`.
+    case applied(ServerItem?)
+    case refused(ServerError)
+}
+
+package struct VersionRange: Hashable, Sendable {
+    package var id: SyncID
+    package var version: UInt64
+    package var range: Range<Int>
+
+    package init(id: SyncID, version: UInt64, range: Range<Int>) {
+        self.id = id
+        self.version = version
+        self.range = range
+    }
+}
+
+package struct ServerVersion: Hashable, Sendable {
+    package var number: UInt64
+    package var content: SyncItem.Content
+    /// When the cluster saved the version, by its own clock.
+    package var saved: WallTime
+    /// The device that saved it. Without a device, the id is empty and the name is the user's.
+    package var device: SyncDevice
+
+    package init(number: UInt64, content: SyncItem.Content, saved: WallTime, device: SyncDevice) {
+        self.number = number
+        self.content = content
+        self.saved = saved
+        self.device = device
+    }
+}
+
+package struct SyncDevice: Hashable, Sendable {
+    package var id: String
+    package var name: String
+
+    package init(id: String, name: String) {
+        self.id = id
+        self.name = name
+    }
+}
+
+package struct PendingUpload: Sendable {
+    package var id: String
+    /// The indices of the chunks that the server needs.
+    package var missing: [Int]
+
+    package init(id: String, missing: [Int]) {
+        self.id = id
+        self.missing = missing
+    }
+}
+
+package struct ServerError: Error, Hashable, Sendable, CustomStringConvertible {
+    package enum Kind: Sendable {
+        /// The server didn't answer, or is overloaded.
+        case unavailable
+        /// The login has expired or was revoked.
+        case unauthenticated
+        /// The synced folder was deleted, or is no longer shared.
+        case folderGone
+        /// The cluster was restored from a backup, so ids and revisions may mean something else.
+        case rewound
+        /// The cursor is too old for the feed.
+        case resync
+        /// The condition of a change didn't hold. The feed has the reason.
+        case conflict
+        case notFound, forbidden
+        /// The quota or the cluster's disks are full.
+        case noSpace
+        /// The server refuses the request, for example a name. Repeating it won't help.
+        case invalid
+    }
+
+    package var kind: Kind
+    package var description: String
+
+    package init(_ kind: Kind, _ description: String) {
+        self.kind = kind
+        self.description = description
+    }
+}
