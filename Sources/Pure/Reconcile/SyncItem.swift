@@ -58,7 +58,7 @@ package struct SyncItem: Hashable, Sendable {
         }
 
         package init(of bytes: [UInt8]) {
-            self.init(digest: SHA256.digest(of: bytes.span.bytes), byteCount: bytes.count)
+            self.init(digest: unsafe SHA256.digest(of: bytes.span.bytes), byteCount: bytes.count)
         }
 
         package static let empty = Content(of: [])
