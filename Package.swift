@@ -95,6 +95,13 @@ let package = Package(
             "NativeClient", in: "Tools",
             uses: ["Coding", "Platform", "Requests", "Schema", "World"]),
         module(
+            "SyncClient", in: "Tools",
+            uses: [
+                "APIModel", "Chunking", "Client", "Coding", "CommandLine", "Commands", "Crypto",
+                "JSON", "Platform", "Reconcile", "Sync", "SyncDisk", "World",
+            ]),
+        module("SyncDisk", in: "Tools", uses: ["CLinux", "Reconcile", "SQLite", "Sync", "World"]),
+        module(
             "Node", in: "Server",
             uses: [
                 "Accounts", "Backup", "Chunks", "Cluster", "Control", "Crypto", "Drive", "Journal",
@@ -180,6 +187,7 @@ let package = Package(
         module("HTTP", in: "System", uses: ["CMicroHTTPD", "CWslay", "Platform", "World"]),
         module("Platform", in: "System", uses: ["CEvent", "CLinux", "COpenSSL", "World"]),
         module("RocksDB", in: "System", uses: ["CRocksDB", "KeyValue"]),
+        module("SQLite", in: "System", uses: ["CSQLite"]),
         module("Telemetry", in: "System", uses: ["World"]),
 
         library("CArgon2"),
@@ -191,6 +199,7 @@ let package = Package(
         library("COpenSSL"),
         library("CProtobufC"),
         library("CRocksDB"),
+        library("CSQLite"),
         library("CWslay"),
         library("CZstd"),
 
