@@ -169,10 +169,12 @@ let package = Package(
         module("Chunking", in: "Pure", uses: ["Crypto"]),
         module("Control", in: "Pure", uses: ["KeyValue", "Placement", "Schema"]),
         module("Drive", in: "Pure", uses: ["KeyValue", "Schema"]),
+        module("IgnoreRules", in: "Pure"),
         module("Placement", in: "Pure"),
         module("Raft", in: "Pure"),
         module("Reconcile", in: "Pure", uses: ["Crypto", "World"]),
         module("Requests", in: "Pure", uses: ["Schema"]),
+        module("TextMerge", in: "Pure"),
 
         module("Coding", in: "Base", uses: ["CISAL", "CZstd"]),
         module("Crypto", in: "Base", uses: ["COpenSSL", "World"]),
