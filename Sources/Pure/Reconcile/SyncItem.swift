@@ -75,8 +75,15 @@ package struct ServerItem: Hashable, Sendable {
     /// The number of the file's current version. Folders have zero.
     package var version: UInt64
     package var isWritable: Bool
+    /// When the cluster saved the current version, by its own clock. Folders have zero. The trees
+    /// needn't keep it.
+    package var saved: WallTime
 
-    package init(id: SyncID, item: SyncItem, revision: UInt64, version: UInt64, isWritable: Bool) {
+    package init(
+        id: SyncID, item: SyncItem, revision: UInt64, version: UInt64, isWritable: Bool,
+        saved: WallTime = WallTime(nanosecondsSince1970: 0)
+    ) {
+        self.saved = saved
         self.id = id
         self.item = item
         self.revision = revision

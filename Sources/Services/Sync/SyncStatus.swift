@@ -1,3 +1,4 @@
+package import Chunking
 package import World
 
 /// What the engine is doing, and what it couldn't do. Paths are relative to the synced folder.
@@ -111,6 +112,10 @@ package struct SyncSettings: Sendable {
     package var massDeletionWindow = Duration.seconds(600)
     /// The simulator lowers this limit.
     package var batchCountMax = SyncLimits.batchCountMax
+    /// Content up to the smallest chunk size travels in commits. The simulator lowers the sizes.
+    package var chunkSizes = ChunkSizes.standard
+    /// Is called on the engine's lane for each completed change.
+    package var onChange: (@Sendable (SyncChange) -> Void)?
 
     package init(device: SyncDevice) { self.device = device }
 }

@@ -96,7 +96,8 @@ package struct ServerChange: Hashable, Sendable {
     }
 
     package var action: Action
-    /// If set, this change and the one before it are both applied, or neither is.
+    /// If set, this change and the one before it are both applied, or neither is. If both
+    /// update one item, both name the revision that it had before the first.
     package var isJoined: Bool
 
     package init(_ action: Action, isJoined: Bool = false) {
