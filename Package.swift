@@ -100,7 +100,8 @@ let package = Package(
                 "APIModel", "Chunking", "Client", "Coding", "CommandLine", "Commands", "Crypto",
                 "JSON", "Platform", "Reconcile", "Sync", "SyncDisk", "World",
             ]),
-        module("SyncDisk", in: "Tools", uses: ["CLinux", "Reconcile", "SQLite", "Sync", "World"]),
+        module(
+            "SyncDisk", in: "Tools", uses: ["CLinuxFiles", "Reconcile", "SQLite", "Sync", "World"]),
         module(
             "Node", in: "Server",
             uses: [
@@ -197,6 +198,7 @@ let package = Package(
         library("CEvent"),
         library("CISAL"),
         library("CLinux"),
+        library("CLinuxFiles"),
         library("CMicroHTTPD"),
         library("COpenSSL"),
         library("CProtobufC"),
@@ -359,6 +361,7 @@ let package = Package(
                 "Chunks", "Crypto", "KeyValue", "Schema", "StorageMachines", "VirtualWorld",
                 "World",
             ]),
+        tests(of: "SyncDisk", uses: ["Reconcile", "Sync", "World"]),
         tests(of: "Telemetry", uses: ["World"]),
         tests(of: "VirtualWorld", uses: ["World"]),
         tests(of: "World"),
