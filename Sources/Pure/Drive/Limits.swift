@@ -1,3 +1,5 @@
+internal import Names
+
 /// Every limit of a drive, with the error for exceeding it. Limits of single fields are in the
 /// schema, and their error is `malformed`.
 ///
@@ -8,12 +10,9 @@ package struct Limits: Sendable {
 
     /// The maximum length of a normalised name in UTF-8 bytes, as in clients' file systems.
     /// Exceeding the limit fails with `nameTooLong`.
-    package static let nameByteCountMax = 255
+    package static let nameByteCountMax = Names.byteCountMax
     /// The maximum length in bytes of a name before it is normalised, as the command schema allows.
     static let rawNameByteCountMax = 1 << 10
-    /// Names with characters newer than this Unicode version are refused with `nameTooNew`, because
-    /// replicas that run different releases might normalise them differently.
-    package static let unicodeVersionMax = (major: 16, minor: 0)
 
     // MARK: The tree
 

@@ -1,4 +1,5 @@
 internal import KeyValue
+internal import Names
 package import Schema
 
 // Permission checks. An actor without access gets `noItem`, as if the item were deleted.
@@ -329,7 +330,7 @@ extension Principal {
             bytes.append(fixed: number)
         case .domain:
             guard let domain, !domain.isEmpty, number == nil else { return nil }
-            bytes += UnicodeFolding.folded(domain).utf8
+            bytes += Names.folded(domain).utf8
         case .link:
             guard number == nil, domain == nil else { return nil }
         }

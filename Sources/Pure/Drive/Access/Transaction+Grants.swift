@@ -1,4 +1,5 @@
 internal import KeyValue
+internal import Names
 internal import Schema
 
 // Granting and revoking access.
@@ -23,7 +24,7 @@ extension Transaction {
         // can only be a denial.
         guard grant.principal.kind != .link || grant.role == .denied && grant.tell == nil
         else { throw refusal(.principalMalformed) }
-        if let domain = grant.principal.domain, UnicodeFolding.hasTooNewCharacter(domain) {
+        if let domain = grant.principal.domain, Names.hasTooNewCharacter(domain) {
             throw refusal(.nameTooNew, name: domain)
         }
         let isFirm = try requireMayAdmit(

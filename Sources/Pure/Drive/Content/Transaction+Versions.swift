@@ -1,4 +1,5 @@
 internal import KeyValue
+internal import Names
 internal import Schema
 
 // Versions of files.
@@ -168,9 +169,9 @@ extension Transaction {
         of walk: AncestorWalk, _ original: EntryRow, _ version: VersionRow
     ) throws(Failure) -> DriveResult {
         let device = actor.deviceName ?? "unknown device"
-        let mark = "(conflicted copy, \(device), \(CalendarDate(time)))"
-        let name = try freeName(
-            Names.checked(Names.marked(walk.item.name, mark)), in: walk.item.parent, .rename)
+        let marked = Names.conflictedCopy(
+            of: walk.item.name, device: device, date: "\(CalendarDate(time))")
+        let name = try freeName(Names.checked(marked), in: walk.item.parent, .rename)
         var copy = EntryRow(
             item: takeNumber(), kind: .file, created: time, modified: version.modified,
             user: actor.user, revision: 0, type: original.type, mode: original.mode)

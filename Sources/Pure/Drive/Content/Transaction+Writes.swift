@@ -1,4 +1,5 @@
 internal import KeyValue
+internal import Names
 package import Schema
 
 // Conditional saves, by name or by number.

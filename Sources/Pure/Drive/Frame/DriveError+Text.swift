@@ -1,3 +1,4 @@
+internal import Names
 package import Schema
 
 extension DriveErrorCode {
@@ -104,7 +105,7 @@ extension DriveError: CustomStringConvertible {
         case .nameSlash: "\(name) contains a slash or a NUL character; remove it"
         case .nameTooNew:
             "\(name) contains a character that is unassigned, or newer than Unicode "
-                + "\(Limits.unicodeVersionMax.major); remove it"
+                + "\(Names.unicodeVersionMax.major); remove it"
         case .nameTaken: "\(name) already exists in this folder; choose another name"
         case .cycle: "a folder cannot be moved or copied into itself; choose another destination"
         case .tooDeep:

@@ -1,4 +1,5 @@
 package import KeyValue
+internal import Names
 internal import Schema
 
 /// The keys of all rows of a drive. A key begins with
@@ -133,7 +134,7 @@ package struct DriveKeys: Sendable {
 
     func tagged(_ tag: String, _ item: UInt64) -> [UInt8] {
         var key = table(.tagged)
-        key += UnicodeFolding.folded(tag).utf8
+        key += Names.folded(tag).utf8
         key.append(0)
         key.append(ordered: item)
         return key

@@ -1,3 +1,4 @@
+internal import Names
 internal import KeyValue
 
 /// A name as part of a key. Names sort by their letters first and by case second, and names that
@@ -14,7 +15,7 @@ struct NameKey: Hashable {
     }
 
     init(_ name: String) {
-        let folded = UnicodeFolding.folded(name)
+        let folded = Names.folded(name)
         var bytes = Array(folded.utf8)
         bytes.append(0)
         // Compare bytes, because strings are equal even if their normalisation differs.

@@ -1,4 +1,5 @@
 internal import KeyValue
+internal import Names
 internal import Schema
 
 // The owner's devices that sync the drive.

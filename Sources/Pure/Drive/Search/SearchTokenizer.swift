@@ -1,8 +1,10 @@
+internal import Names
+
 /// Splits a name into the words that a search finds: runs of letters and digits, case-folded.
 enum SearchTokenizer {
     /// The words, sorted and without duplicates.
     static func words(of name: String) -> [String] {
-        let folded = UnicodeFolding.folded(name)
+        let folded = Names.folded(name)
         if folded.utf8.allSatisfy({ $0 < 0x80 }) { return ofASCII(folded) }
         var words: Set<String> = []
         var word = ""

@@ -1,4 +1,5 @@
 internal import KeyValue
+internal import Names
 internal import Schema
 
 // Search by the words of names and by tags.
@@ -119,7 +120,7 @@ extension Transaction {
         }
         if let tag = query.tag, !tag.isEmpty {
             return try page(
-                keys.table(.tagged) + UnicodeFolding.folded(tag).utf8 + [0], query,
+                keys.table(.tagged) + Names.folded(tag).utf8 + [0], query,
                 info: { (_, number, item) throws(Failure) in try found(number, item, query) })
         }
         guard query.hasFilter else { throw refusal(.searchEmpty) }
@@ -261,8 +262,8 @@ extension Transaction {
         }
         if let kind = query.kind, entry.kind != kind { return nil }
         if let type = query.type, !begins(entry.type ?? "", with: type) { return nil }
-        if let ending = query.nameExtension.map({ UnicodeFolding.folded("." + $0) }),
-            !UnicodeFolding.folded(item.name).utf8.reversed().starts(with: ending.utf8.reversed())
+        if let ending = query.nameExtension.map({ Names.folded("." + $0) }),
+            !Names.folded(item.name).utf8.reversed().starts(with: ending.utf8.reversed())
         {
             return nil
         }

@@ -1,4 +1,5 @@
 internal import KeyValue
+internal import Names
 internal import Schema
 
 // An item's description, properties and tags, and each user's stars.
@@ -68,16 +69,16 @@ extension Transaction {
         after.properties = properties.sorted {
             $0.name.utf8.lexicographicallyPrecedes($1.name.utf8)
         }
-        for tag in set.tags where UnicodeFolding.hasTooNewCharacter(tag) {
+        for tag in set.tags where Names.hasTooNewCharacter(tag) {
             throw refusal(.nameTooNew, name: tag)
         }
         // Tags that are equal after case folding are the same tag.
-        let replaced = Set((set.tags + set.tagsRemoved).map(UnicodeFolding.folded))
+        let replaced = Set((set.tags + set.tagsRemoved).map(Names.folded))
         let kept = set.replacesTags == true ? [] : before.tags
-        var tags = kept.filter { !replaced.contains(UnicodeFolding.folded($0)) }
+        var tags = kept.filter { !replaced.contains(Names.folded($0)) }
         var added: Set<String> = []
-        for tag in set.tags where added.insert(UnicodeFolding.folded(tag)).inserted {
-            tags.append(UnicodeFolding.normalised(tag))
+        for tag in set.tags where added.insert(Names.folded(tag)).inserted {
+            tags.append(Names.normalized(tag))
         }
         after.tags = tags.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
         try checkSize(after)

@@ -1,4 +1,5 @@
 internal import KeyValue
+internal import Names
 internal import Schema
 
 // Reading the tree.
@@ -100,7 +101,7 @@ extension Transaction {
             guard name.count <= Limits.rawNameByteCountMax else {
                 throw refusal(.noItem, item: start)
             }
-            let name = UnicodeFolding.normalised(String(Substring(name)))
+            let name = Names.normalized(String(Substring(name)))
             guard let child = try child(of: number, named: name) else {
                 throw refusal(.noItem, item: start)
             }
@@ -120,7 +121,7 @@ extension Transaction {
         let name = end.map { path[path.utf8.index(after: $0)...] } ?? path
         // Two slashes count as one.
         guard let parent, !name.isEmpty else { return parent }
-        guard let child = try child(of: parent, named: UnicodeFolding.normalised(String(name))),
+        guard let child = try child(of: parent, named: Names.normalized(String(name))),
             child.kind == .folder
         else { return nil }
         ancestors?.put(child.item, at: key, in: keys.id)

@@ -1,4 +1,5 @@
 internal import KeyValue
+internal import Names
 internal import Schema
 
 // Creating, moving and copying files and folders.
