@@ -169,7 +169,7 @@ let package = Package(
         module("APIModel", in: "Pure", uses: ["Coding", "Crypto", "JSON", "World"]),
         module("Chunking", in: "Pure", uses: ["Crypto"]),
         module("Control", in: "Pure", uses: ["KeyValue", "Placement", "Schema"]),
-        module("Drive", in: "Pure", uses: ["KeyValue", "Names", "Schema"]),
+        module("Drive", in: "Pure", uses: ["Crypto", "KeyValue", "Names", "Schema"]),
         module("Names", in: "Pure"),
         module("IgnoreRules", in: "Pure"),
         module("Placement", in: "Pure"),
@@ -229,7 +229,8 @@ let package = Package(
             "ControlModel", at: "Simulation/ControlModel",
             uses: ["Control", "RandomDraws", "Schema"]),
         support(
-            "DriveModel", at: "Simulation/DriveModel", uses: ["Drive", "RandomDraws", "Schema"]),
+            "DriveModel", at: "Simulation/DriveModel",
+            uses: ["Crypto", "Drive", "RandomDraws", "Schema"]),
         support("Histories", at: "Simulation/Histories"),
         support("RandomDraws", at: "Simulation/RandomDraws"),
         support("RaftCluster", at: "Simulation/RaftCluster", uses: ["Raft", "VirtualWorld"]),

@@ -33,7 +33,8 @@ extension Model {
         result.written = WrittenFile(
             parent: item.parent, created: item.created, modified: item.modified,
             byteCount: item.byteCount, type: item.type, checksum: item.versions.last?.checksum,
-            saved: item.versions.last?.created ?? 0, mode: item.mode)
+            saved: item.versions.last?.created ?? 0, mode: item.mode,
+            digest: item.versions.last?.digest)
         return result
     }
 

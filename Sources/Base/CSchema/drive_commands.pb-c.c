@@ -4552,7 +4552,7 @@ const ProtobufCMessageDescriptor cairn__drive_result__descriptor =
   (ProtobufCMessageInit) cairn__drive_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[9] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4650,21 +4650,34 @@ static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[8] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    200,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__WrittenFile, has_digest),
+    offsetof(Cairn__WrittenFile, digest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__written_file__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__written_file__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 200, 8 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor cairn__written_file__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__WrittenFile),
-  8,
+  9,
   cairn__written_file__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__written_file__number_ranges,
+  2,  cairn__written_file__number_ranges,
   (ProtobufCMessageInit) cairn__written_file__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4817,7 +4830,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[65] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[66] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4884,18 +4897,19 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[6
   { NULL, NULL, 130 }, /* CODE_SIZE */
   { NULL, NULL, 131 }, /* CODE_SIZE */
   { NULL, NULL, 132 }, /* CODE_SIZE */
+  { NULL, NULL, 200 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{0, 65}
+{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{0, 66}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  65,
+  66,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  6,
+  7,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -13,6 +13,18 @@ void   cairn__drive_row__init
   static const Cairn__DriveRow init_value = CAIRN__DRIVE_ROW__INIT;
   *message = init_value;
 }
+void   cairn__feed_pauses__init
+                     (Cairn__FeedPauses         *message)
+{
+  static const Cairn__FeedPauses init_value = CAIRN__FEED_PAUSES__INIT;
+  *message = init_value;
+}
+void   cairn__feed_pause__init
+                     (Cairn__FeedPause         *message)
+{
+  static const Cairn__FeedPause init_value = CAIRN__FEED_PAUSE__INIT;
+  *message = init_value;
+}
 void   cairn__abandoned_bytes__init
                      (Cairn__AbandonedBytes         *message)
 {
@@ -187,7 +199,7 @@ void   cairn__notice_row__init
   static const Cairn__NoticeRow init_value = CAIRN__NOTICE_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[28] =
+static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[29] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -525,25 +537,126 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[28] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    200,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRow, has_trimmed_time),
+    offsetof(Cairn__DriveRow, trimmed_time),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_row__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__drive_row__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 20, 14 },
   { 120, 24 },
   { 130, 25 },
-  { 0, 28 }
+  { 200, 28 },
+  { 0, 29 }
 };
 const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRow),
-  28,
+  29,
   cairn__drive_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__drive_row__number_ranges,
+  5,  cairn__drive_row__number_ranges,
   (ProtobufCMessageInit) cairn__drive_row__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__feed_pauses__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__FeedPauses, n_pauses),
+    offsetof(Cairn__FeedPauses, pauses),
+    &cairn__feed_pause__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__feed_pauses__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__feed_pauses__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FeedPauses),
+  1,
+  cairn__feed_pauses__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__feed_pauses__number_ranges,
+  (ProtobufCMessageInit) cairn__feed_pauses__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__feed_pause__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FeedPause, sequence),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FeedPause, start),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FeedPause, end),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__feed_pause__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__feed_pause__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FeedPause),
+  3,
+  cairn__feed_pause__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__feed_pause__number_ranges,
+  (ProtobufCMessageInit) cairn__feed_pause__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__abandoned_bytes__field_descriptors[2] =
@@ -726,7 +839,7 @@ const ProtobufCMessageDescriptor cairn__trash_mark__descriptor =
   (ProtobufCMessageInit) cairn__trash_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[19] =
+static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[20] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -956,21 +1069,34 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[19] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    200,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__EntryRow, has_digest),
+    offsetof(Cairn__EntryRow, digest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__entry_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__entry_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 19 }
+  { 200, 19 },
+  { 0, 20 }
 };
 const ProtobufCMessageDescriptor cairn__entry_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EntryRow),
-  19,
+  20,
   cairn__entry_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__entry_row__number_ranges,
+  2,  cairn__entry_row__number_ranges,
   (ProtobufCMessageInit) cairn__entry_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1155,7 +1281,7 @@ const ProtobufCMessageDescriptor cairn__property__descriptor =
   (ProtobufCMessageInit) cairn__property__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__change_row__field_descriptors[10] =
+static const ProtobufCFieldDescriptor cairn__change_row__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1277,25 +1403,38 @@ static const ProtobufCFieldDescriptor cairn__change_row__field_descriptors[10] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    200,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__ChangeRow, has_ancestors_before),
+    offsetof(Cairn__ChangeRow, ancestors_before),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__change_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__change_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 200, 10 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__change_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ChangeRow),
-  10,
+  11,
   cairn__change_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__change_row__number_ranges,
+  2,  cairn__change_row__number_ranges,
   (ProtobufCMessageInit) cairn__change_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[10] =
+static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1417,22 +1556,35 @@ static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[10] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    200,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__VersionRow, has_digest),
+    offsetof(Cairn__VersionRow, digest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__version_row__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__version_row__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 120, 8 },
-  { 0, 10 }
+  { 200, 10 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__version_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__VersionRow),
-  10,
+  11,
   cairn__version_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__version_row__number_ranges,
+  3,  cairn__version_row__number_ranges,
   (ProtobufCMessageInit) cairn__version_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -310,7 +310,8 @@ package struct Drive: Sendable {
             let transaction = try Transaction(
                 drive: query.drive, actor: query.actor, time: query.time, limits, on: state,
                 ancestors, even: isAboutShares ? .unmade : [])
-            return DriveQueryAnswer(answer: try transaction.answer(query.question))
+            return DriveQueryAnswer(
+                answer: try transaction.addingDigests(to: transaction.answer(query.question)))
         } catch {
             guard case .refused(let reason) = error else { throw error }
             return DriveQueryAnswer(answer: .refused(reason))
@@ -447,6 +448,9 @@ extension Transaction {
         switch question {
         case .stat(let query): .stat(try stat(query))
         case .list(let query): .list(try list(query))
+        case .subtree(let query): .subtree(try subtree(query))
+        case .folderChanges(let query): .folderChanges(try folderChanges(query))
+        case .fetch(let query): .fetch(try fetch(query))
         case .trashed(let query): .list(try trashed(query))
         case .changes(let query): .changes(try changes(query))
         case .versions(let query): .versions(try versions(query))

@@ -240,6 +240,17 @@ package struct Limits: Sendable {
     /// The number of changes that a drive's feed keeps. A client that is further behind gets the
     /// error `resync`.
     package var changeCountMax: UInt64 = 100_000
+    /// The number of pauses in the feed that a drive remembers after it has trimmed the changes
+    /// around them, and their minimum length in nanoseconds.
+    package var pauseCountMax = 512
+    package var pauseTimeMin: UInt64 = Limits.hour / 120
+    /// The maximum number of items in one page of a subtree. Larger requests are capped.
+    package static let subtreeCountMax = 4_000
+    /// The maximum number of manifest pages that a shard hashes for one digest. Gateways compute
+    /// the digests of larger files.
+    package var hashedPageCountMax: UInt32 = 128
+    /// The bytes that one query hashes for the digests that older releases didn't store.
+    package var hashedByteCountMax = 16 << 20
     /// The number of rows that a drive keeps in each of its audit trails, and their maximum age in
     /// nanoseconds.
     package var auditCountMax: UInt64 = 100_000

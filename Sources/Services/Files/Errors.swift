@@ -32,7 +32,7 @@ extension DriveError: ServiceErrorConvertible {
         case .quotaExceeded, .linkByteLimit, .linkFileLimit, .tooManyAbandoned: .quotaExceeded
         case .slotFrozen, .slotMoved, .slotElsewhere, .checkTooOld, .outboxFull: .unavailable
         case .fileTooLarge: .tooLarge
-        case .resync, .rewound: .gone
+        case .resync, .rewound, .folderGone: .gone
         default: .invalid
         }
     }

@@ -182,6 +182,7 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_SLOT_MOVED = 61,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_SLOT_ELSEWHERE = 62,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_REWOUND = 70,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_FOLDER_GONE = 200,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_REQUEST_REUSED = 80,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_EXPIRY_IN_PAST = 81,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_ANSWER_TOO_LARGE = 82,
@@ -1606,10 +1607,15 @@ struct  Cairn__WrittenFile
    */
   protobuf_c_boolean has_mode;
   uint32_t mode;
+  /*
+   * Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_digest;
+  ProtobufCBinaryData digest;
 };
 #define CAIRN__WRITTEN_FILE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__written_file__descriptor) \
-    , 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0 }
+    , 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0, 0, {0,NULL} }
 
 
 /*

@@ -46,6 +46,18 @@ typedef struct Cairn__TrashedQuery Cairn__TrashedQuery;
 typedef struct Cairn__ChangesQuery Cairn__ChangesQuery;
 typedef struct Cairn__ChangesAnswer Cairn__ChangesAnswer;
 typedef struct Cairn__Change Cairn__Change;
+typedef struct Cairn__SyncedItemInfo Cairn__SyncedItemInfo;
+typedef struct Cairn__FolderCursor Cairn__FolderCursor;
+typedef struct Cairn__SubtreeQuery Cairn__SubtreeQuery;
+typedef struct Cairn__SubtreePosition Cairn__SubtreePosition;
+typedef struct Cairn__SubtreeAnswer Cairn__SubtreeAnswer;
+typedef struct Cairn__FolderChangesQuery Cairn__FolderChangesQuery;
+typedef struct Cairn__FolderChangesAnswer Cairn__FolderChangesAnswer;
+typedef struct Cairn__ItemNumber Cairn__ItemNumber;
+typedef struct Cairn__FetchQuery Cairn__FetchQuery;
+typedef struct Cairn__FetchRange Cairn__FetchRange;
+typedef struct Cairn__FetchAnswer Cairn__FetchAnswer;
+typedef struct Cairn__FetchPart Cairn__FetchPart;
 typedef struct Cairn__DriveStatQuery Cairn__DriveStatQuery;
 typedef struct Cairn__DriveStatAnswer Cairn__DriveStatAnswer;
 typedef struct Cairn__VersionsQuery Cairn__VersionsQuery;
@@ -390,7 +402,10 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_NOTICES = 22,
   CAIRN__DRIVE_QUERY__QUESTION_UPLOADS = 23,
   CAIRN__DRIVE_QUERY__QUESTION_KNOWN_CHUNKS = 24,
-  CAIRN__DRIVE_QUERY__QUESTION_REQUEST = 30
+  CAIRN__DRIVE_QUERY__QUESTION_REQUEST = 30,
+  CAIRN__DRIVE_QUERY__QUESTION_SUBTREE = 200,
+  CAIRN__DRIVE_QUERY__QUESTION_FOLDER_CHANGES = 201,
+  CAIRN__DRIVE_QUERY__QUESTION_FETCH = 202
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DRIVE_QUERY__QUESTION__CASE)
 } Cairn__DriveQuery__QuestionCase;
 
@@ -435,6 +450,9 @@ struct  Cairn__DriveQuery
     Cairn__UploadsQuery *uploads;
     Cairn__KnownChunksQuery *known_chunks;
     Cairn__RequestQuery *request;
+    Cairn__SubtreeQuery *subtree;
+    Cairn__FolderChangesQuery *folder_changes;
+    Cairn__FetchQuery *fetch;
   };
 };
 #define CAIRN__DRIVE_QUERY__INIT \
@@ -464,7 +482,10 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_NOTICES = 22,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_UPLOADS = 23,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_KNOWN_CHUNKS = 24,
-  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_REQUEST = 30
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_REQUEST = 30,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_SUBTREE = 200,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_FOLDER_CHANGES = 201,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_FETCH = 202
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DRIVE_QUERY_ANSWER__ANSWER__CASE)
 } Cairn__DriveQueryAnswer__AnswerCase;
 
@@ -494,6 +515,9 @@ struct  Cairn__DriveQueryAnswer
     Cairn__UploadsAnswer *uploads;
     Cairn__KnownChunksAnswer *known_chunks;
     Cairn__RequestAnswer *request;
+    Cairn__SubtreeAnswer *subtree;
+    Cairn__FolderChangesAnswer *folder_changes;
+    Cairn__FetchAnswer *fetch;
   };
 };
 #define CAIRN__DRIVE_QUERY_ANSWER__INIT \
@@ -830,6 +854,258 @@ struct  Cairn__Change
 #define CAIRN__CHANGE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__change__descriptor) \
     , 0, NULL, NULL, NULL }
+
+
+/*
+ * An item with the properties that a sync client keeps.
+ */
+struct  Cairn__SyncedItemInfo
+{
+  ProtobufCMessage base;
+  uint64_t item;
+  uint64_t parent;
+  /*
+   * At most 255 bytes.
+   */
+  char *name;
+  Cairn__ItemKind kind;
+  uint64_t revision;
+  uint64_t modified;
+  protobuf_c_boolean is_writable;
+  protobuf_c_boolean has_is_symlink;
+  protobuf_c_boolean is_symlink;
+  protobuf_c_boolean has_mode;
+  uint32_t mode;
+  protobuf_c_boolean has_version;
+  uint64_t version;
+  protobuf_c_boolean has_byte_count;
+  uint64_t byte_count;
+  /*
+   * Absent for folders, and if the file's chunk list is too long for a shard to hash.
+   * Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_digest;
+  ProtobufCBinaryData digest;
+  /*
+   * When the current version was saved.
+   */
+  protobuf_c_boolean has_saved;
+  uint64_t saved;
+};
+#define CAIRN__SYNCED_ITEM_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__synced_item_info__descriptor) \
+    , 0, 0, NULL, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0 }
+
+
+/*
+ * What a client knows about the changes below a folder.
+ */
+struct  Cairn__FolderCursor
+{
+  ProtobufCMessage base;
+  /*
+   * The sequence number of the last change that the client has read.
+   */
+  uint64_t sequence;
+  /*
+   * The end of the feed when the client last read it. The client has seen items as of then.
+   */
+  Cairn__FeedPosition *head;
+  /*
+   * A hash of the causes of the actor's rights that can change without an entry in the feed.
+   */
+  uint64_t rights;
+};
+#define CAIRN__FOLDER_CURSOR__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__folder_cursor__descriptor) \
+    , 0, NULL, 0 }
+
+
+/*
+ * Lists everything below a folder, depth first.
+ */
+struct  Cairn__SubtreeQuery
+{
+  ProtobufCMessage base;
+  uint64_t folder;
+  uint32_t count_max;
+  /*
+   * The position from the previous page.
+   */
+  Cairn__SubtreePosition *position;
+};
+#define CAIRN__SUBTREE_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__subtree_query__descriptor) \
+    , 0, 0, NULL }
+
+
+struct  Cairn__SubtreePosition
+{
+  ProtobufCMessage base;
+  Cairn__FolderCursor *cursor;
+  /*
+   * The folders that are being listed, outermost first, 8 bytes each. At most 1 KiB.
+   */
+  ProtobufCBinaryData folders;
+  /*
+   * The key of the last listed child of the innermost folder. At most 1 KiB.
+   */
+  protobuf_c_boolean has_after;
+  ProtobufCBinaryData after;
+  /*
+   * The sequence number of the last change that was examined for moved folders.
+   */
+  uint64_t examined;
+};
+#define CAIRN__SUBTREE_POSITION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__subtree_position__descriptor) \
+    , NULL, {0,NULL}, 0, {0,NULL}, 0 }
+
+
+struct  Cairn__SubtreeAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * At most 4000 items.
+   */
+  size_t n_items;
+  Cairn__SyncedItemInfo **items;
+  /*
+   * The cursor for the changes since the first page.
+   */
+  Cairn__FolderCursor *cursor;
+  /*
+   * Set if more pages follow.
+   */
+  Cairn__SubtreePosition *position;
+};
+#define CAIRN__SUBTREE_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__subtree_answer__descriptor) \
+    , 0,NULL, NULL, NULL }
+
+
+/*
+ * Lists the current states of the items below a folder that have changed since a cursor.
+ */
+struct  Cairn__FolderChangesQuery
+{
+  ProtobufCMessage base;
+  uint64_t folder;
+  Cairn__FolderCursor *cursor;
+  uint32_t count_max;
+};
+#define CAIRN__FOLDER_CHANGES_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__folder_changes_query__descriptor) \
+    , 0, NULL, 0 }
+
+
+struct  Cairn__FolderChangesAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * At most 1000 items.
+   */
+  size_t n_items;
+  Cairn__SyncedItemInfo **items;
+  /*
+   * The items that are no longer below the folder. At most 1000 items.
+   */
+  size_t n_gone;
+  Cairn__ItemNumber **gone;
+  /*
+   * The folders whose subtrees the client must list again. At most 1001 items.
+   */
+  size_t n_relist;
+  Cairn__ItemNumber **relist;
+  Cairn__FolderCursor *cursor;
+};
+#define CAIRN__FOLDER_CHANGES_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__folder_changes_answer__descriptor) \
+    , 0,NULL, 0,NULL, 0,NULL, NULL }
+
+
+struct  Cairn__ItemNumber
+{
+  ProtobufCMessage base;
+  uint64_t item;
+};
+#define CAIRN__ITEM_NUMBER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__item_number__descriptor) \
+    , 0 }
+
+
+/*
+ * Looks up ranges of file versions.
+ */
+struct  Cairn__FetchQuery
+{
+  ProtobufCMessage base;
+  /*
+   * At most 1000 items.
+   */
+  size_t n_ranges;
+  Cairn__FetchRange **ranges;
+};
+#define CAIRN__FETCH_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__fetch_query__descriptor) \
+    , 0,NULL }
+
+
+struct  Cairn__FetchRange
+{
+  ProtobufCMessage base;
+  uint64_t item;
+  uint64_t version;
+  uint64_t offset;
+  uint64_t byte_count;
+};
+#define CAIRN__FETCH_RANGE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__fetch_range__descriptor) \
+    , 0, 0, 0, 0 }
+
+
+struct  Cairn__FetchAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * A part for each of the first ranges, as many as fit, and at least one. At most 1000 items.
+   */
+  size_t n_parts;
+  Cairn__FetchPart **parts;
+};
+#define CAIRN__FETCH_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__fetch_answer__descriptor) \
+    , 0,NULL }
+
+
+struct  Cairn__FetchPart
+{
+  ProtobufCMessage base;
+  Cairn__DriveError *refused;
+  /*
+   * The range's bytes, if the file is small. At most 65536 bytes.
+   */
+  protobuf_c_boolean has_data;
+  ProtobufCBinaryData data;
+  /*
+   * The range's first chunks, 36 bytes each as in a manifest. At most 36864 bytes.
+   */
+  protobuf_c_boolean has_chunks;
+  ProtobufCBinaryData chunks;
+  /*
+   * Where the first of these chunks begins in the file.
+   */
+  protobuf_c_boolean has_start;
+  uint64_t start;
+  /*
+   * The size of the whole version.
+   */
+  protobuf_c_boolean has_byte_count;
+  uint64_t byte_count;
+};
+#define CAIRN__FETCH_PART__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__fetch_part__descriptor) \
+    , NULL, 0, {0,NULL}, 0, {0,NULL}, 0, 0, 0, 0 }
 
 
 struct  Cairn__DriveStatQuery
@@ -1783,6 +2059,42 @@ void   cairn__changes_answer__init
 /* Cairn__Change methods */
 void   cairn__change__init
                      (Cairn__Change         *message);
+/* Cairn__SyncedItemInfo methods */
+void   cairn__synced_item_info__init
+                     (Cairn__SyncedItemInfo         *message);
+/* Cairn__FolderCursor methods */
+void   cairn__folder_cursor__init
+                     (Cairn__FolderCursor         *message);
+/* Cairn__SubtreeQuery methods */
+void   cairn__subtree_query__init
+                     (Cairn__SubtreeQuery         *message);
+/* Cairn__SubtreePosition methods */
+void   cairn__subtree_position__init
+                     (Cairn__SubtreePosition         *message);
+/* Cairn__SubtreeAnswer methods */
+void   cairn__subtree_answer__init
+                     (Cairn__SubtreeAnswer         *message);
+/* Cairn__FolderChangesQuery methods */
+void   cairn__folder_changes_query__init
+                     (Cairn__FolderChangesQuery         *message);
+/* Cairn__FolderChangesAnswer methods */
+void   cairn__folder_changes_answer__init
+                     (Cairn__FolderChangesAnswer         *message);
+/* Cairn__ItemNumber methods */
+void   cairn__item_number__init
+                     (Cairn__ItemNumber         *message);
+/* Cairn__FetchQuery methods */
+void   cairn__fetch_query__init
+                     (Cairn__FetchQuery         *message);
+/* Cairn__FetchRange methods */
+void   cairn__fetch_range__init
+                     (Cairn__FetchRange         *message);
+/* Cairn__FetchAnswer methods */
+void   cairn__fetch_answer__init
+                     (Cairn__FetchAnswer         *message);
+/* Cairn__FetchPart methods */
+void   cairn__fetch_part__init
+                     (Cairn__FetchPart         *message);
 /* Cairn__DriveStatQuery methods */
 void   cairn__drive_stat_query__init
                      (Cairn__DriveStatQuery         *message);
@@ -2004,6 +2316,42 @@ typedef void (*Cairn__ChangesAnswer_Closure)
 typedef void (*Cairn__Change_Closure)
                  (const Cairn__Change *message,
                   void *closure_data);
+typedef void (*Cairn__SyncedItemInfo_Closure)
+                 (const Cairn__SyncedItemInfo *message,
+                  void *closure_data);
+typedef void (*Cairn__FolderCursor_Closure)
+                 (const Cairn__FolderCursor *message,
+                  void *closure_data);
+typedef void (*Cairn__SubtreeQuery_Closure)
+                 (const Cairn__SubtreeQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__SubtreePosition_Closure)
+                 (const Cairn__SubtreePosition *message,
+                  void *closure_data);
+typedef void (*Cairn__SubtreeAnswer_Closure)
+                 (const Cairn__SubtreeAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__FolderChangesQuery_Closure)
+                 (const Cairn__FolderChangesQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__FolderChangesAnswer_Closure)
+                 (const Cairn__FolderChangesAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__ItemNumber_Closure)
+                 (const Cairn__ItemNumber *message,
+                  void *closure_data);
+typedef void (*Cairn__FetchQuery_Closure)
+                 (const Cairn__FetchQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__FetchRange_Closure)
+                 (const Cairn__FetchRange *message,
+                  void *closure_data);
+typedef void (*Cairn__FetchAnswer_Closure)
+                 (const Cairn__FetchAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__FetchPart_Closure)
+                 (const Cairn__FetchPart *message,
+                  void *closure_data);
 typedef void (*Cairn__DriveStatQuery_Closure)
                  (const Cairn__DriveStatQuery *message,
                   void *closure_data);
@@ -2172,6 +2520,18 @@ extern const ProtobufCMessageDescriptor cairn__trashed_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__changes_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__changes_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__change__descriptor;
+extern const ProtobufCMessageDescriptor cairn__synced_item_info__descriptor;
+extern const ProtobufCMessageDescriptor cairn__folder_cursor__descriptor;
+extern const ProtobufCMessageDescriptor cairn__subtree_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__subtree_position__descriptor;
+extern const ProtobufCMessageDescriptor cairn__subtree_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__folder_changes_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__folder_changes_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__item_number__descriptor;
+extern const ProtobufCMessageDescriptor cairn__fetch_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__fetch_range__descriptor;
+extern const ProtobufCMessageDescriptor cairn__fetch_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__fetch_part__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_stat_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_stat_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__versions_query__descriptor;

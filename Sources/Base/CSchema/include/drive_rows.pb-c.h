@@ -16,6 +16,8 @@ PROTOBUF_C__BEGIN_DECLS
 
 
 typedef struct Cairn__DriveRow Cairn__DriveRow;
+typedef struct Cairn__FeedPauses Cairn__FeedPauses;
+typedef struct Cairn__FeedPause Cairn__FeedPause;
 typedef struct Cairn__AbandonedBytes Cairn__AbandonedBytes;
 typedef struct Cairn__ItemRow Cairn__ItemRow;
 typedef struct Cairn__TrashMark Cairn__TrashMark;
@@ -291,10 +293,50 @@ struct  Cairn__DriveRow
    */
   protobuf_c_boolean has_upload_check;
   ProtobufCBinaryData upload_check;
+  /*
+   * The time of the last change that was trimmed from the feed.
+   */
+  protobuf_c_boolean has_trimmed_time;
+  uint64_t trimmed_time;
 };
 #define CAIRN__DRIVE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL} }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0 }
+
+
+/*
+ * The longest pauses between the changes that were trimmed from a feed, in order.
+ */
+struct  Cairn__FeedPauses
+{
+  ProtobufCMessage base;
+  /*
+   * At most 512 items.
+   */
+  size_t n_pauses;
+  Cairn__FeedPause **pauses;
+};
+#define CAIRN__FEED_PAUSES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__feed_pauses__descriptor) \
+    , 0,NULL }
+
+
+struct  Cairn__FeedPause
+{
+  ProtobufCMessage base;
+  /*
+   * The sequence number of the change that ended the pause.
+   */
+  uint64_t sequence;
+  /*
+   * The times of the changes before and after the pause.
+   */
+  uint64_t start;
+  uint64_t end;
+};
+#define CAIRN__FEED_PAUSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__feed_pause__descriptor) \
+    , 0, 0, 0 }
 
 
 /*
@@ -441,10 +483,15 @@ struct  Cairn__EntryRow
    */
   protobuf_c_boolean has_mode;
   uint32_t mode;
+  /*
+   * The digest of a file's current version, repeated here for listings. Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_digest;
+  ProtobufCBinaryData digest;
 };
 #define CAIRN__ENTRY_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__entry_row__descriptor) \
-    , 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0, 0 }
+    , 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, {0,NULL} }
 
 
 struct  Cairn__FolderShape
@@ -557,10 +604,16 @@ struct  Cairn__ChangeRow
    * The principal whose access has changed. If it lost access, it sees the item as deleted.
    */
   Cairn__Principal *principal;
+  /*
+   * For a move, a deletion or a change of access: the folders above the item before the change,
+   * nearest first, 8 bytes each. Answers leave it out. At most 1 KiB.
+   */
+  protobuf_c_boolean has_ancestors_before;
+  ProtobufCBinaryData ancestors_before;
 };
 #define CAIRN__CHANGE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__change_row__descriptor) \
-    , CAIRN__CHANGE_KIND__CHANGE_KIND_CREATED, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, NULL }
+    , CAIRN__CHANGE_KIND__CHANGE_KIND_CREATED, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL} }
 
 
 /*
@@ -603,10 +656,16 @@ struct  Cairn__VersionRow
    */
   protobuf_c_boolean has_fee;
   uint64_t fee;
+  /*
+   * The SHA-256 of the bytes if there is at most one chunk, and otherwise of the chunks' hashes.
+   * Absent for very large files, and for versions that older releases saved. Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_digest;
+  ProtobufCBinaryData digest;
 };
 #define CAIRN__VERSION_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__version_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, {0,NULL} }
 
 
 /*
@@ -1213,6 +1272,12 @@ struct  Cairn__NoticeRow
 /* Cairn__DriveRow methods */
 void   cairn__drive_row__init
                      (Cairn__DriveRow         *message);
+/* Cairn__FeedPauses methods */
+void   cairn__feed_pauses__init
+                     (Cairn__FeedPauses         *message);
+/* Cairn__FeedPause methods */
+void   cairn__feed_pause__init
+                     (Cairn__FeedPause         *message);
 /* Cairn__AbandonedBytes methods */
 void   cairn__abandoned_bytes__init
                      (Cairn__AbandonedBytes         *message);
@@ -1304,6 +1369,12 @@ void   cairn__notice_row__init
 
 typedef void (*Cairn__DriveRow_Closure)
                  (const Cairn__DriveRow *message,
+                  void *closure_data);
+typedef void (*Cairn__FeedPauses_Closure)
+                 (const Cairn__FeedPauses *message,
+                  void *closure_data);
+typedef void (*Cairn__FeedPause_Closure)
+                 (const Cairn__FeedPause *message,
                   void *closure_data);
 typedef void (*Cairn__AbandonedBytes_Closure)
                  (const Cairn__AbandonedBytes *message,
@@ -1406,6 +1477,8 @@ extern const ProtobufCEnumDescriptor    cairn__slot_state__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__drive_audit_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__notice_kind__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__feed_pauses__descriptor;
+extern const ProtobufCMessageDescriptor cairn__feed_pause__descriptor;
 extern const ProtobufCMessageDescriptor cairn__abandoned_bytes__descriptor;
 extern const ProtobufCMessageDescriptor cairn__item_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__trash_mark__descriptor;

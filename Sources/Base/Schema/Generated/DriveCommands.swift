@@ -88,6 +88,7 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case slotMoved = 61
     case slotElsewhere = 62
     case rewound = 70
+    case folderGone = 200
     case requestReused = 80
     case expiryInPast = 81
     case answerTooLarge = 82
@@ -2877,10 +2878,13 @@ package struct WrittenFile: Message {
     package var saved: UInt64
     /// POSIX permission bits.
     package var mode: UInt32?
+    /// Exactly 32 bytes.
+    package var digest: FixedBytes<32>?
 
     package init(
         parent: UInt64, created: UInt64, modified: UInt64, byteCount: UInt64, type: String? = nil,
-        checksum: FixedBytes<32>? = nil, saved: UInt64, mode: UInt32? = nil
+        checksum: FixedBytes<32>? = nil, saved: UInt64, mode: UInt32? = nil,
+        digest: FixedBytes<32>? = nil
     ) {
         self.parent = parent
         self.created = created
@@ -2890,6 +2894,7 @@ package struct WrittenFile: Message {
         self.checksum = checksum
         self.saved = saved
         self.mode = mode
+        self.digest = digest
     }
 
     package static let layout = unsafe Layout(cairn__written_file__init)
@@ -2908,6 +2913,9 @@ package struct WrittenFile: Message {
             ? readFixedBytes(c.pointee.checksum, "WrittenFile.checksum") : nil
         saved = unsafe c.pointee.saved
         mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
+        digest =
+            unsafe try c.pointee.has_digest != 0
+            ? readFixedBytes(c.pointee.digest, "WrittenFile.digest") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2927,6 +2935,10 @@ package struct WrittenFile: Message {
         if let mode {
             unsafe c.pointee.has_mode = 1
             unsafe c.pointee.mode = mode
+        }
+        if let digest {
+            unsafe c.pointee.has_digest = 1
+            unsafe c.pointee.digest = try arena.bytes(digest, "WrittenFile.digest")
         }
         return unsafe Native(c)
     }

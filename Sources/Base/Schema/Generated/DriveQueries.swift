@@ -519,6 +519,9 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case uploads(UploadsQuery)
     case knownChunks(KnownChunksQuery)
     case request(RequestQuery)
+    case subtree(SubtreeQuery)
+    case folderChanges(FolderChangesQuery)
+    case fetch(FetchQuery)
 }
 
 /// A query to one drive, on behalf of one actor.
@@ -591,6 +594,13 @@ package struct DriveQuery: Message {
             question = unsafe try .knownChunks(KnownChunksQuery(Native(c.pointee.known_chunks)))
         case 30:
             question = unsafe try .request(RequestQuery(Native(c.pointee.request)))
+        case 200:
+            question = unsafe try .subtree(SubtreeQuery(Native(c.pointee.subtree)))
+        case 201:
+            question = unsafe try .folderChanges(
+                FolderChangesQuery(Native(c.pointee.folder_changes)))
+        case 202:
+            question = unsafe try .fetch(FetchQuery(Native(c.pointee.fetch)))
         default: throw .missing(field: "DriveQuery.question")
         }
     }
@@ -672,6 +682,16 @@ package struct DriveQuery: Message {
         case .request(let value):
             unsafe c.pointee.question_case = .init(rawValue: 30)
             unsafe c.pointee.request = try value.fill(arena).bound(to: Cairn__RequestQuery.self)
+        case .subtree(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 200)
+            unsafe c.pointee.subtree = try value.fill(arena).bound(to: Cairn__SubtreeQuery.self)
+        case .folderChanges(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 201)
+            unsafe c.pointee.folder_changes = try value.fill(arena).bound(
+                to: Cairn__FolderChangesQuery.self)
+        case .fetch(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 202)
+            unsafe c.pointee.fetch = try value.fill(arena).bound(to: Cairn__FetchQuery.self)
         }
         return unsafe Native(c)
     }
@@ -699,6 +719,9 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case uploads(UploadsAnswer)
     case knownChunks(KnownChunksAnswer)
     case request(RequestAnswer)
+    case subtree(SubtreeAnswer)
+    case folderChanges(FolderChangesAnswer)
+    case fetch(FetchAnswer)
 }
 
 package struct DriveQueryAnswer: Message {
@@ -755,6 +778,13 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .knownChunks(KnownChunksAnswer(Native(c.pointee.known_chunks)))
         case 30:
             answer = unsafe try .request(RequestAnswer(Native(c.pointee.request)))
+        case 200:
+            answer = unsafe try .subtree(SubtreeAnswer(Native(c.pointee.subtree)))
+        case 201:
+            answer = unsafe try .folderChanges(
+                FolderChangesAnswer(Native(c.pointee.folder_changes)))
+        case 202:
+            answer = unsafe try .fetch(FetchAnswer(Native(c.pointee.fetch)))
         default: throw .missing(field: "DriveQueryAnswer.answer")
         }
     }
@@ -827,6 +857,16 @@ package struct DriveQueryAnswer: Message {
         case .request(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 30)
             unsafe c.pointee.request = try value.fill(arena).bound(to: Cairn__RequestAnswer.self)
+        case .subtree(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 200)
+            unsafe c.pointee.subtree = try value.fill(arena).bound(to: Cairn__SubtreeAnswer.self)
+        case .folderChanges(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 201)
+            unsafe c.pointee.folder_changes = try value.fill(arena).bound(
+                to: Cairn__FolderChangesAnswer.self)
+        case .fetch(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 202)
+            unsafe c.pointee.fetch = try value.fill(arena).bound(to: Cairn__FetchAnswer.self)
         }
         return unsafe Native(c)
     }
@@ -1455,6 +1495,518 @@ package struct Change: Message {
         }
         if let info {
             unsafe c.pointee.info = try info.fill(arena).bound(to: Cairn__ItemInfo.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// An item with the properties that a sync client keeps.
+package struct SyncedItemInfo: Message {
+    package var item: UInt64
+    package var parent: UInt64
+    /// At most 255 bytes.
+    package var name: String
+    package var kind: ItemKind
+    package var revision: UInt64
+    package var modified: UInt64
+    package var isWritable: Bool
+    package var isSymlink: Bool?
+    package var mode: UInt32?
+    package var version: UInt64?
+    package var byteCount: UInt64?
+    /// Absent for folders, and if the file's chunk list is too long for a shard to hash.
+    /// Exactly 32 bytes.
+    package var digest: FixedBytes<32>?
+    /// When the current version was saved.
+    package var saved: UInt64?
+
+    package init(
+        item: UInt64, parent: UInt64, name: String, kind: ItemKind, revision: UInt64,
+        modified: UInt64, isWritable: Bool, isSymlink: Bool? = nil, mode: UInt32? = nil,
+        version: UInt64? = nil, byteCount: UInt64? = nil, digest: FixedBytes<32>? = nil,
+        saved: UInt64? = nil
+    ) {
+        self.item = item
+        self.parent = parent
+        self.name = name
+        self.kind = kind
+        self.revision = revision
+        self.modified = modified
+        self.isWritable = isWritable
+        self.isSymlink = isSymlink
+        self.mode = mode
+        self.version = version
+        self.byteCount = byteCount
+        self.digest = digest
+        self.saved = saved
+    }
+
+    package static let layout = unsafe Layout(cairn__synced_item_info__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SyncedItemInfo.self)
+        item = unsafe c.pointee.item
+        parent = unsafe c.pointee.parent
+        name = unsafe try readText(c.pointee.name, max: 255, "SyncedItemInfo.name")
+        kind = unsafe try readValue(c.pointee.kind.rawValue, "SyncedItemInfo.kind")
+        revision = unsafe c.pointee.revision
+        modified = unsafe c.pointee.modified
+        isWritable = unsafe c.pointee.is_writable != 0
+        isSymlink = unsafe c.pointee.has_is_symlink != 0 ? c.pointee.is_symlink != 0 : nil
+        mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
+        version = unsafe c.pointee.has_version != 0 ? c.pointee.version : nil
+        byteCount = unsafe c.pointee.has_byte_count != 0 ? c.pointee.byte_count : nil
+        digest =
+            unsafe try c.pointee.has_digest != 0
+            ? readFixedBytes(c.pointee.digest, "SyncedItemInfo.digest") : nil
+        saved = unsafe c.pointee.has_saved != 0 ? c.pointee.saved : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__synced_item_info__init, for: "SyncedItemInfo")
+        unsafe c.pointee.item = item
+        unsafe c.pointee.parent = parent
+        unsafe c.pointee.name = try arena.text(name, max: 255, "SyncedItemInfo.name")
+        unsafe c.pointee.kind = Cairn__ItemKind(rawValue: kind.rawValue)
+        unsafe c.pointee.revision = revision
+        unsafe c.pointee.modified = modified
+        unsafe c.pointee.is_writable = isWritable ? 1 : 0
+        if let isSymlink {
+            unsafe c.pointee.has_is_symlink = 1
+            unsafe c.pointee.is_symlink = isSymlink ? 1 : 0
+        }
+        if let mode {
+            unsafe c.pointee.has_mode = 1
+            unsafe c.pointee.mode = mode
+        }
+        if let version {
+            unsafe c.pointee.has_version = 1
+            unsafe c.pointee.version = version
+        }
+        if let byteCount {
+            unsafe c.pointee.has_byte_count = 1
+            unsafe c.pointee.byte_count = byteCount
+        }
+        if let digest {
+            unsafe c.pointee.has_digest = 1
+            unsafe c.pointee.digest = try arena.bytes(digest, "SyncedItemInfo.digest")
+        }
+        if let saved {
+            unsafe c.pointee.has_saved = 1
+            unsafe c.pointee.saved = saved
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// What a client knows about the changes below a folder.
+package struct FolderCursor: Message {
+    /// The sequence number of the last change that the client has read.
+    package var sequence: UInt64
+    /// The end of the feed when the client last read it. The client has seen items as of then.
+    package var head: FeedPosition
+    /// A hash of the causes of the actor's rights that can change without an entry in the feed.
+    package var rights: UInt64
+
+    package init(sequence: UInt64, head: FeedPosition, rights: UInt64) {
+        self.sequence = sequence
+        self.head = head
+        self.rights = rights
+    }
+
+    package static let layout = unsafe Layout(cairn__folder_cursor__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FolderCursor.self)
+        sequence = unsafe c.pointee.sequence
+        head = unsafe try FeedPosition(Native(c.pointee.head))
+        rights = unsafe c.pointee.rights
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__folder_cursor__init, for: "FolderCursor")
+        unsafe c.pointee.sequence = sequence
+        unsafe c.pointee.head = try head.fill(arena).bound(to: Cairn__FeedPosition.self)
+        unsafe c.pointee.rights = rights
+        return unsafe Native(c)
+    }
+}
+
+/// Lists everything below a folder, depth first.
+package struct SubtreeQuery: Message {
+    package var folder: UInt64
+    package var countMax: UInt32
+    /// The position from the previous page.
+    package var position: SubtreePosition?
+
+    package init(folder: UInt64, countMax: UInt32, position: SubtreePosition? = nil) {
+        self.folder = folder
+        self.countMax = countMax
+        self.position = position
+    }
+
+    package static let layout = unsafe Layout(cairn__subtree_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SubtreeQuery.self)
+        folder = unsafe c.pointee.folder
+        countMax = unsafe c.pointee.count_max
+        position =
+            unsafe try c.pointee.position != nil ? SubtreePosition(Native(c.pointee.position)) : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__subtree_query__init, for: "SubtreeQuery")
+        unsafe c.pointee.folder = folder
+        unsafe c.pointee.count_max = countMax
+        if let position {
+            unsafe c.pointee.position = try position.fill(arena).bound(
+                to: Cairn__SubtreePosition.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct SubtreePosition: Message {
+    package var cursor: FolderCursor
+    /// The folders that are being listed, outermost first, 8 bytes each. At most 1 KiB.
+    package var folders: [UInt8]
+    /// The key of the last listed child of the innermost folder. At most 1 KiB.
+    package var after: [UInt8]?
+    /// The sequence number of the last change that was examined for moved folders.
+    package var examined: UInt64
+
+    package init(cursor: FolderCursor, folders: [UInt8], after: [UInt8]? = nil, examined: UInt64) {
+        self.cursor = cursor
+        self.folders = folders
+        self.after = after
+        self.examined = examined
+    }
+
+    package static let layout = unsafe Layout(cairn__subtree_position__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SubtreePosition.self)
+        cursor = unsafe try FolderCursor(Native(c.pointee.cursor))
+        folders = unsafe try readBytes(c.pointee.folders, max: 1024, "SubtreePosition.folders")
+        after =
+            unsafe try c.pointee.has_after != 0
+            ? readBytes(c.pointee.after, max: 1024, "SubtreePosition.after") : nil
+        examined = unsafe c.pointee.examined
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__subtree_position__init, for: "SubtreePosition")
+        unsafe c.pointee.cursor = try cursor.fill(arena).bound(to: Cairn__FolderCursor.self)
+        unsafe c.pointee.folders = try arena.bytes(folders, max: 1024, "SubtreePosition.folders")
+        if let after {
+            unsafe c.pointee.has_after = 1
+            unsafe c.pointee.after = try arena.bytes(after, max: 1024, "SubtreePosition.after")
+        }
+        unsafe c.pointee.examined = examined
+        return unsafe Native(c)
+    }
+}
+
+package struct SubtreeAnswer: Message {
+    /// At most 4000 items.
+    package var items: [SyncedItemInfo]
+    /// The cursor for the changes since the first page.
+    package var cursor: FolderCursor
+    /// Set if more pages follow.
+    package var position: SubtreePosition?
+
+    package init(
+        items: [SyncedItemInfo] = [], cursor: FolderCursor, position: SubtreePosition? = nil
+    ) {
+        self.items = items
+        self.cursor = cursor
+        self.position = position
+    }
+
+    package static let layout = unsafe Layout(cairn__subtree_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SubtreeAnswer.self)
+        items = unsafe try readList(
+            c.pointee.items, count: c.pointee.n_items, max: 4000, "SubtreeAnswer.items"
+        ) { item throws(SchemaError) in unsafe try SyncedItemInfo(Native(item)) }
+        cursor = unsafe try FolderCursor(Native(c.pointee.cursor))
+        position =
+            unsafe try c.pointee.position != nil ? SubtreePosition(Native(c.pointee.position)) : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__subtree_answer__init, for: "SubtreeAnswer")
+        unsafe (c.pointee.items, c.pointee.n_items) = try arena.list(
+            items, max: 4000, "SubtreeAnswer.items"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__SyncedItemInfo.self)
+        }
+        unsafe c.pointee.cursor = try cursor.fill(arena).bound(to: Cairn__FolderCursor.self)
+        if let position {
+            unsafe c.pointee.position = try position.fill(arena).bound(
+                to: Cairn__SubtreePosition.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Lists the current states of the items below a folder that have changed since a cursor.
+package struct FolderChangesQuery: Message {
+    package var folder: UInt64
+    package var cursor: FolderCursor
+    package var countMax: UInt32
+
+    package init(folder: UInt64, cursor: FolderCursor, countMax: UInt32) {
+        self.folder = folder
+        self.cursor = cursor
+        self.countMax = countMax
+    }
+
+    package static let layout = unsafe Layout(cairn__folder_changes_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FolderChangesQuery.self)
+        folder = unsafe c.pointee.folder
+        cursor = unsafe try FolderCursor(Native(c.pointee.cursor))
+        countMax = unsafe c.pointee.count_max
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__folder_changes_query__init, for: "FolderChangesQuery")
+        unsafe c.pointee.folder = folder
+        unsafe c.pointee.cursor = try cursor.fill(arena).bound(to: Cairn__FolderCursor.self)
+        unsafe c.pointee.count_max = countMax
+        return unsafe Native(c)
+    }
+}
+
+package struct FolderChangesAnswer: Message {
+    /// At most 1000 items.
+    package var items: [SyncedItemInfo]
+    /// The items that are no longer below the folder. At most 1000 items.
+    package var gone: [ItemNumber]
+    /// The folders whose subtrees the client must list again. At most 1001 items.
+    package var relist: [ItemNumber]
+    package var cursor: FolderCursor
+
+    package init(
+        items: [SyncedItemInfo] = [], gone: [ItemNumber] = [], relist: [ItemNumber] = [],
+        cursor: FolderCursor
+    ) {
+        self.items = items
+        self.gone = gone
+        self.relist = relist
+        self.cursor = cursor
+    }
+
+    package static let layout = unsafe Layout(cairn__folder_changes_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FolderChangesAnswer.self)
+        items = unsafe try readList(
+            c.pointee.items, count: c.pointee.n_items, max: 1000, "FolderChangesAnswer.items"
+        ) { item throws(SchemaError) in unsafe try SyncedItemInfo(Native(item)) }
+        gone = unsafe try readList(
+            c.pointee.gone, count: c.pointee.n_gone, max: 1000, "FolderChangesAnswer.gone"
+        ) { item throws(SchemaError) in unsafe try ItemNumber(Native(item)) }
+        relist = unsafe try readList(
+            c.pointee.relist, count: c.pointee.n_relist, max: 1001, "FolderChangesAnswer.relist"
+        ) { item throws(SchemaError) in unsafe try ItemNumber(Native(item)) }
+        cursor = unsafe try FolderCursor(Native(c.pointee.cursor))
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(
+            cairn__folder_changes_answer__init, for: "FolderChangesAnswer")
+        unsafe (c.pointee.items, c.pointee.n_items) = try arena.list(
+            items, max: 1000, "FolderChangesAnswer.items"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__SyncedItemInfo.self)
+        }
+        unsafe (c.pointee.gone, c.pointee.n_gone) = try arena.list(
+            gone, max: 1000, "FolderChangesAnswer.gone"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ItemNumber.self)
+        }
+        unsafe (c.pointee.relist, c.pointee.n_relist) = try arena.list(
+            relist, max: 1001, "FolderChangesAnswer.relist"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ItemNumber.self)
+        }
+        unsafe c.pointee.cursor = try cursor.fill(arena).bound(to: Cairn__FolderCursor.self)
+        return unsafe Native(c)
+    }
+}
+
+package struct ItemNumber: Message {
+    package var item: UInt64
+
+    package init(item: UInt64) {
+        self.item = item
+    }
+
+    package static let layout = unsafe Layout(cairn__item_number__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ItemNumber.self)
+        item = unsafe c.pointee.item
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__item_number__init, for: "ItemNumber")
+        unsafe c.pointee.item = item
+        return unsafe Native(c)
+    }
+}
+
+/// Looks up ranges of file versions.
+package struct FetchQuery: Message {
+    /// At most 1000 items.
+    package var ranges: [FetchRange]
+
+    package init(ranges: [FetchRange] = []) {
+        self.ranges = ranges
+    }
+
+    package static let layout = unsafe Layout(cairn__fetch_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FetchQuery.self)
+        ranges = unsafe try readList(
+            c.pointee.ranges, count: c.pointee.n_ranges, max: 1000, "FetchQuery.ranges"
+        ) { item throws(SchemaError) in unsafe try FetchRange(Native(item)) }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__fetch_query__init, for: "FetchQuery")
+        unsafe (c.pointee.ranges, c.pointee.n_ranges) = try arena.list(
+            ranges, max: 1000, "FetchQuery.ranges"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__FetchRange.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct FetchRange: Message {
+    package var item: UInt64
+    package var version: UInt64
+    package var offset: UInt64
+    package var byteCount: UInt64
+
+    package init(item: UInt64, version: UInt64, offset: UInt64, byteCount: UInt64) {
+        self.item = item
+        self.version = version
+        self.offset = offset
+        self.byteCount = byteCount
+    }
+
+    package static let layout = unsafe Layout(cairn__fetch_range__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FetchRange.self)
+        item = unsafe c.pointee.item
+        version = unsafe c.pointee.version
+        offset = unsafe c.pointee.offset
+        byteCount = unsafe c.pointee.byte_count
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__fetch_range__init, for: "FetchRange")
+        unsafe c.pointee.item = item
+        unsafe c.pointee.version = version
+        unsafe c.pointee.offset = offset
+        unsafe c.pointee.byte_count = byteCount
+        return unsafe Native(c)
+    }
+}
+
+package struct FetchAnswer: Message {
+    /// A part for each of the first ranges, as many as fit, and at least one. At most 1000 items.
+    package var parts: [FetchPart]
+
+    package init(parts: [FetchPart] = []) {
+        self.parts = parts
+    }
+
+    package static let layout = unsafe Layout(cairn__fetch_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FetchAnswer.self)
+        parts = unsafe try readList(
+            c.pointee.parts, count: c.pointee.n_parts, max: 1000, "FetchAnswer.parts"
+        ) { item throws(SchemaError) in unsafe try FetchPart(Native(item)) }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__fetch_answer__init, for: "FetchAnswer")
+        unsafe (c.pointee.parts, c.pointee.n_parts) = try arena.list(
+            parts, max: 1000, "FetchAnswer.parts"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__FetchPart.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct FetchPart: Message {
+    package var refused: DriveError?
+    /// The range's bytes, if the file is small. At most 65536 bytes.
+    package var data: [UInt8]?
+    /// The range's first chunks, 36 bytes each as in a manifest. At most 36864 bytes.
+    package var chunks: [UInt8]?
+    /// Where the first of these chunks begins in the file.
+    package var start: UInt64?
+    /// The size of the whole version.
+    package var byteCount: UInt64?
+
+    package init(
+        refused: DriveError? = nil, data: [UInt8]? = nil, chunks: [UInt8]? = nil,
+        start: UInt64? = nil, byteCount: UInt64? = nil
+    ) {
+        self.refused = refused
+        self.data = data
+        self.chunks = chunks
+        self.start = start
+        self.byteCount = byteCount
+    }
+
+    package static let layout = unsafe Layout(cairn__fetch_part__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FetchPart.self)
+        refused = unsafe try c.pointee.refused != nil ? DriveError(Native(c.pointee.refused)) : nil
+        data =
+            unsafe try c.pointee.has_data != 0
+            ? readBytes(c.pointee.data, max: 65536, "FetchPart.data") : nil
+        chunks =
+            unsafe try c.pointee.has_chunks != 0
+            ? readBytes(c.pointee.chunks, max: 36864, "FetchPart.chunks") : nil
+        start = unsafe c.pointee.has_start != 0 ? c.pointee.start : nil
+        byteCount = unsafe c.pointee.has_byte_count != 0 ? c.pointee.byte_count : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__fetch_part__init, for: "FetchPart")
+        if let refused {
+            unsafe c.pointee.refused = try refused.fill(arena).bound(to: Cairn__DriveError.self)
+        }
+        if let data {
+            unsafe c.pointee.has_data = 1
+            unsafe c.pointee.data = try arena.bytes(data, max: 65536, "FetchPart.data")
+        }
+        if let chunks {
+            unsafe c.pointee.has_chunks = 1
+            unsafe c.pointee.chunks = try arena.bytes(chunks, max: 36864, "FetchPart.chunks")
+        }
+        if let start {
+            unsafe c.pointee.has_start = 1
+            unsafe c.pointee.start = start
+        }
+        if let byteCount {
+            unsafe c.pointee.has_byte_count = 1
+            unsafe c.pointee.byte_count = byteCount
         }
         return unsafe Native(c)
     }

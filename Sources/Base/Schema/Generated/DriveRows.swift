@@ -140,6 +140,8 @@ package struct DriveRow: Message {
     /// Set while background cleanup rechecks whether uploaders still have access: the key of the last
     /// upload that was checked, or empty before the first. At most 32 bytes.
     package var uploadCheck: [UInt8]?
+    /// The time of the last change that was trimmed from the feed.
+    package var trimmedTime: UInt64?
 
     package init(
         owner: UInt64, created: UInt64, numberNext: UInt64, changeNext: UInt64, changeFirst: UInt64,
@@ -150,7 +152,8 @@ package struct DriveRow: Message {
         noticeSeen: UInt64? = nil, downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil,
         requestCount: UInt64? = nil, changeRaised: UInt64? = nil, deleted: UInt64? = nil,
         fees: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
-        abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil
+        abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil,
+        trimmedTime: UInt64? = nil
     ) {
         self.owner = owner
         self.created = created
@@ -180,6 +183,7 @@ package struct DriveRow: Message {
         self.abandonedByOwner = abandonedByOwner
         self.abandonedByOthers = abandonedByOthers
         self.uploadCheck = uploadCheck
+        self.trimmedTime = trimmedTime
     }
 
     package static let layout = unsafe Layout(cairn__drive_row__init)
@@ -220,6 +224,7 @@ package struct DriveRow: Message {
         uploadCheck =
             unsafe try c.pointee.has_upload_check != 0
             ? readBytes(c.pointee.upload_check, max: 32, "DriveRow.upload_check") : nil
+        trimmedTime = unsafe c.pointee.has_trimmed_time != 0 ? c.pointee.trimmed_time : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -307,6 +312,69 @@ package struct DriveRow: Message {
             unsafe c.pointee.upload_check = try arena.bytes(
                 uploadCheck, max: 32, "DriveRow.upload_check")
         }
+        if let trimmedTime {
+            unsafe c.pointee.has_trimmed_time = 1
+            unsafe c.pointee.trimmed_time = trimmedTime
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The longest pauses between the changes that were trimmed from a feed, in order.
+package struct FeedPauses: Message {
+    /// At most 512 items.
+    package var pauses: [FeedPause]
+
+    package init(pauses: [FeedPause] = []) {
+        self.pauses = pauses
+    }
+
+    package static let layout = unsafe Layout(cairn__feed_pauses__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FeedPauses.self)
+        pauses = unsafe try readList(
+            c.pointee.pauses, count: c.pointee.n_pauses, max: 512, "FeedPauses.pauses"
+        ) { item throws(SchemaError) in unsafe try FeedPause(Native(item)) }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__feed_pauses__init, for: "FeedPauses")
+        unsafe (c.pointee.pauses, c.pointee.n_pauses) = try arena.list(
+            pauses, max: 512, "FeedPauses.pauses"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__FeedPause.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct FeedPause: Message {
+    /// The sequence number of the change that ended the pause.
+    package var sequence: UInt64
+    /// The times of the changes before and after the pause.
+    package var start: UInt64
+    package var end: UInt64
+
+    package init(sequence: UInt64, start: UInt64, end: UInt64) {
+        self.sequence = sequence
+        self.start = start
+        self.end = end
+    }
+
+    package static let layout = unsafe Layout(cairn__feed_pause__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FeedPause.self)
+        sequence = unsafe c.pointee.sequence
+        start = unsafe c.pointee.start
+        end = unsafe c.pointee.end
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__feed_pause__init, for: "FeedPause")
+        unsafe c.pointee.sequence = sequence
+        unsafe c.pointee.start = start
+        unsafe c.pointee.end = end
         return unsafe Native(c)
     }
 }
@@ -458,6 +526,8 @@ package struct EntryRow: Message {
     package var saved: UInt64?
     /// POSIX permission bits, at most 0777. Absent if no client has stated them.
     package var mode: UInt32?
+    /// The digest of a file's current version, repeated here for listings. Exactly 32 bytes.
+    package var digest: FixedBytes<32>?
 
     package init(
         item: UInt64, kind: ItemKind, created: UInt64, modified: UInt64, user: UInt64,
@@ -465,7 +535,7 @@ package struct EntryRow: Message {
         folder: FolderShape? = nil, aging: UInt64? = nil, hasDetails: Bool? = nil,
         hasStars: Bool? = nil, commentCount: UInt32? = nil, hasAccess: Bool? = nil,
         blurHash: String? = nil, checksum: FixedBytes<32>? = nil, saved: UInt64? = nil,
-        mode: UInt32? = nil
+        mode: UInt32? = nil, digest: FixedBytes<32>? = nil
     ) {
         self.item = item
         self.kind = kind
@@ -486,6 +556,7 @@ package struct EntryRow: Message {
         self.checksum = checksum
         self.saved = saved
         self.mode = mode
+        self.digest = digest
     }
 
     package static let layout = unsafe Layout(cairn__entry_row__init)
@@ -517,6 +588,9 @@ package struct EntryRow: Message {
             ? readFixedBytes(c.pointee.checksum, "EntryRow.checksum") : nil
         saved = unsafe c.pointee.has_saved != 0 ? c.pointee.saved : nil
         mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
+        digest =
+            unsafe try c.pointee.has_digest != 0
+            ? readFixedBytes(c.pointee.digest, "EntryRow.digest") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -575,6 +649,10 @@ package struct EntryRow: Message {
         if let mode {
             unsafe c.pointee.has_mode = 1
             unsafe c.pointee.mode = mode
+        }
+        if let digest {
+            unsafe c.pointee.has_digest = 1
+            unsafe c.pointee.digest = try arena.bytes(digest, "EntryRow.digest")
         }
         return unsafe Native(c)
     }
@@ -723,11 +801,14 @@ package struct ChangeRow: Message {
     package var version: UInt64?
     /// The principal whose access has changed. If it lost access, it sees the item as deleted.
     package var principal: Principal?
+    /// For a move, a deletion or a change of access: the folders above the item before the change,
+    /// nearest first, 8 bytes each. Answers leave it out. At most 1 KiB.
+    package var ancestorsBefore: [UInt8]?
 
     package init(
         kind: ChangeKind, item: UInt64, parent: UInt64, name: String, time: UInt64, user: UInt64,
         device: UInt64? = nil, parentBefore: UInt64? = nil, version: UInt64? = nil,
-        principal: Principal? = nil
+        principal: Principal? = nil, ancestorsBefore: [UInt8]? = nil
     ) {
         self.kind = kind
         self.item = item
@@ -739,6 +820,7 @@ package struct ChangeRow: Message {
         self.parentBefore = parentBefore
         self.version = version
         self.principal = principal
+        self.ancestorsBefore = ancestorsBefore
     }
 
     package static let layout = unsafe Layout(cairn__change_row__init)
@@ -756,6 +838,9 @@ package struct ChangeRow: Message {
         version = unsafe c.pointee.has_version != 0 ? c.pointee.version : nil
         principal =
             unsafe try c.pointee.principal != nil ? Principal(Native(c.pointee.principal)) : nil
+        ancestorsBefore =
+            unsafe try c.pointee.has_ancestors_before != 0
+            ? readBytes(c.pointee.ancestors_before, max: 1024, "ChangeRow.ancestors_before") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -781,6 +866,11 @@ package struct ChangeRow: Message {
         if let principal {
             unsafe c.pointee.principal = try principal.fill(arena).bound(to: Cairn__Principal.self)
         }
+        if let ancestorsBefore {
+            unsafe c.pointee.has_ancestors_before = 1
+            unsafe c.pointee.ancestors_before = try arena.bytes(
+                ancestorsBefore, max: 1024, "ChangeRow.ancestors_before")
+        }
         return unsafe Native(c)
     }
 }
@@ -805,11 +895,14 @@ package struct VersionRow: Message {
     package var byteCountShared: UInt64?
     /// The quota that this row and its list of chunks cost, in bytes.
     package var fee: UInt64?
+    /// The SHA-256 of the bytes if there is at most one chunk, and otherwise of the chunks' hashes.
+    /// Absent for very large files, and for versions that older releases saved. Exactly 32 bytes.
+    package var digest: FixedBytes<32>?
 
     package init(
         byteCount: UInt64, created: UInt64, user: UInt64, device: UInt64? = nil, modified: UInt64,
         checksum: FixedBytes<32>? = nil, chunks: [UInt8]? = nil, manifest: UInt64? = nil,
-        byteCountShared: UInt64? = nil, fee: UInt64? = nil
+        byteCountShared: UInt64? = nil, fee: UInt64? = nil, digest: FixedBytes<32>? = nil
     ) {
         self.byteCount = byteCount
         self.created = created
@@ -821,6 +914,7 @@ package struct VersionRow: Message {
         self.manifest = manifest
         self.byteCountShared = byteCountShared
         self.fee = fee
+        self.digest = digest
     }
 
     package static let layout = unsafe Layout(cairn__version_row__init)
@@ -842,6 +936,9 @@ package struct VersionRow: Message {
         byteCountShared =
             unsafe c.pointee.has_byte_count_shared != 0 ? c.pointee.byte_count_shared : nil
         fee = unsafe c.pointee.has_fee != 0 ? c.pointee.fee : nil
+        digest =
+            unsafe try c.pointee.has_digest != 0
+            ? readFixedBytes(c.pointee.digest, "VersionRow.digest") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -873,6 +970,10 @@ package struct VersionRow: Message {
         if let fee {
             unsafe c.pointee.has_fee = 1
             unsafe c.pointee.fee = fee
+        }
+        if let digest {
+            unsafe c.pointee.has_digest = 1
+            unsafe c.pointee.digest = try arena.bytes(digest, "VersionRow.digest")
         }
         return unsafe Native(c)
     }

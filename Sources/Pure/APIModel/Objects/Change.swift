@@ -46,6 +46,9 @@ extension API {
         package var hasMore = false
         package var isPartial = false
         package var backoff = 0
+        package var items: [SyncedItem]?
+        package var gone: [String]?
+        package var relist: [String]?
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -56,6 +59,13 @@ extension API {
                 "More than 64 drives share items with you, and the feed leaves some out. Follow "
                     + "those with `drive`."),
             .required("backoff", \.backoff, "Seconds to pause before waiting again."),
+            .optional("items", \.items, "With `folder`: the current states of changed items."),
+            .optional(
+                "gone", \.gone,
+                "With `folder`: the items that have left it, each with everything below it."),
+            .optional(
+                "relist", \.relist,
+                "With `folder`: the folders whose contents you must list again with `sync/tree`."),
         ]
     }
 

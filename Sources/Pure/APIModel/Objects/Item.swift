@@ -24,6 +24,8 @@ extension API {
         package var mediaType: String?
         package var etag: String?
         package var checksum: Digest?
+        package var digest: Digest?
+        package var revision = 0
         package var versionCreated: WallTime?
         package var childCount: Int?
         package var mode: Mode?
@@ -55,6 +57,10 @@ extension API {
             .optional("mime_type", \.mediaType, "A symbolic link has the type `inode/symlink`."),
             .optional("etag", \.etag),
             .nullable("checksum", \.checksum, "The SHA-256 of a file's content, if it is known."),
+            .optional(
+                "digest", \.digest,
+                SyncedItem.digestSummary + " It may be absent for very large files."),
+            .defaulted("revision", \.revision, SyncedItem.revisionSummary),
             .optional(
                 "version_created_at", \.versionCreated, "When the cluster saved the version."),
             .optional("child_count", \.childCount), .optional("mode", \.mode),

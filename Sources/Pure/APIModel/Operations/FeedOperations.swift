@@ -35,10 +35,23 @@ extension API {
                 + "cluster was restored to an earlier state since.", access: .read)
 
         package var selection = ChangeFeedFilter()
+        package var folder: String?
+        package var wait: Int?
 
         package init() {}
-        package static let fields: [Field<Self>] = Field.embedding(
-            \.selection, ChangeFeedFilter.fields)
+        package static let fields: [Field<Self>] =
+            Field.embedding(\.selection, ChangeFeedFilter.fields) + [
+                .optional(
+                    "folder", \.folder, in: .query,
+                    "Answers with `items`, `gone` and `relist` for this folder instead of "
+                        + "`changes`, and omits no device's changes. The first cursor comes from "
+                        + "`sync/tree`. 410 `folder_gone` means that the folder was deleted or "
+                        + "is no longer shared."),
+                .optional(
+                    "wait", \.wait, in: .query,
+                    "With `folder`: the seconds to wait if nothing has changed."
+                ).limited(to: 0...480),
+            ]
     }
 
     package struct WaitForChanges: APIOperation {

@@ -13,7 +13,10 @@ extension API {
         package var isKept = false
         package var etag = ""
         package var checksum: Digest?
+        package var digest: Digest?
         package var modified = WallTime.zero
+        package var device: String?
+        package var deviceName: String?
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -26,6 +29,9 @@ extension API {
             .nullable("checksum", \.checksum, "The SHA-256 of the content, if it is known."),
             .required(
                 "client_modified_at", \.modified, "The file's time, as its client stated it."),
+            .optional("digest", \.digest, SyncedItem.digestSummary),
+            .optional("device_id", \.device, "The device that saved the version."),
+            .optional("device_name", \.deviceName),
         ]
     }
 

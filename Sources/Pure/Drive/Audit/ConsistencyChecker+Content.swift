@@ -63,6 +63,9 @@ extension ConsistencyChecker {
             if number == entry.version, let listed = entry.checksum, listed != version.checksum {
                 report("\(file) has another checksum than its version")
             }
+            if number == entry.version, entry.digest != version.digest {
+                report("\(file) has another digest than its version")
+            }
         }
         if used != rows.drive.byteCountUsed {
             report("versions have \(used) bytes, counted \(rows.drive.byteCountUsed)")

@@ -51,6 +51,7 @@ extension Transaction {
                 if !data.isEmpty { version.manifest = try makeManifest(of: data) }
             }
         }
+        version.digest = try digest(of: version)
         return version
     }
 

@@ -64,6 +64,7 @@ extension Transaction {
         entry.byteCount = version.byteCount == 0 ? nil : version.byteCount
         entry.modified = version.modified
         entry.checksum = version.checksum
+        entry.digest = version.digest
         entry.saved = version.created
         entry.blurHash = nil
         let key = keys.version(entry.item, number)
@@ -136,7 +137,7 @@ extension Transaction {
     /// Refuses a guest's change to the content of a symbolic link, because clients would create a
     /// link to the guest's target on their machines.
     func requireMayReplace(_ entry: EntryRow) throws(Failure) {
-        guard actor.user == 0, entry.type?.lowercased() == "inode/symlink" else { return }
+        guard actor.user == 0, entry.isSymlink else { return }
         throw refusal(.forbidden, item: entry.item)
     }
 
@@ -346,7 +347,7 @@ extension Transaction {
     }
 
     /// Finds the manifest page for a byte offset: the last page that begins at or before it.
-    private func pageNumber(
+    func pageNumber(
         at offset: UInt64, of manifest: UInt64, _ pageCount: UInt32
     ) throws(Failure) -> UInt32 {
         var (low, high) = (0 as UInt32, pageCount)

@@ -120,7 +120,7 @@ extension Transaction {
         return WrittenFile(
             parent: item.parent, created: entry.created, modified: entry.modified,
             byteCount: entry.byteCount ?? 0, type: entry.type, checksum: entry.checksum,
-            saved: entry.saved ?? 0, mode: entry.mode)
+            saved: entry.saved ?? 0, mode: entry.mode, digest: entry.digest)
     }
 }
 

@@ -24,11 +24,14 @@ extension Transaction {
         case .access, .moved, .trashed, .deleted: requestUploadCheck()
         default: break
         }
+        let folder = kind == .access ? item.parent : parentBefore ?? 0
+        let above = try folder == 0 ? nil : [UInt8](packing: walk(from: folder).steps.map(\.number))
         try put(
             ChangeRow(
                 kind: kind, item: number, parent: item.parent, name: item.name, time: time,
                 user: actor.user, device: actor.device, parentBefore: parentBefore,
-                version: version, principal: principal), at: keys.change(sequence), isNew: true)
+                version: version, principal: principal, ancestorsBefore: above),
+            at: keys.change(sequence), isNew: true)
         return sequence
     }
 
@@ -47,8 +50,7 @@ extension Transaction {
             drive.changeRaised = drive.changeNext - 1
         }
         while drive.changeNext - drive.changeFirst > limits.changeCountMax {
-            try remove(keys.change(drive.changeFirst))
-            drive.changeFirst += 1
+            try trimOldestChange()
         }
     }
 
@@ -153,22 +155,17 @@ extension Transaction {
 
     /// The time of a change. Nil if it hasn't happened yet, or was trimmed from the feed. Sequence
     /// 0 is the drive's creation.
-    private func timeOfChange(_ sequence: UInt64) throws(Failure) -> UInt64? {
+    func timeOfChange(_ sequence: UInt64) throws(Failure) -> UInt64? {
         sequence == 0 ? drive.created : try row(ChangeRow.self, at: keys.change(sequence))?.time
     }
 
     /// Refuses a cursor unless its change is known to be part of this drive's history (invariant
     /// 5).
     private func requireChange(_ sequence: UInt64, at seen: UInt64) throws(Failure) {
-        if let found = try timeOfChange(sequence) {
-            guard found == seen else { throw refusal(.rewound) }
-            return
+        try requireHistory(FeedPosition(sequence: sequence, time: seen))
+        guard sequence == 0 || sequence >= drive.changeFirst else {
+            throw refusal(.resync, value: sequence, limit: drive.changeFirst)
         }
-        // A change that was trimmed from the feed can't be later than the oldest remaining change.
-        guard sequence < drive.changeFirst, let oldest = try timeOfChange(drive.changeFirst),
-            seen <= oldest
-        else { throw refusal(.rewound) }
-        throw refusal(.resync, value: sequence, limit: drive.changeFirst)
     }
 
     /// Refuses the feed unless the actor is the owner, or has a grant or a usable link.
@@ -201,8 +198,9 @@ extension Transaction {
 
     /// The change as it is shown to an actor who may see the item (invariant 4).
     func shown(_ change: ChangeRow) throws(Failure) -> ChangeRow {
-        guard !isOwner, let item = try self.item(change.item) else { return change }
         var change = change
+        change.ancestorsBefore = nil
+        guard !isOwner, let item = try self.item(change.item) else { return change }
         (change.name, change.parent, change.principal) = (item.name, item.parent, nil)
         if let before = change.parentBefore, try !isSeen(before) { change.parentBefore = nil }
         return change
@@ -211,7 +209,7 @@ extension Transaction {
     /// The change as the actor may see it. An item that the actor has lost access to appears as
     /// gone; other invisible items give nil.
     private func visibleChange(_ change: ChangeRow) throws(Failure) -> ChangeRow? {
-        guard !isOwner else { return change }
+        guard !isOwner else { return try shown(change) }
         let item = try self.item(change.item)
         if item != nil, try isVisible(change.item) { return try shown(change) }
         guard try hasLostAccess(of: change, item) else { return nil }

@@ -32,6 +32,7 @@ extension DriveErrorCode {
         case .cursorInvalid: "cursor_invalid"
         case .resync: "resync"
         case .rewound: "rewound"
+        case .folderGone: "folder_gone"
         case .quotaExceeded: "quota_exceeded"
         case .noUpload: "no_upload"
         case .linkByteLimit: "link_byte_limit"
@@ -135,6 +136,9 @@ extension DriveError: CustomStringConvertible {
         case .rewound:
             "the cluster was restored to an earlier state after this cursor was issued; "
                 + "list the drive again, and start without a cursor"
+        case .folderGone:
+            "the synced folder was deleted, or is no longer shared with you; restore it from the "
+                + "trash, or ask its owner"
         case .quotaExceeded:
             "quota exceeded: this needs \(size(self.value)), with \(size(self.limit)) free; "
                 + (reserved.map {

@@ -46,6 +46,7 @@ internal import Schema
 ///    38  guest answered | user (8) | time (8) | user (8) | id (16) → nothing: others' requests
 ///    39  guest requests | user (8)               → how many requests that user has
 ///   130  checksum | checksum (32) | file | number → nothing: that version has the checksum
+///   200  pauses                                  → FeedPauses
 ///
 /// These keys belong to the shard as a whole:
 ///
@@ -95,6 +96,7 @@ package struct DriveKeys: Sendable {
         case guestAnswered = 38
         case guestRequests = 39
         case checksum = 130
+        case pauses = 200
     }
 
     static let space: UInt8 = 1

@@ -14,7 +14,7 @@ final class APICall {
     var status: Int?
     var responseHeaders: [HeaderField] = []
     let ticket: AdmissionTicket
-    /// The memory reserved for a large JSON body and its parsed form.
+    /// The memory reserved for a large JSON body of the request or the response.
     var bodyMemory: FairShare.Lease?
     private(set) var hasWaited = false
     private let pathParameters: [String: String]

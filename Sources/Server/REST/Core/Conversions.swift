@@ -15,12 +15,14 @@ extension API.Item {
         created = item.created
         modified = item.modified
         modifiedBy = "\(item.modifiedBy)"
+        revision = Int(clamping: item.revision)
         if let file = item.file {
             size = Int(clamping: file.byteCount)
             version = Int(clamping: file.version)
             mediaType = file.mediaType
             etag = "\(file.tag)"
             checksum = file.checksum
+            digest = file.digest
             versionCreated = file.saved
             blurHash = file.blurHash
         } else {

@@ -17,7 +17,7 @@ extension HTTPError {
 }
 
 extension ServiceError.Kind {
-    fileprivate var status: Int {
+    var status: Int {
         switch self {
         case .invalid: 400
         case .unauthenticated: 401

@@ -16,7 +16,15 @@ extension RESTService {
 
     private func listChanges(_ input: API.ListChanges, _ call: APICall) async throws -> API.Changes
     {
-        API.Changes(try await files.changes(ChangesRequest(input.selection), for: call.caller))
+        if let folder = input.folder { return try await listChanges(below: folder, input, call) }
+        guard input.wait == nil else {
+            throw HTTPError(
+                status: 400, code: "bad_query",
+                message: "`wait` needs `folder`; for a whole drive, use sync/changes/wait",
+                details: ["field": "wait"])
+        }
+        return API.Changes(
+            try await files.changes(ChangesRequest(input.selection), for: call.caller))
     }
 
     private func waitForChanges(_ input: API.WaitForChanges, _ call: APICall) async throws
@@ -38,7 +46,7 @@ extension RESTService {
         )
     }
 
-    private func renewal(of call: APICall) throws -> CallerRenewal {
+    func renewal(of call: APICall) throws -> CallerRenewal {
         let credentials = try Credentials(of: call.request, from: call.origin)
         return { [self] in
             try requireService()
@@ -138,7 +146,7 @@ extension RESTService {
     }
 }
 
-private func hexadecimal(_ text: String?, _ name: String) throws -> UInt64? {
+func hexadecimal(_ text: String?, _ name: String) throws -> UInt64? {
     guard let text = text?.nonEmpty else { return nil }
     guard let number = UInt64(text, radix: 16) else {
         throw HTTPError(

@@ -27,7 +27,10 @@ extension RESTService {
                 $0.isKept = version.isKept
                 $0.etag = "\(version.tag)"
                 $0.checksum = version.checksum
+                $0.digest = version.digest
                 $0.modified = version.modified
+                $0.device = version.device.map { String($0.id, radix: 16) }
+                $0.deviceName = version.device?.name
             }
         }
         return output

@@ -12,16 +12,19 @@ package struct FileChunk: Sendable {
     package let byteCount: Int
 
     var end: UInt64 { offset + UInt64(byteCount) }
-}
 
-extension ManifestAnswer {
-    var fileChunks: [FileChunk] {
+    /// Decodes a part of a manifest whose first chunk begins at `start`.
+    static func list(_ chunks: [UInt8], startingAt start: UInt64) -> [FileChunk] {
         var offset = start
         return ChunkList.decoded(chunks).map { id, byteCount in
             defer { offset += UInt64(byteCount) }
             return FileChunk(hash: id, offset: offset, byteCount: byteCount)
         }
     }
+}
+
+extension ManifestAnswer {
+    var fileChunks: [FileChunk] { FileChunk.list(chunks, startingAt: start) }
 }
 
 extension Files {

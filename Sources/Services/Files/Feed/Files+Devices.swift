@@ -59,16 +59,32 @@ extension Files {
     }
 
     /// Records how far a device has read the change feed, even if the caller's token is read-only.
-    /// Does nothing for an unregistered device.
-    func recordSync(of device: UInt64, at position: FeedPosition, for caller: Caller) async throws {
-        guard let row = try await deviceRows(DevicesQuery(device: device), caller).first?.row,
-            row.synced != position || row.seen + Self.syncRecordInterval < clock.wallTime().stored
+    /// Without a position, it records only the time. Does nothing for an unregistered device.
+    func recordSync(of device: UInt64, at position: FeedPosition?, for caller: Caller) async throws
+    {
+        guard let row = try await deviceRows(DevicesQuery(device: device), caller).first?.row
+        else { return }
+        let position = position ?? row.synced ?? FeedPosition(sequence: 0)
+        guard row.synced != position || row.seen + Self.syncRecordInterval < clock.wallTime().stored
         else { return }
         let record = DriveOperation(
             action: .recordSync(RecordSync(device: device, position: position)))
         let drive = caller.drive.rawValue
         let transaction = DriveTransaction(drive: drive, actor: caller.actor, operations: [record])
         _ = try await groups.command(drive: drive, .transaction(transaction), until: deadline)
+    }
+
+    /// The devices of any account. The caller of this method decides what it may reveal.
+    func deviceRows(of account: AccountID) async throws -> [Device] {
+        let answer = try await groups.query(
+            drive: account.drive.rawValue, by: Actor(user: account.rawValue),
+            .devices(DevicesQuery()), until: deadline)
+        switch answer {
+        case .devices(let found): return found.devices
+        case .refused(let error) where error.code == .noDrive: return []
+        case .refused(let error): throw error
+        default: throw ServiceError.unexpectedAnswer
+        }
     }
 
     private func deviceRows(_ question: DevicesQuery, _ caller: Caller) async throws -> [Device] {

@@ -13,6 +13,8 @@ package struct Item: Sendable {
         package let mediaType: String
         package let tag: EntityTag
         package let checksum: Digest?
+        /// The digest of the chunk list. Nil if the shard couldn't compute it cheaply.
+        package let digest: Digest?
         package let saved: WallTime
         package let blurHash: String?
     }
@@ -42,6 +44,8 @@ package struct Item: Sendable {
     package let created: WallTime
     package let modified: WallTime
     package let modifiedBy: AccountID
+    /// Grows whenever the item itself changes.
+    package let revision: UInt64
     /// The file's current version. Nil for a folder.
     package let file: File?
     package let childCount: Int
@@ -75,6 +79,7 @@ package struct Item: Sendable {
         created = WallTime(stored: entry.created)
         modified = WallTime(stored: entry.modified)
         modifiedBy = AccountID(rawValue: entry.user)
+        revision = entry.revision
         file = entry.kind == .file ? File(entry) : nil
         childCount = Int(entry.folder?.childCount ?? 0)
         mode = entry.mode
@@ -112,6 +117,7 @@ extension Item.File {
             byteCount: entry.byteCount ?? 0, version: tag.version,
             mediaType: entry.type ?? "application/octet-stream", tag: EntityTag(tag),
             checksum: entry.checksum.map { Digest(bytes: $0.bytes) },
+            digest: entry.digest.map { Digest(bytes: $0.bytes) },
             saved: WallTime(stored: tag.saved), blurHash: entry.blurHash)
     }
 }

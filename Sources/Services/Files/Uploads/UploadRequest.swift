@@ -115,7 +115,7 @@ package struct SavedFile: Sendable {
             item: number, kind: .file, created: file.created, modified: file.modified,
             user: caller.account.rawValue, revision: result.revision ?? 0,
             byteCount: file.byteCount, version: result.version, type: file.type,
-            checksum: file.checksum, saved: file.saved, mode: file.mode)
+            checksum: file.checksum, saved: file.saved, mode: file.mode, digest: file.digest)
         // Batch uploads don't ask the shard for each saved item's metadata, so that the answer
         // stays small.
         var saved =

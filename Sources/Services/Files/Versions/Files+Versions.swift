@@ -16,10 +16,14 @@ package struct FileVersion: Sendable {
     package let modified: WallTime
     package let tag: EntityTag
     package let checksum: Digest?
+    /// The digest of the chunk list, as `SyncedItem.digest` describes it.
+    package let digest: Digest
+    /// The device that saved the version. Its name is nil if it isn't registered any more.
+    package let device: (id: UInt64, name: String?)?
     /// Whether the version is exempt from the retention policy.
     package let isKept: Bool
 
-    fileprivate init(_ stored: Version, of file: ItemID) {
+    fileprivate init(_ stored: Version, of file: ItemID, digest: Digest, deviceName: String?) {
         let row = stored.version
         number = stored.number
         byteCount = row.byteCount
@@ -29,6 +33,8 @@ package struct FileVersion: Sendable {
         modified = WallTime(stored: row.modified)
         tag = EntityTag(FileTag(item: file.number, version: number, saved: row.created))
         checksum = row.checksum.map { Digest(bytes: $0.bytes) }
+        self.digest = digest
+        device = row.device.map { ($0, deviceName) }
         isKept = stored.isKept
     }
 }
@@ -47,8 +53,21 @@ extension Files {
                 .versions(question), in: file.drive, caller)
         else { throw ServiceError.unexpectedAnswer }
         let last = answer.hasMore ? answer.versions.last?.number : nil
+        var versions: [FileVersion] = []
+        var devices: [UInt64: [Device]] = [:]
+        for stored in answer.versions {
+            let row = stored.version
+            // Guests with a public link don't learn the names of devices.
+            if row.device != nil, row.user != 0, caller.account != .guest, devices[row.user] == nil
+            {
+                devices[row.user] = try await deviceRows(of: AccountID(rawValue: row.user))
+            }
+            let digest = try await digest(row.digest, of: file, stored.number, caller)
+            let name = devices[row.user]?.first { $0.device == row.device }?.row.name
+            versions.append(FileVersion(stored, of: file, digest: digest, deviceName: name))
+        }
         return ResultPage(
-            elements: answer.versions.map { FileVersion($0, of: file) },
+            elements: versions,
             cursor: try await cursor(atNumber: last, in: scope),
             total: page.cursor == nil && !answer.hasMore ? answer.versions.count : nil)
     }

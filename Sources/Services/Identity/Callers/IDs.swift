@@ -8,6 +8,8 @@ package struct AccountID: RawRepresentable, Hashable, Sendable, CustomStringConv
 
     package init(rawValue: UInt64) { self.rawValue = rawValue }
 
+    package var drive: DriveID { DriveID(rawValue: SharedWithMeDrives.drive(ofAccount: rawValue)) }
+
     package var description: String { "\(rawValue)" }
 }
 

@@ -70,10 +70,16 @@ package struct ChangePage: Sendable {
     package var items: [ServerItem]
     /// Items that were deleted or are now outside the folder. The device may never have seen them.
     package var gone: [SyncID]
+    /// Folders whose subtrees must be listed again, even if the device knows them. They have entered
+    /// the tree, or their rights have changed. The listing replaces what the device has below them.
+    package var relist: [SyncID]
     package var cursor: String
     package var hasMore: Bool
 
-    package init(items: [ServerItem], gone: [SyncID], cursor: String, hasMore: Bool) {
+    package init(
+        items: [ServerItem], gone: [SyncID], relist: [SyncID] = [], cursor: String, hasMore: Bool
+    ) {
+        self.relist = relist
         self.items = items
         self.gone = gone
         self.cursor = cursor

@@ -1,0 +1,119 @@
+internal import Crypto
+internal import KeyValue
+internal import Schema
+
+/// The place of an item that the actor can see, with the actor's role there.
+struct VisiblePlace {
+    let walk: AncestorWalk
+    let role: AccessRole
+}
+
+// A folder that a client syncs.
+//
+// An item is *inside* the folder if it is below it, and the actor can see it and every folder
+// between the two.
+extension Transaction {
+    /// Finds the synced folder. A client's cursor is checked first, because after a rollback the
+    /// folder's absence means something else.
+    func syncedFolder(_ number: UInt64, seenAt head: FeedPosition?) throws(Failure) -> VisiblePlace
+    {
+        if let head { try requireHistory(head) }
+        guard try item(number) != nil, case let walk = try walk(from: number), walk.isInTree,
+            let role = try role(on: walk)
+        else { throw refusal(.folderGone, item: number) }
+        _ = try folderShape(number, entry(of: walk))
+        return VisiblePlace(walk: walk, role: role)
+    }
+
+    /// Finds an item if it is inside the folder, or is the folder itself.
+    func place(of number: UInt64, inside folder: VisiblePlace) throws(Failure) -> VisiblePlace? {
+        guard try item(number) != nil else { return nil }
+        let steps = try walk(from: number).steps
+        guard let depth = steps.firstIndex(where: { $0.number == folder.walk.number })
+        else { return nil }
+        return try descend(steps[..<depth], from: folder)
+    }
+
+    /// Follows steps, which are listed from the bottom up, down from a folder. Returns nil if the
+    /// actor can't see one of them.
+    func descend(
+        _ steps: ArraySlice<AncestorWalk.Step>, from folder: VisiblePlace
+    ) throws(Failure) -> VisiblePlace? {
+        let all = Array(steps) + folder.walk.steps
+        var role = folder.role
+        for index in (0..<steps.count).reversed()
+        where !isOwner && (all[index].item.grantCount != nil || all[index].item.accessOf != nil) {
+            guard let found = try self.role(on: AncestorWalk(steps: Array(all[index...])))
+            else { return nil }
+            role = found
+        }
+        return VisiblePlace(walk: AncestorWalk(steps: all), role: role)
+    }
+
+    func syncedItem(at place: VisiblePlace) throws(Failure) -> SyncedItemInfo {
+        let item = place.walk.item
+        return try syncedItem(entry(of: place.walk), item.name, in: item.parent, place.role)
+    }
+
+    func syncedItem(
+        _ entry: EntryRow, _ name: String, in parent: UInt64, _ role: AccessRole
+    ) throws(Failure) -> SyncedItemInfo {
+        SyncedItemInfo(
+            item: entry.item, parent: parent, name: name, kind: entry.kind,
+            revision: entry.revision, modified: entry.modified, isWritable: role.includes(.editor),
+            isSymlink: entry.isSymlink ? true : nil, mode: entry.mode, version: entry.version,
+            byteCount: entry.byteCount, digest: try digest(of: entry), saved: entry.saved)
+    }
+
+    /// Skips to the end of the feed if nothing below the folder has changed after `sequence`. So
+    /// changes elsewhere in the drive cost little, and never make a cursor expire.
+    func skippingOtherChanges(
+        after sequence: UInt64, than folder: VisiblePlace
+    ) throws(Failure) -> UInt64 {
+        let last = drive.changeNext - 1
+        guard sequence <= last else { throw refusal(.rewound) }
+        let isTrimmed = sequence + 1 < drive.changeFirst
+        guard isTrimmed || last - sequence > limits.pageCountMax else { return sequence }
+        let raised = try entry(of: folder.walk).folder?.changeLast
+        let latest = try changesToRaise()[folder.walk.number] ?? raised
+        if latest ?? 0 <= sequence { return last }
+        guard !isTrimmed else { throw refusal(.resync, value: sequence, limit: drive.changeFirst) }
+        return sequence
+    }
+
+    /// A hash that changes if the actor's rights below the folder may have changed without an entry
+    /// in the feed: a grant has expired, or the account has joined or left a group.
+    func rightsHash(in folder: VisiblePlace) throws(Failure) -> UInt64 {
+        guard !isOwner else { return 0 }
+        var bytes = [UInt8(truncatingIfNeeded: folder.role.rawValue)]
+        bytes += [UInt8](packing: actor.groups.map(\.group).sorted()) + (actor.domain ?? "").utf8
+        let prefix = keys.table(.grant)
+        var seenCount = 0
+        try scan(prefix) { (rest, value) throws(Failure) in
+            let grant = try decode(GrantRow.self, value, at: prefix + rest)
+            if isOver(grant.expires), isActor(grant.principal) { bytes += rest }
+            seenCount += 1
+            return seenCount < limits.searchedGrantCountMax
+        }
+        let hash = unsafe SHA256.digest(of: bytes.span.bytes)
+        return (0..<8).reduce(0) { $0 << 8 | UInt64(hash.bytes[$1]) }
+    }
+}
+
+extension EntryRow {
+    var isSymlink: Bool { type?.utf8.count == 13 && type?.lowercased() == "inode/symlink" }
+}
+
+extension [UInt8] {
+    /// Encodes item numbers with 8 bytes each.
+    init(packing numbers: [UInt64]) {
+        self.init()
+        for number in numbers { append(fixed: number) }
+    }
+
+    var unpackedNumbers: [UInt64] {
+        var (reader, numbers) = (KeyReader(self[...]), [] as [UInt64])
+        while let number = reader.fixed() { numbers.append(number) }
+        return numbers
+    }
+}

@@ -1,0 +1,126 @@
+internal import APIModel
+internal import Files
+internal import HTTP
+internal import Identity
+internal import JSON
+
+// Handlers with which sync clients read a folder.
+extension RESTService {
+    static let subtreeRoutes = [Route(getSubtree), Route(responding: fetchFiles)]
+
+    /// Smaller parts of a fetch are joined, so that each doesn't cost a write.
+    private static let fetchWriteByteCount = 256 << 10
+
+    private func getSubtree(_ input: API.GetSubtree, _ call: APICall) async throws -> API.Subtree {
+        let page = try await files.subtree(
+            of: call.item(input.folder), page: input.page?.nonEmpty, limit: input.limit,
+            for: call.caller)
+        call.bodyMemory = page.memory
+        return API.Subtree {
+            $0.items = page.items.map { API.SyncedItem($0) }
+            $0.nextPage = page.nextPage
+            $0.cursor = page.cursor
+        }
+    }
+
+    func listChanges(below id: String, _ input: API.ListChanges, _ call: APICall) async throws
+        -> API.Changes
+    {
+        let (folder, selection) = (try call.item(id), input.selection)
+        guard let cursor = selection.cursor?.nonEmpty, selection.since == nil,
+            selection.drive == nil
+        else {
+            throw HTTPError(
+                status: 400, code: "bad_query",
+                message:
+                    "`folder` needs a `cursor` from sync/tree, and takes no `since` or `drive`",
+                details: ["field": "cursor"])
+        }
+        if let device = try hexadecimal(selection.device, "device_id") {
+            try await files.recordSync(of: device, in: folder, at: cursor, for: call.caller)
+        }
+        let wait = input.wait ?? 0
+        if wait > 0 { call.releaseRequestSlot() }
+        let page = try await files.changes(
+            below: folder, since: cursor, limit: selection.limit, wait: .seconds(wait),
+            for: call.caller, renewal: renewal(of: call))
+        return API.Changes {
+            $0.items = page.items.map { API.SyncedItem($0) }
+            $0.gone = page.gone.map(\.description)
+            $0.relist = page.relist.map(\.description)
+            $0.cursor = page.cursor
+            $0.hasMore = page.hasMore
+        }
+    }
+
+    private func fetchFiles(_ input: API.FetchFiles, _ call: APICall) async throws -> Response {
+        let ranges = try input.ranges.map {
+            FileRange(
+                file: try call.item($0.id), version: UInt64($0.version),
+                range: UInt64($0.offset)..<(UInt64($0.offset) + UInt64($0.size)))
+        }
+        // The body's memory is released first, because requests that hold a part of a share while
+        // they wait for more could block each other.
+        call.bodyMemory = nil
+        let fetched = try await files.fetch(ranges, for: call.caller)
+        let parts = fetched.results.map(Self.part)
+        let headers = [
+            HeaderField("Content-Type", "application/octet-stream"),
+            HeaderField("X-Content-Type-Options", "nosniff"),
+            HeaderField("Cache-Control", "no-store"),
+        ]
+        let byteCount = parts.reduce(0) { $0 + API.FetchHeader.encodedByteCount + $1.bytes.count }
+        return .stream(headers: headers, byteCount: byteCount) { writer in
+            defer { withExtendedLifetime(fetched) {} }
+            var pending: [UInt8] = []
+            for (status, bytes) in parts {
+                pending += API.FetchHeader(status: status, byteCount: bytes.count).bytes
+                let isLarge = bytes.count >= Self.fetchWriteByteCount
+                if !isLarge { pending += bytes }
+                guard isLarge || pending.count >= Self.fetchWriteByteCount else { continue }
+                try await writer.write(pending)
+                pending = []
+                if isLarge { try await writer.write(bytes) }
+            }
+            if !pending.isEmpty { try await writer.write(pending) }
+        }
+    }
+
+    private static func part(_ result: Result<[UInt8], ServiceError>) -> (
+        status: Int, bytes: [UInt8]
+    ) {
+        switch result {
+        case .success(let bytes): return (200, bytes)
+        case .failure(let error):
+            let response = API.ErrorResponse {
+                ($0.error.code, $0.error.message) = (error.code, error.description)
+            }
+            return (error.kind.status, Array(response.json.text.utf8))
+        }
+    }
+}
+
+extension API.SyncedItem {
+    init(_ item: SyncedItem) {
+        self.init()
+        id = item.id.description
+        parent = item.parent.description
+        name = item.name
+        kind =
+            switch item.kind {
+            case .file: .file
+            case .folder: .folder
+            case .symlink: .symlink
+            }
+        revision = Int(clamping: item.revision)
+        mode = API.Mode(item.mode)
+        modified = item.modified
+        if item.kind != .folder {
+            version = Int(clamping: item.version)
+            saved = item.saved
+            size = Int(clamping: item.byteCount)
+            digest = item.digest
+        }
+        isReadOnly = item.isWritable ? nil : true
+    }
+}
