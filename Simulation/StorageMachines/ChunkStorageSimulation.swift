@@ -338,22 +338,29 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
         guard let file = files[number] else { return }
         runSomewhere { run, host, client in
             for id in file.chunks {
-                let expected = run.contents[id] ?? []
+                let content = run.contents[id] ?? []
+                let range = isLast ? content.indices : run.drawRange(of: content.count)
+                let expected = Array(content[range])
                 do throws(StorageError) {
-                    let bytes = try await client.read(
-                        id, 0..<expected.count,
-                        until: host.deadline)
+                    let bytes = try await client.read(id, range, until: host.deadline)
                     let found = bytes.buffer.withBytes {
                         [UInt8](copying: $0.extracting(bytes.range))
                     }
                     if found != expected { run.fail("chunk \(id) has other bytes") }
-                    run.coverage.note(.read)
+                    run.coverage.note(range == content.indices ? .read : .readRange)
                 } catch {
                     guard isLast || run.isCalm, run.files[number] != nil else { return }
                     run.fail("chunk \(id) of a file can't be read: \(error)")
                 }
             }
         }
+    }
+
+    /// Draws a whole chunk or a part of it, equally often.
+    private func drawRange(of byteCount: Int) -> Range<Int> {
+        guard random.chance(0.5) else { return 0..<byteCount }
+        let start = Int.random(in: 0..<byteCount, using: &random)
+        return start..<Int.random(in: start + 1...byteCount, using: &random)
     }
 
     /// Checks invariant 3: no chunk of a saved file is ever deleted.
@@ -478,4 +485,5 @@ package enum ChunkCoveragePoint: Int, CaseIterable, Sendable {
     case checkTooOld
     case failed
     case read
+    case readRange
 }

@@ -1,4 +1,3 @@
-internal import Coding
 package import Crypto
 package import World
 
@@ -87,7 +86,13 @@ package final class ChunkBuffer: @unchecked Sendable {
     }
 
     /// The CRC-32C of the content. Computed once, after the last byte has arrived.
-    package private(set) lazy var checksum = withBytes { CRC32C.checksum(of: $0) }
+    package private(set) lazy var checksum = blockChecksums.values.last ?? 0
+    private(set) lazy var blockChecksums = withBytes { BlockChecksums(of: $0) }
+
+    /// Whether the chunk is long enough for its ranges to be read alone.
+    package var hasSeveralBlocks: Bool {
+        byteCount > BlockChecksums.blockByteCount(forChunkOf: byteCount)
+    }
 
     /// Whether the content matches the hash.
     package var matchesHash: Bool { withBytes { SHA256.digest(of: $0) } == id }

@@ -10,10 +10,14 @@ internal import KeyValue
 ///     05                    scrub progress: the last chunk (32 bytes), start time u64
 ///     06                    for each missing or truncated volume: volume u32, length u64
 ///     07 location           empty; a hole that is not punched yet, or not durable yet
+///     08 chunk              a u32 for each block (`BlockChecksums`); optional
 ///
 /// A location is: volume u32, block u32, byte count u32. All numbers are little-endian, and times
 /// are nanoseconds since 1970. Every batch records the volume position that it covers, and crash
 /// recovery scans the volumes from there.
+///
+/// Block checksums follow from a chunk's content, so they stay valid wherever it is stored. A chunk
+/// has none if it is one block long, or if recovery or an earlier release has indexed it.
 struct ChunkIndex: Sendable {
     struct Entry: Equatable {
         var place: ChunkLocation
@@ -36,6 +40,7 @@ struct ChunkIndex: Sendable {
         /// The disk locations of records that are no longer needed, and are to be freed by punching
         /// holes.
         var holes: [ChunkLocation] = []
+        var blockChecksums: [Digest: BlockChecksums] = [:]
 
         /// The chunks that are added, removed or moved.
         var ids: [Digest] { order }
@@ -82,13 +87,42 @@ struct ChunkIndex: Sendable {
         try read(Self.key(id)) { Entry($0) }
     }
 
+    func blockChecksums(of id: Digest, at place: ChunkLocation) throws(ChunkError)
+        -> BlockChecksums?
+    {
+        try read(Self.checksumsKey(id)) {
+            BlockChecksums(row: $0, forChunkOf: Int(place.byteCount))
+        } ?? nil
+    }
+
+    func put(_ checksums: BlockChecksums, of id: Digest) throws(ChunkError) {
+        var batch = WriteBatch()
+        Self.put(checksums, of: id, into: &batch)
+        try write(batch)
+    }
+
+    private static func put(
+        _ checksums: BlockChecksums, of id: Digest, into batch: inout WriteBatch
+    ) {
+        guard checksums.values.count > 1 else { return }
+        batch.put(checksumsKey(id), checksums.values.flatMap(\.littleEndianBytes))
+    }
+
+    private static func remove(_ id: Digest, in batch: inout WriteBatch) {
+        batch.remove(key(id))
+        batch.remove(checksumsKey(id))
+    }
+
     func write(_ changes: Changes, through position: Position) throws(ChunkError) {
         var batch = WriteBatch()
         for id in changes.order {
             if let place = changes.places[id] ?? nil {
                 batch.put(Self.key(id), place.bytes)
+                if let checksums = changes.blockChecksums[id] {
+                    Self.put(checksums, of: id, into: &batch)
+                }
             } else {
-                batch.remove(Self.key(id))
+                Self.remove(id, in: &batch)
             }
         }
         for id in changes.purged { batch.remove(Self.deletedKey(id)) }
@@ -130,7 +164,7 @@ struct ChunkIndex: Sendable {
     {
         var batch = WriteBatch()
         for (id, place) in chunks {
-            batch.remove(Self.key(id))
+            Self.remove(id, in: &batch)
             batch.put(Self.deletedKey(id), place.bytes + time.littleEndianBytes)
         }
         try write(batch)
@@ -201,7 +235,7 @@ struct ChunkIndex: Sendable {
 
     func drop(_ chunks: [Digest], incompleteVolumes: [UInt32: Int]) throws(ChunkError) {
         var batch = WriteBatch()
-        for id in chunks { batch.remove(Self.key(id)) }
+        for id in chunks { Self.remove(id, in: &batch) }
         let volumes = incompleteVolumes.sorted { $0.key < $1.key }
         batch.put(
             Self.incompleteVolumes,
@@ -241,6 +275,7 @@ struct ChunkIndex: Sendable {
 
     private static func key(_ id: Digest) -> [UInt8] { key(1, id) }
     private static func deletedKey(_ id: Digest) -> [UInt8] { key(4, id) }
+    private static func checksumsKey(_ id: Digest) -> [UInt8] { key(8, id) }
     private static func holeKey(_ place: ChunkLocation) -> [UInt8] { [7] + place.bytes }
 
     private static func key(_ table: UInt8, _ id: Digest) -> [UInt8] {

@@ -61,6 +61,36 @@ package final class ChunkReader: @unchecked Sendable {
         return try finish(reading)
     }
 
+    /// Reads and verifies only the blocks around a range of a chunk, and returns the range's place
+    /// in the buffer.
+    ///
+    /// Returns nil if that fails for any reason, such as missing block checksums or damage. The
+    /// caller then reads the whole chunk, which succeeds or tells what is wrong.
+    package func read(
+        _ range: Range<Int>, of id: Digest, into makeBuffer: (_ capacity: Int) -> AlignedBuffer
+    ) -> (buffer: AlignedBuffer, range: Range<Int>)? {
+        guard let place = try? index.place(of: id), !range.isEmpty,
+            range.upperBound <= place.byteCount,
+            let checksums = try? index.blockChecksums(of: id, at: place)
+        else { return nil }
+        let blocks = checksums.blocks(around: range)
+        // Direct reads take whole pages, and the record's header shifts the blocks against them.
+        let header = RecordHeader.byteCount
+        let capacity = ChunkLocation.recordByteCount(blocks.count)
+        let buffer = makeBuffer(capacity)
+        try? buffer.withCapacityLimit(capacity) { () throws(FileError) in
+            try file(place.volume).read(
+                into: buffer, at: place.range.lowerBound + blocks.lowerBound)
+        }
+        guard buffer.byteCount == capacity,
+            buffer.withBytes({
+                checksums.verify($0.extracting(header..<header + blocks.count), as: blocks)
+            })
+        else { return nil }
+        let start = header + range.lowerBound - blocks.lowerBound
+        return (buffer, start..<start + range.count)
+    }
+
     /// Starts an incremental read. Follow it with any number of `readSlice` calls, and then
     /// `finish`.
     package func begin(

@@ -15,6 +15,7 @@ extension ChunkStore {
         let id: Digest
         let place: ChunkLocation
         let record: AlignedBuffer
+        let blockChecksums: BlockChecksums
         /// The offset of the next slice.
         var offset = RecordHeader.blockByteCount
         /// Whether another write has stored the same chunk while this one was writing it in slices.
@@ -53,7 +54,9 @@ extension ChunkStore {
         try changeVolume { () throws(FileError) in
             try volume.append(first, ofByteCount: chunk.recordByteCount)
         }
-        sliced = SlicedWrite(id: chunk.id, place: place, record: chunk.seal(at: place))
+        sliced = SlicedWrite(
+            id: chunk.id, place: place, record: chunk.seal(at: place),
+            blockChecksums: chunk.blockChecksums)
         return true
     }
 
@@ -86,6 +89,7 @@ extension ChunkStore {
         }
         var changes = ChunkIndex.Changes()
         changes.put(write.id, at: write.place)
+        changes.blockChecksums[write.id] = write.blockChecksums
         try enter(changes)
         return .stored
     }

@@ -128,6 +128,7 @@ package final class ChunkStore {
             records.append(chunk.seal(at: place))
             byteCount += chunk.recordByteCount
             changes.put(chunk.id, at: place, before: known?.place)
+            changes.blockChecksums[chunk.id] = chunk.blockChecksums
         }
         if !records.isEmpty { try finish(records, changes) }
         try freeRecords(replaced) { _, _ in }
@@ -141,6 +142,15 @@ package final class ChunkStore {
             guard case .damaged = error else { throw error }
             return false
         }
+    }
+
+    /// Indexes the block checksums of a stored chunk that was read whole, if they are missing or
+    /// wrong. Its ranges can then be read alone.
+    package func restoreBlockChecksums(of chunk: ChunkBuffer) throws(ChunkError) {
+        guard failure == nil, let place = try index.place(of: chunk.id),
+            try index.blockChecksums(of: chunk.id, at: place) != chunk.blockChecksums
+        else { return }
+        try index.put(chunk.blockChecksums, of: chunk.id)
     }
 
     /// Removes the chunks and frees their space. Chunks that aren't stored are ignored.

@@ -72,14 +72,17 @@ package final class Download {
         let task: Task<ChunkBytes, any Error>
         /// The memory lease for this chunk. Nil if the reader has reserved the memory in advance.
         let memory: FairShare.Lease?
+        let cost: Int
     }
 
     /// Viewers may read only a file's current version, so a save during a download would cut them
-    /// off. This many manifest pages are therefore fetched at the start, enough for 64 GiB.
-    private static let earlyPageCountMax = 16
+    /// off. This many manifest pages are therefore fetched at the start, enough for about 64 GiB.
+    private static let earlyPageCountMax = 64
     private static let pageByteCount = 40 << 10
     /// How many times a download in progress retries its wait for buffer memory before it fails.
     private static let waitCountMax = 10
+    /// A download starts no further read once it has this many bytes or chunks ahead.
+    private static let readAheadMax = (byteCount: 4 << 20, chunkCount: 8)
 
     let range: Range<UInt64>
     private let content: FileContent
@@ -126,7 +129,7 @@ package final class Download {
                     await startRead(
                         of: chunk, hasReserve ? nil : try await waitForMemory(for: chunk))
                 }
-                if reads.count == 1, let chunk = try await nextChunk(),
+                while wantsReadAhead, let chunk = try await nextChunk(),
                     let memory = memory.tryAcquire(Self.cost(of: chunk), for: caller.client)
                 {
                     await startRead(of: chunk, memory)
@@ -159,8 +162,14 @@ package final class Download {
     private var memory: FairShare { files.admission.memory }
     private var deadline: Instant { files.clock.now() + files.settings.chunkTime }
 
-    /// The memory needed to read a chunk. A storage node reads the whole chunk to verify it, even
-    /// for a small range.
+    private var wantsReadAhead: Bool {
+        let ahead = reads.dropFirst()
+        return ahead.count < Self.readAheadMax.chunkCount
+            && ahead.reduce(0) { $0 + $1.cost } < Self.readAheadMax.byteCount
+    }
+
+    /// The memory needed to read a chunk. Even for a small range, a storage node reads the whole
+    /// chunk if it has no block checksums for it.
     private static func cost(of chunk: FileChunk) -> Int {
         StorageClient.bufferByteCount(forChunkOf: chunk.byteCount)
     }
@@ -181,7 +190,7 @@ package final class Download {
         position = end
         chunks.removeFirst()
         let task = await files.storage.reading(chunk.hash, part, until: deadline)
-        reads.append(ChunkRead(task: task, memory: memory))
+        reads.append(ChunkRead(task: task, memory: memory, cost: Self.cost(of: chunk)))
     }
 
     /// A chunk read can't be interrupted. So after a failure, its buffer counts against the

@@ -216,12 +216,8 @@ extension StorageClient {
     ) async throws(StorageError) -> ChunkBytes {
         let (id, range) = (Digest(read.chunk), read.range)
         if node == own, let local {
-            let chunk = try await local.read(
-                id, for: read.purpose, into: forDownload ? downloadPool : nil)
-            guard range.upperBound <= chunk.byteCount else { throw .malformed }
-            let (buffer, place) = chunk.storage
-            let start = place.lowerBound + range.lowerBound
-            return ChunkBytes(buffer: buffer, range: start..<start + range.count)
+            let pool = forDownload ? downloadPool : nil
+            return try await local.read(range, of: id, for: read.purpose, into: pool).bytes
         }
         let reply = try await ask(
             node, .read(read), receiving: range.count, forDownload: forDownload, until: deadline)

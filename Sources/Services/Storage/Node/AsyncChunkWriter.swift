@@ -44,6 +44,10 @@ actor AsyncChunkWriter {
         return false
     }
 
+    func restoreBlockChecksums(of chunk: ChunkBuffer) throws(ChunkError) {
+        try store?.restoreBlockChecksums(of: chunk)
+    }
+
     /// Replaces an unreadable replica.
     func replace(_ chunk: ChunkBuffer) throws(ChunkError) {
         try store?.write([chunk], at: time, areReplaced: true)
@@ -140,6 +144,12 @@ actor AsyncChunkReader {
             await lane.sleep(ForegroundLoad.slicePause)
         }
         return try reader.finish(reading)
+    }
+
+    /// Returns nil if the range can't be read without the rest of its chunk.
+    func read(_ range: Range<Int>, of id: Digest, _ pool: BufferPool) -> ChunkBytes? {
+        reader.read(range, of: id) { pool.buffer(capacity: $0) ?? AlignedBuffer(capacity: $0) }
+            .map { ChunkBytes(buffer: $0.buffer, range: $0.range) }
     }
 
     func state(of id: Digest) throws(ChunkError) -> StoredChunk { try reader.state(of: id) }

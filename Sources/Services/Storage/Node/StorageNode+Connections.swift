@@ -19,8 +19,8 @@ final class InboundStorageConnection: @unchecked Sendable {
 
     struct OutgoingChunk {
         let ticket: UInt64
-        let chunk: ChunkBuffer
-        let range: Range<Int>
+        let bytes: ChunkBytes
+        let checksum: UInt32?
         /// Whether the chunk is sent in small pieces with pauses, because user requests share the
         /// executor.
         let isThrottled: Bool
@@ -98,11 +98,12 @@ extension StorageNode {
         case .store(let piece): take(piece, bytes, ticket, caller)
         case .read(let read):
             answer(ticket, caller) { (node) throws(StorageError) in
-                let chunk = try await node.read(Digest(read.chunk), for: read.purpose)
-                guard read.range.upperBound <= chunk.byteCount else { throw .malformed }
+                let (bytes, checksum) = try await node.read(
+                    read.range, of: Digest(read.chunk), for: read.purpose)
                 let isThrottled = node.demand.throttles(read.purpose)
                 caller.leaving.append(
-                    .init(ticket: ticket, chunk: chunk, range: read.range, isThrottled: isThrottled)
+                    .init(
+                        ticket: ticket, bytes: bytes, checksum: checksum, isThrottled: isThrottled)
                 )
                 node.sendPieces(to: caller)
                 return nil
@@ -235,21 +236,20 @@ extension StorageNode {
     func sendPieces(to caller: InboundStorageConnection) {
         while !caller.isPaused, !caller.leaving.isEmpty {
             var leaving = caller.leaving.removeFirst()
-            let start = leaving.range.lowerBound + leaving.offset
+            let range = leaving.bytes.range
+            let start = range.lowerBound + leaving.offset
             let byteCount = StorageFrame.pieceByteCount / (leaving.isThrottled ? 16 : 1)
-            let end = min(start + byteCount, leaving.range.upperBound)
-            let isWhole = leaving.range == 0..<leaving.chunk.byteCount
-            let piece = ChunkPiece(
-                offset: UInt32(leaving.offset), checksum: isWhole ? leaving.chunk.checksum : nil)
+            let end = min(start + byteCount, range.upperBound)
+            let piece = ChunkPiece(offset: UInt32(leaving.offset), checksum: leaving.checksum)
             let reply = StorageReply(
                 ticket: leaving.ticket, isBusy: demand.isBusy, reply: .piece(piece))
-            let outcome = leaving.chunk.withBytes {
+            let outcome = leaving.bytes.buffer.withBytes {
                 frame.send(reply, $0.extracting(start..<end), on: caller.link)
             }
             if outcome == .refused { return caller.link.abort() }
             caller.isPaused = outcome == .acceptedPause
             leaving.offset += end - start
-            if end < leaving.range.upperBound { caller.leaving.append(leaving) }
+            if end < range.upperBound { caller.leaving.append(leaving) }
             if leaving.isThrottled { return sendPiecesSoon(to: caller) }
         }
     }

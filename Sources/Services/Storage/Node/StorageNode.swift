@@ -200,6 +200,25 @@ package actor StorageNode {
         return readers[readerNext]
     }
 
+    /// Reads and verifies a range of a chunk. The result has a checksum if it is the whole chunk.
+    func read(
+        _ range: Range<Int>, of id: Digest, for purpose: ReadPurpose, into pool: BufferPool? = nil
+    ) async throws(StorageError) -> (bytes: ChunkBytes, checksum: UInt32?) {
+        let isPart =
+            purpose == .request && inventory.byteCounts(of: [id], at: lane.time) != [range.count]
+        if isPart, let bytes = await reader.read(range, of: id, pool ?? self.pool) {
+            demand.countRequest()
+            return (bytes, nil)
+        }
+        let chunk = try await read(id, for: purpose, into: pool)
+        guard range.upperBound <= chunk.byteCount else { throw .malformed }
+        // If this fails, the next read of a range takes the whole chunk again.
+        if isPart, chunk.hasSeveralBlocks { try? await disk.restoreBlockChecksums(of: chunk) }
+        let start = chunk.storage.range.lowerBound + range.lowerBound
+        let bytes = ChunkBytes(buffer: chunk.storage.buffer, range: start..<start + range.count)
+        return (bytes, range.count == chunk.byteCount ? chunk.checksum : nil)
+    }
+
     /// Reads a chunk and verifies its checksum. With `revives`, a deleted chunk that is not purged
     /// yet is stored again, because files may refer to it after a restore or a recovery.
     func read(
