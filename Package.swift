@@ -84,7 +84,10 @@ let package = Package(
             ]),
         module(
             "Client", in: "Tools",
-            uses: ["APIModel", "CCurl", "Coding", "Crypto", "JSON", "Platform", "World"]),
+            uses: [
+                "APIModel", "CCurl", "Chunking", "Coding", "Crypto", "IgnoreRules", "JSON",
+                "Platform", "World",
+            ]),
         module(
             "Commands", in: "Tools",
             uses: [
@@ -291,13 +294,15 @@ let package = Package(
         tests(
             of: "cairn",
             uses: [
-                "Accounts", "APIModel", "Backup", "cairn-chaos", "Client", "CommandLine", "Control",
+                "Accounts", "APIModel", "Backup", "cairn-chaos", "Chunking", "Client",
+                "CommandLine", "Control",
                 "Crypto",
                 "JSON", "NativeClient", "Node", "Platform", "RealNodes", "Replication", "Schema",
                 "TestCertificates", "World",
             ]),
         tests(of: "Cases", uses: ["Scripts"]),
         tests(of: "Chaos", uses: ["World"]),
+        tests(of: "Chunking", uses: ["Crypto"]),
         tests(of: "NativeClient", uses: ["Platform", "Schema", "TestCertificates", "World"]),
         tests(
             of: "Chunks",
@@ -331,6 +336,7 @@ let package = Package(
                 "Accounts", "Cluster", "ControlModel", "Crypto", "Journal", "KeyValue", "Raft",
                 "Replication", "Requests", "Schema", "VirtualWorld", "World",
             ]),
+        tests(of: "IgnoreRules"),
         tests(of: "Journal", uses: ["World"], rules: rules),
         tests(of: "JSON"),
         tests(of: "KeyValue", uses: ["RocksDB"]),
@@ -365,6 +371,7 @@ let package = Package(
             ]),
         tests(of: "SyncDisk", uses: ["Reconcile", "Sync", "World"]),
         tests(of: "Telemetry", uses: ["World"]),
+        tests(of: "TextMerge"),
         tests(of: "VirtualWorld", uses: ["World"]),
         tests(of: "World"),
     ]

@@ -86,6 +86,16 @@ package struct Chunker: Sendable {
         return chunk
     }
 
+    /// Returns the bytes of the next chunk, so that the caller can hash them on another thread.
+    /// This replaces `next` for a file without a base, and adds nothing to `chunks`.
+    package mutating func nextBytes(read: Read) throws -> [UInt8]? {
+        guard offset < byteCount else { return nil }
+        let end = try contentDefinedCut(read)
+        try fillWindow(upTo: end, read)
+        defer { offset = end }
+        return Array(window[offset - windowOffset..<end - windowOffset])
+    }
+
     private mutating func nextCut(_ read: Read) throws -> Int {
         guard givenCuts.isEmpty else { return offset + givenCuts[chunks.count] }
         let shifts = [shift, byteCount - base.byteCount]

@@ -1,39 +1,20 @@
-internal import Glibc
+internal import IgnoreRules
 
-/// Patterns for files and folders to leave out, written as in `.gitignore`.
-///
-/// A pattern without a slash matches a name at any depth. One with a slash matches a path from the
-/// source folder, where `**` stands for any number of folders. A trailing slash matches only
-/// folders.
+/// Patterns for files and folders to leave out, written as in `.gitignore`. See `PathPattern`.
 package struct ExcludePatterns: Sendable {
-    private let patterns: [(parts: [String], isAnchored: Bool, isForFolders: Bool)]
+    private let patterns: [PathPattern]
 
     package init(_ patterns: [String] = []) {
-        self.patterns = patterns.map { pattern in
-            let parts = pattern.pathComponents
-            return (parts, parts.count > 1 || pattern.hasLeadingSlash, pattern.hasTrailingSlash)
-        }
+        self.patterns = patterns.map { PathPattern($0.utf8) }
     }
 
     /// Whether an item is excluded. `folders` is the path from the source folder to the item, or
     /// nil for a source itself.
     func contains(_ name: String, in folders: [String]?, isFolder: Bool) -> Bool {
-        patterns.contains { pattern in
-            guard isFolder || !pattern.isForFolders else { return false }
-            guard pattern.isAnchored else { return Self.matches(pattern.parts[...], [name]) }
-            guard let folders else { return false }
-            return Self.matches(pattern.parts[...], (folders + [name])[...])
+        guard !patterns.isEmpty else { return false }
+        let path = Array(((folders ?? []) + [name]).joined(separator: "/").utf8)
+        return patterns.contains {
+            (folders != nil || !$0.isAnchored) && $0.matches(path, isFolder: isFolder)
         }
-    }
-
-    private static func matches(_ parts: ArraySlice<String>, _ names: ArraySlice<String>) -> Bool {
-        guard let part = parts.first, let name = names.first else {
-            return parts.isEmpty && names.isEmpty
-        }
-        guard part == "**", parts.count > 1 else {
-            let isMatch = unsafe fnmatch(part, name, 0) == 0
-            return isMatch && matches(parts.dropFirst(), names.dropFirst())
-        }
-        return matches(parts.dropFirst(), names) || matches(parts, names.dropFirst())
     }
 }

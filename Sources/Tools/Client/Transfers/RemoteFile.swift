@@ -91,16 +91,20 @@ extension APIClient {
         if let checksum = file.checksum, hasher.finish() != checksum { throw RemoteFile.damaged }
     }
 
-    /// Passes the bytes from `start` on to `sink`. If the connection breaks, another gateway resumes.
+    /// Passes the bytes from `start` up to `limit`, or to the end, to `sink`. If the connection
+    /// breaks, another gateway resumes.
     func download(
-        _ file: RemoteFile, from start: Int, _ sink: @escaping ([UInt8]) throws -> Void
+        _ file: RemoteFile, from start: Int, upTo limit: Int? = nil,
+        _ sink: @escaping ([UInt8]) throws -> Void
     ) throws {
+        let end = limit ?? file.byteCount
+        let last = limit.map { "\($0 - 1)" } ?? ""
         var position = start
         var attemptCount = 0
         var sinkError: (any Error)?
         func take(_ bytes: [UInt8]) -> Bool {
             do {
-                guard bytes.count <= file.byteCount - position else {
+                guard bytes.count <= end - position else {
                     throw TransferError("the server sent more bytes than the file has")
                 }
                 try sink(bytes)
@@ -108,12 +112,12 @@ extension APIClient {
             } catch { sinkError = error }
             return sinkError == nil
         }
-        while position < file.byteCount {
+        while position < end {
             let before = position
             do {
                 let request = API.DownloadFile {
                     ($0.id, $0.version) = (file.id, file.version)
-                    $0.range = position == 0 ? nil : "bytes=\(position)-"
+                    $0.range = position == 0 && limit == nil ? nil : "bytes=\(position)-\(last)"
                 }
                 _ = try send(request, to: take)
                 guard position > before else {

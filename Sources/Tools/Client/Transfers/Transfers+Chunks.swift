@@ -21,7 +21,7 @@ extension Transfers {
     func upload(_ file: ChunkedFile) async throws -> API.Item? {
         let start = API.StartUpload {
             ($0.upload.file, $0.upload.size) = (file.fields, file.source.status.byteCount)
-            $0.upload.chunks.hashes = file.chunks.prefix(Self.chunkCountPerPage).map(\.hash)
+            $0.upload.chunks = Self.fields(of: file.chunks.prefix(Self.chunkCountPerPage))
             $0.upload.hasMore = file.chunks.count > Self.chunkCountPerPage
         }
         let begun = try await run { try $0.call(start) }
@@ -30,7 +30,7 @@ extension Transfers {
                 let chunks = file.chunks[first...].prefix(Self.chunkCountPerPage)
                 let page = API.DeclareChunks {
                     ($0.upload, $0.page) = (begun.id, first / Self.chunkCountPerPage)
-                    $0.chunks.hashes = chunks.map(\.hash)
+                    $0.chunks = Self.fields(of: chunks)
                 }
                 let answer = first == 0 ? begun : try await run { try $0.call(page) }
                 try await send(Set(answer.missing), among: chunks, of: file.source, for: begun.id)
@@ -44,6 +44,12 @@ extension Transfers {
             _ = try? await run { try $0.call(API.CancelUpload { $0.upload = begun.id }) }
             throw error
         }
+    }
+
+    private static func fields(of chunks: ArraySlice<ChunkedFile.Chunk>) -> API.ChunkFields {
+        var fields = API.ChunkFields()
+        (fields.hashes, fields.sizes) = (chunks.map(\.hash), chunks.map(\.range.count))
+        return fields
     }
 
     /// Sends chunks in parallel, and stops at the first failure.

@@ -68,7 +68,7 @@ extension Transfers {
         // The final permissions may be restrictive, so only the owner may read the partial file.
         if file.existing != nil || file.mode != nil { partial.setPermissions(0o600) }
         let checksum: Digest
-        do { checksum = try fetch(file.remote, into: partial, client) } catch {
+        do { checksum = try fetch(file, into: partial, client) } catch {
             if partial.byteCount == 0 || file.remote.checksum == nil { partial.discard() }
             throw error
         }
@@ -135,10 +135,12 @@ extension Transfers {
     /// Completes the partial file and returns its checksum. A corrupt partial file is downloaded
     /// again.
     private func fetch(
-        _ remote: RemoteFile, into partial: PartialFile, _ client: APIClient
+        _ file: DownloadPlan.File, into partial: PartialFile, _ client: APIClient
     ) throws -> Digest {
+        let remote = file.remote
         try partial.resume(byteCountMax: remote.checksum == nil ? 0 : remote.byteCount)
         pool.progress.received.wrappingAdd(partial.byteCount, ordering: .relaxed)
+        try reuseLocalChunks(for: file, in: partial, client)
         for _ in 0..<2 {
             try client.download(remote, from: partial.byteCount) { try partial.append($0) }
             let checksum = partial.finish()

@@ -1,4 +1,5 @@
 internal import APIModel
+internal import Chunking
 internal import Crypto
 internal import Glibc
 internal import JSON
@@ -15,7 +16,8 @@ extension Transfers {
     private typealias File = UploadPlan.File
 
     private static let smallByteCountMax = 16 << 10
-    private static let chunkByteCount = 4 << 20
+    /// A new file up to this size is sent in one request, because there is little to resume.
+    private static let newWholeByteCountMax = 8 << 20
     private static let verifiedByteCountMax = 1 << 30
     private static let batchCountMax = 128
     /// The maximum number of attempts to read a changing file, or to send a batch.
@@ -91,8 +93,10 @@ extension Transfers {
                         return report(.unchanged(file.source.text))
                     }
                 }
+                let limit =
+                    file.existing == nil ? Self.newWholeByteCountMax : Self.wholeByteCountMax
                 let save =
-                    source.status.byteCount > 2 * Self.chunkByteCount
+                    source.status.byteCount > limit
                     ? try await saveInChunks(file, from: source)
                     : try await saveWhole(file, from: source)
                 return await finish(file, save)
@@ -140,17 +144,12 @@ extension Transfers {
     }
 
     private func saveInChunks(_ file: File, from source: SourceFile) async throws -> UploadResult {
-        var hasher = SHA256()
-        var chunks: [ChunkedFile.Chunk] = []
-        // The file's checksum and its chunks' hashes come from one read, so they always match.
-        for range in source.ranges(of: Self.chunkByteCount) {
-            let bytes = try await run { _ in try source.read(range) }
-            async let hash = SHA256.digest(array: bytes)
-            hasher.update(array: bytes)
-            chunks.append((await hash, range))
+        let (cuts, checksum) = try await cut(source, like: file.existing)
+        var end = 0
+        let chunks: [ChunkedFile.Chunk] = cuts.map { chunk in
+            end += chunk.byteCount
+            return (chunk.hash, end - chunk.byteCount..<end)
         }
-        let checksum = hasher.finish()
-        try await run { _ in try source.verifyUnchanged() }
         let fields = Self.fields(
             of: file, source.status, checksum, in: try await file.folder.id(self))
         do {
