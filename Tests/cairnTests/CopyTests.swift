@@ -1,4 +1,5 @@
 import APIModel
+import Chunking
 import Client
 import Crypto
 import Foundation  // Threads and sleeping.
@@ -59,12 +60,13 @@ import Testing
         #expect(try shell.run(edit).talk.contains("quota"))
         try users.setQuota(of: users.anna, 45_000_000)
         try run(edit)
-        #expect(try client.usage("used") == 40_000_005 + (4 << 20))
-
         let file = try client.item(at: "big").id
+        let changed = try #require(try client.chunkList(ofFile: file, version: 1).first).byteCount
+        #expect(try client.usage("used") == 40_000_005 + changed)
+
         let edited = try #require(try client.versions(ofFile: file).first).id
         try run("cairn versions big --restore 1; cairn versions big --keep 1")
-        #expect(try client.usage("used") == 40_000_005 + (4 << 20))
+        #expect(try client.usage("used") == 40_000_005 + changed)
         #expect(try anna.cairn("versions", "big").output.contains("forever"))
         #expect(try anna.cairn("versions", "big", "--delete", "1").talk.contains("--unkeep 1"))
         try run("cairn versions big --delete \(edited); cairn versions big --unkeep 1")

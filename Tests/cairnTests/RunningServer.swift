@@ -84,6 +84,8 @@ final class RunningServer {
         lines.first { line in parts.allSatisfy { line.contains($0) } }
     }
 
+    var processID: Int32 { child.number }
+
     /// Whether the process has ended, judging by the end of its log output.
     var hasEnded: Bool { lines.isAtEnd }
 

@@ -10,7 +10,6 @@ internal import Synchronization
 extension Transfers {
     /// A file up to this size travels whole, which is faster than asking for a chunk list first.
     static let wholeByteCountMax = 1 << 20
-    private static let hashingStepByteCount = 4 << 20
 
     /// Returns no chunks if the server refuses the list, for example because the version is gone.
     static func chunks(of remote: RemoteFile, _ client: APIClient) throws -> [ChunkInfo] {
@@ -28,36 +27,48 @@ extension Transfers {
     func cut(_ source: SourceFile, like base: RemoteFile?) async throws
         -> (chunks: [ChunkInfo], checksum: Digest)
     {
-        let known = try await run { client in try base.map { try Self.chunks(of: $0, client) } }
-        var chunker = Chunker(byteCount: source.status.byteCount, base: known ?? [])
-        var hasher = SHA256()
-        var pieces: [[UInt8]] = []
-        // One thread cuts the next step, while this one adds the previous step to the checksum.
-        while chunker.offset < source.status.byteCount {
-            let before = chunker
-            async let step = run { _ in try Self.advance(before, in: source) }
-            for piece in pieces { hasher.update(array: piece) }
-            (chunker, pieces) = try await step
+        let known = try await run { client in try base.map { try Self.chunks(of: $0, client) } ?? []
         }
-        for piece in pieces { hasher.update(array: piece) }
+        var step = CuttingStep(chunker: Chunker(byteCount: source.status.byteCount, base: known))
+        var chunks: [ChunkInfo] = []
+        var hasher = SHA256()
+        // Three threads share the work: one cuts the next step, and two hash the previous one.
+        repeat {
+            let done = step
+            async let next = run { _ in try done.next(in: source, hasBase: !known.isEmpty) }
+            async let hashed = done.chunks.map {
+                $0.known
+                    ?? ChunkInfo(hash: SHA256.digest(array: $0.bytes), byteCount: $0.bytes.count)
+            }
+            for chunk in done.chunks { hasher.update(array: chunk.bytes) }
+            chunks += await hashed
+            step = try await next
+        } while !step.chunks.isEmpty
         try await run { _ in try source.verifyUnchanged() }
-        return (chunker.chunks, hasher.finish())
+        return (chunks, hasher.finish())
     }
 
-    /// Cuts a few more chunks, and returns the bytes that were read for them.
-    private static func advance(_ chunker: Chunker, in source: SourceFile) throws
-        -> (Chunker, [[UInt8]])
-    {
-        var chunker = chunker
-        var pieces: [[UInt8]] = []
-        let end = min(chunker.offset + hashingStepByteCount, source.status.byteCount)
-        while chunker.offset < end {
-            _ = try chunker.next { offset, count in
-                pieces.append(try source.read(offset..<offset + count))
-                return pieces[pieces.count - 1]
+    /// A few consecutive chunks of a file. Comparing them with a base version also hashes them.
+    private struct CuttingStep: Sendable {
+        private static let byteCount = 8 << 20
+
+        var chunker: Chunker
+        var chunks: [(bytes: [UInt8], known: ChunkInfo?)] = []
+
+        func next(in source: SourceFile, hasBase: Bool) throws -> CuttingStep {
+            var step = CuttingStep(chunker: chunker)
+            let read: Chunker.Read = { try source.read($0..<$0 + $1) }
+            while step.chunker.offset < chunker.offset + Self.byteCount {
+                if hasBase {
+                    guard let chunk = try step.chunker.next(read: read) else { break }
+                    step.chunks.append((Array(step.chunker.lastBytes), chunk))
+                } else {
+                    guard let bytes = try step.chunker.nextBytes(read: read) else { break }
+                    step.chunks.append((bytes, nil))
+                }
             }
+            return step
         }
-        return (chunker, pieces)
     }
 
     // MARK: Downloads
