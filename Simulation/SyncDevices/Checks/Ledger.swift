@@ -1,0 +1,56 @@
+/// Remembers what users wrote, line by line. Binary files and the targets of symbolic links count
+/// as lines too, and the random users never write the same new line twice.
+///
+/// 1. A line is owed from when it is first written until any user deletes or overwrites a file that
+///    holds it. That user had the line, because it was in their folder.
+/// 2. A content is whole if a user wrote it, or if it could be a merge of such contents.
+struct Ledger {
+    typealias Line = ArraySlice<UInt8>
+
+    /// The device on which each owed line was written.
+    private(set) var owed: [Line: String] = [:]
+    private(set) var mergeCount = 0
+    private var lines: Set<Line> = []
+    private var repeatedLines: Set<Line> = []
+    private var contents: Set<[UInt8]> = []
+
+    static func lines(of bytes: [UInt8]) -> [Line] { bytes.split(separator: UInt8(ascii: "\n")) }
+
+    static func lines(in items: FolderSnapshot) -> Set<Line> {
+        Set(items.values.flatMap { lines(of: $0.bytes) })
+    }
+
+    mutating func record(_ new: [UInt8]?, replacing old: [UInt8], on device: String) {
+        var written: Set<Line> = []
+        for line in Self.lines(of: new ?? []) {
+            if !written.insert(line).inserted { repeatedLines.insert(line) }
+            if lines.insert(line).inserted { owed[line] = device }
+        }
+        for line in Self.lines(of: old) where !written.contains(line) { owed[line] = nil }
+        if let new { contents.insert(new) }
+    }
+
+    /// Gives up the lines that a disaster has destroyed.
+    mutating func writeOff(allBut surviving: Set<Line>) {
+        owed = owed.filter { surviving.contains($0.key) }
+    }
+
+    mutating func isWhole(_ bytes: [UInt8]) -> Bool {
+        if contents.contains(bytes) { return true }
+        let merged = Self.lines(of: bytes)
+        let unique = merged.filter { !repeatedLines.contains($0) }
+        guard !bytes.contains(0), merged.allSatisfy(lines.contains),
+            Set(unique).count == unique.count, !contents.contains(where: { $0.starts(with: bytes) })
+        else { return false }
+        contents.insert(bytes)
+        mergeCount += 1
+        return true
+    }
+}
+
+/// A short form of a content for a run's history. It leaves out the filler of generated files.
+func summary(of bytes: [UInt8]) -> String {
+    let lines = Ledger.lines(of: bytes).filter { $0.first != UInt8(ascii: ".") }.prefix(12)
+        .map { String(decoding: $0.prefix(24).map { $0 < 32 ? 94 : $0 }, as: UTF8.self) }
+    return "[\(lines.joined(separator: " "))]"
+}

@@ -1,0 +1,100 @@
+internal import Reconcile
+internal import Sync
+internal import VirtualWorld
+
+extension SyncWorld {
+    /// Checks the state after two rounds of runs without faults or changes.
+    package func checkConverged() {
+        if simulator.escapeCount > 0 { fail(9, "the engine used a real clock or thread") }
+        let reference = synced(model?.snapshot ?? devices[0].snapshot)
+        for device in devices {
+            device.checkOwnItems()
+            device.checkOwedLines(writtenBy: nil)
+            if let difference = synced(device.snapshot).difference(from: reference) {
+                device.fail(2, "it differs from the others: \(difference)")
+            }
+            if !device.isRunning, device.engineFiles.count > 1 {
+                device.fail(2, "the engine has left \(device.engineFiles)")
+            }
+        }
+    }
+
+    package func checkIsWhole(uploaded bytes: [UInt8]) {
+        guard !ledger.isWhole(bytes) else { return }
+        fail(4, "the server got \(summary(of: bytes)), which no file ever held")
+    }
+
+    /// Stops owing the lines that neither a device nor the server has any more.
+    package func writeOffDestroyedLines() {
+        let places =
+            devices.map { $0.disk.snapshot(includingEngineFolder: true) } + [model?.snapshot ?? [:]]
+        ledger.writeOff(allBut: Set(places.flatMap(Ledger.lines)))
+    }
+
+    /// Whether the engine may delete a file with its folder, because the name is always ignored.
+    func isDisposable(_ path: String) -> Bool {
+        let name = path.parentAndName.name
+        return name == ".DS_Store" || name.hasSuffix(".swp") || name.hasPrefix("~$")
+    }
+
+    private func synced(_ items: FolderSnapshot) -> FolderSnapshot {
+        items.filter { !isExempt($0.key) && !isDisposable($0.key) }
+    }
+}
+
+extension Device {
+    func fail(_ invariant: Int, _ text: String) { world.fail(invariant, "on \(name), \(text)") }
+
+    func checkIsWhole(_ inode: Inode) {
+        guard inode.kind == .file || inode.kind == .symlink, inode.isVisible,
+            !world.ledger.isWhole(inode.bytes)
+        else { return }
+        fail(4, "\(inode.path) shows \(summary(of: inode.bytes)), which nobody wrote")
+    }
+
+    /// Checks that the folder has all owed lines, or those that one device's user wrote.
+    func checkOwedLines(writtenBy author: String?) {
+        var present = Ledger.lines(in: snapshot)
+        for device in world.devices {
+            let exempt = device.snapshot.filter {
+                world.isExempt($0.key) || world.isDisposable($0.key)
+            }
+            present.formUnion(Ledger.lines(in: exempt))
+        }
+        let missing = world.ledger.owed.filter { !present.contains($0) && $1 == author ?? $1 }
+            .keys.sorted { $0.lexicographicallyPrecedes($1) }
+        guard !missing.isEmpty else { return }
+        fail(1, "no file has \(summary(of: Array(missing.joined(separator: [10]))))")
+    }
+
+    /// Declares that only this device's user works in a folder from now on. The engine then has no
+    /// reason to change anything there: no conflicted copy, no returned item, no deletion.
+    package func own(_ folder: String?) {
+        owned = folder.map { ($0, [:]) }
+        rememberOwnItems()
+    }
+
+    func rememberOwnItems() {
+        guard let folder = owned?.folder else { return }
+        owned = (folder, snapshot.filter { $0.key.hasPrefix(folder) })
+    }
+
+    func checkOwnItems() {
+        guard let (folder, items) = owned, disk.isMounted,
+            let difference = snapshot.filter({ $0.key.hasPrefix(folder) }).difference(from: items)
+        else { return }
+        fail(3, "the engine changed what only this user works on: \(difference)")
+    }
+}
+
+extension FolderSnapshot {
+    /// Describes the first paths that differ, if any does.
+    package func difference(from expected: FolderSnapshot) -> String? {
+        guard self != expected else { return nil }
+        return Set(keys).union(expected.keys).sorted().filter { self[$0] != expected[$0] }.prefix(3)
+            .map {
+                "\($0) is \(self[$0]?.description ?? "missing") instead of "
+                    + (expected[$0]?.description ?? "missing")
+            }.joined(separator: "; ")
+    }
+}

@@ -1,0 +1,137 @@
+internal import Chunking
+internal import Reconcile
+internal import Sync
+internal import VirtualWorld
+internal import World
+
+/// The network between a device and the server.
+package struct NetworkFaults {
+    package var latency = Duration.milliseconds(1)...Duration.milliseconds(5)
+    package var isOffline = false
+    package var lostRequestRate = 0.0
+    package var lostAnswerRate = 0.0
+    /// The probability that a request arrives only after its caller has given up.
+    package var lateRequestRate = 0.0
+
+    package init() {}
+}
+
+/// Carries the requests of one process to the model server. A request that was sent arrives even if
+/// the process ends.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+final class ModelConnection: SyncServer, @unchecked Sendable {
+    let root = ModelServer.root
+
+    private let server: ModelServer
+    private let device: Device
+    private var interruptionCount = 0
+    private var simulator: Simulator { server.simulator }
+
+    init(to server: ModelServer, from device: Device) {
+        self.server = server
+        self.device = device
+    }
+
+    func tree(below folder: SyncID, page: String?) async throws -> TreePage {
+        try await send { try $0.tree(below: folder, page: page) }
+    }
+
+    func changes(since cursor: String, wait: Duration) async throws -> ChangePage {
+        let interruptions = interruptionCount
+        let page = try await send { try $0.changes(since: cursor) }
+        guard wait > .zero, page.cursor == cursor, interruptions == interruptionCount else {
+            return page
+        }
+        if try server.position(of: cursor) == server.state.log.count {
+            await withCheckedContinuation { (continuation: CheckedContinuation<Void, Never>) in
+                var waiting = Optional(continuation)
+                let wake: () -> Void = { waiting.take()?.resume() }
+                server.waiters.append(wake)
+                simulator.schedule(after: wait, wake)
+            }
+        }
+        return try await send { try $0.changes(since: cursor) }
+    }
+
+    func commit(_ changes: [ServerChange], key: String, cursor: String) async throws
+        -> [ChangeOutcome]
+    {
+        try await send { [device] server in
+            let texts = changes.map { $0.text(naming: server.path) }
+            let outcomes = try server.commit(
+                changes, key: key, cursor: cursor, by: device.settings.device)
+            for (text, outcome) in zip(texts, outcomes) {
+                device.note("commits: \(text) -> \(outcome.text)")
+            }
+            return outcomes
+        }
+    }
+
+    func outcomes(ofCommit key: String, cursor: String) async throws -> [ChangeOutcome]? {
+        try await send { try $0.outcomes(ofCommit: key, cursor: cursor) }
+    }
+
+    func fetch(_ ranges: [VersionRange]) async throws -> [Result<[UInt8], ServerError>] {
+        try await send { try $0.fetch(ranges) }
+    }
+
+    func chunks(of id: SyncID, version: UInt64) async throws -> [ChunkInfo] {
+        try await send { try $0.version(version, of: id).chunks }
+    }
+
+    func versions(of id: SyncID) async throws -> [ServerVersion] {
+        try await send { try $0.versions(of: id) }
+    }
+
+    func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload {
+        try await send { try $0.beginUpload(of: chunks, replacing: id) }
+    }
+
+    func uploadChunk(_ bytes: [UInt8], _ chunk: ChunkInfo, at index: Int, of upload: String)
+        async throws
+    {
+        try await send { try $0.uploadChunk(bytes, at: index, of: upload) }
+    }
+
+    func cancelUpload(_ upload: String) async throws {
+        try await send { $0.uploads[upload] = nil }
+    }
+
+    func reportSynced(cursor: String) async throws {
+        try await send { _ in }
+    }
+
+    func interruptWaiting() {
+        interruptionCount += 1
+        server.wakeWaiters()
+    }
+
+    private func send<Answer: Sendable>(_ request: @escaping (ModelServer) throws -> Answer)
+        async throws -> Answer
+    {
+        let faults = device.network
+        let isLost = faults.isOffline || device.random.chance(faults.lostRequestRate)
+        let isLate = !isLost && device.random.chance(faults.lateRequestRate)
+        let isAnswered = !isLost && !isLate && !device.random.chance(faults.lostAnswerRate)
+        let there = device.random.duration(in: isLate ? .seconds(1) ... .seconds(8) : faults.latency)
+        let back = device.random.duration(in: faults.latency)
+        return try await withCheckedThrowingContinuation { continuation in
+            if !isAnswered {
+                simulator.schedule(after: faults.latency.upperBound * 2) { [device] in
+                    if !faults.isOffline { device.note("gets no answer") }
+                    continuation.resume(throwing: ServerError(.unavailable, "no answer"))
+                }
+            }
+            guard !isLost else { return }
+            simulator.schedule(after: there) { [server] in
+                let result = Result {
+                    if let kind = server.refusal { throw ServerError(kind, "refused: \(kind)") }
+                    return try request(server)
+                }
+                guard isAnswered else { return }
+                server.simulator.schedule(after: back) { continuation.resume(with: result) }
+            }
+        }
+    }
+}

@@ -1,0 +1,250 @@
+internal import Chunking
+internal import Crypto
+package import Reconcile
+package import Sync
+internal import VirtualWorld
+internal import World
+
+/// A naive server with the semantics that `SyncServer` documents. Each request is atomic.
+package final class ModelServer {
+    package static let root = SyncID(2)
+    /// The folder above the synced one.
+    package static let outside = SyncID(1)
+
+    struct Version {
+        let bytes: [UInt8]
+        let chunks: [ChunkInfo]
+        let info: ServerVersion
+    }
+
+    struct Item {
+        var state: SyncItem
+        var revision: UInt64 = 0
+        var versions: [Version] = []
+        var isTrashed = false
+    }
+
+    struct LogEntry {
+        let id: SyncID
+        /// The folders above the item, before and after the change.
+        let folders: [SyncID]
+        let key: String?
+    }
+
+    /// Everything that a backup of the cluster holds.
+    package struct State {
+        var items: [SyncID: Item] = [:]
+        var log: [LogEntry] = []
+        var nextID: UInt64 = 3
+        /// Nil outcomes mark a key that is used up.
+        var keys: [String: (outcomes: [ChangeOutcome]?, time: Instant)] = [:]
+    }
+
+    package internal(set) var state = State()
+    package var pageSize = 1000
+    /// The most bytes that the current versions may have together.
+    package var quota = Int.max
+    package var isWritable = true {
+        didSet { for id in ids(below: Self.root) { record(id, key: nil) } }
+    }
+    /// While it is set, every request fails with this error.
+    package var refusal: ServerError.Kind? { didSet { wakeWaiters() } }
+    /// Alters the bytes of each fetched range.
+    package var tamper: (([UInt8]) -> [UInt8])?
+    package internal(set) var receivedByteCount = 0
+    package private(set) var sentByteCount = 0
+
+    let simulator: Simulator
+    var uploads: [String: [(chunk: ChunkInfo, bytes: [UInt8]?)]] = [:]
+    var uploadCount = 0
+    /// The feed has forgotten the entries before this position.
+    private(set) var logStart = 0
+    var waiters: [() -> Void] = []
+    var onSave: ([UInt8]) -> Void = { _ in }
+    private var epoch = 1
+
+    init(_ simulator: Simulator) {
+        self.simulator = simulator
+        state.items[Self.root] = Item(state: Self.item(.folder, named: "synced", in: Self.outside))
+    }
+
+    var now: WallTime {
+        WallTime(nanosecondsSince1970: 1_767_225_600_000_000_000 + Int64(simulator.time.nanoseconds))
+    }
+
+    // MARK: Reading
+
+    func tree(below folder: SyncID, page: String?) throws -> TreePage {
+        guard folder == Self.root || isInside(folder) else {
+            throw ServerError(.notFound, "no such folder")
+        }
+        let parts = page?.split(separator: " ").map(String.init) ?? [cursor(state.log.count), "0"]
+        _ = try position(of: parts[0])
+        let rest = ids(below: folder).filter { $0.rawValue > UInt64(parts[1])! }
+        let next = rest.count > pageSize ? "\(parts[0]) \(rest[pageSize - 1].rawValue)" : nil
+        return TreePage(items: rest.prefix(pageSize).map(item), nextPage: next, cursor: parts[0])
+    }
+
+    func changes(since cursor: String) throws -> ChangePage {
+        let start = try position(of: cursor)
+        guard start >= logStart else { throw ServerError(.resync, "the cursor is too old") }
+        let end = min(start + pageSize, state.log.count)
+        let ids = Set(state.log[start..<end].map(\.id)).sorted()
+        return ChangePage(
+            items: ids.filter(isInside).map(item), gone: ids.filter { !isInside($0) },
+            cursor: self.cursor(end), hasMore: end < state.log.count)
+    }
+
+    func fetch(_ ranges: [VersionRange]) throws -> [Result<[UInt8], ServerError>] {
+        let byteCount = ranges.reduce(0) { $0 + $1.range.count }
+        guard ranges.count <= SyncLimits.batchCountMax, byteCount <= SyncLimits.batchByteCountMax
+        else { throw ServerError(.invalid, "the fetch is too large") }
+        sentByteCount += byteCount
+        return ranges.map { wanted in
+            Result { () throws(ServerError) in
+                let bytes = try version(wanted.version, of: wanted.id).bytes
+                let part = Array(bytes[wanted.range.clamped(to: bytes.indices)])
+                return tamper?(part) ?? part
+            }
+        }
+    }
+
+    func version(_ number: UInt64, of id: SyncID) throws(ServerError) -> Version {
+        guard isInside(id),
+            let version = state.items[id]!.versions.first(where: { $0.info.number == number })
+        else { throw ServerError(.notFound, "no such version") }
+        return version
+    }
+
+    func versions(of id: SyncID) throws -> [ServerVersion] {
+        guard isInside(id) else { throw ServerError(.notFound, "no such file") }
+        return state.items[id]!.versions.reversed().map(\.info)
+    }
+
+    func item(_ id: SyncID) -> ServerItem {
+        let item = state.items[id]!
+        return ServerItem(
+            id: id, item: item.state, revision: item.revision,
+            version: item.versions.last?.info.number ?? 0, isWritable: isWritable)
+    }
+
+    func position(of cursor: String) throws -> Int {
+        let numbers = cursor.split(separator: ":").compactMap { Int($0) }
+        guard numbers.count == 2 else { throw ServerError(.invalid, "this is no cursor") }
+        guard numbers[0] == epoch else { throw ServerError(.rewound, "the cluster was restored") }
+        return numbers[1]
+    }
+
+    private func cursor(_ position: Int) -> String { "\(epoch):\(position)" }
+
+    /// The folders above an item, up to the first one in the trash. The limit ends planted cycles.
+    func folders(above id: SyncID) -> [SyncID] {
+        let lineage = sequence(first: id) { [state] id in
+            state.items[id].flatMap { $0.isTrashed ? nil : $0.state.place.parent }
+        }
+        return Array(lineage.dropFirst().prefix(100))
+    }
+
+    func isInside(_ id: SyncID) -> Bool {
+        let folders = folders(above: id)
+        return folders.contains(Self.root) || folders.count == 100
+    }
+
+    func ids(below folder: SyncID) -> [SyncID] {
+        state.items.keys.filter { folders(above: $0).contains(folder) }.sorted()
+    }
+
+    func record(_ id: SyncID, key: String?, from oldFolders: [SyncID] = []) {
+        state.log.append(LogEntry(id: id, folders: oldFolders + folders(above: id), key: key))
+        wakeWaiters()
+    }
+
+    func wakeWaiters() {
+        for waiter in waiters { simulator.schedule(after: .zero, waiter) }
+        waiters = []
+    }
+
+    // MARK: Inspection and faults
+
+    package func path(of id: SyncID) -> String {
+        ([id] + folders(above: id)).prefix { $0 != Self.root }.reversed()
+            .map { state.items[$0]?.state.place.name ?? "?" }.joined(separator: "/")
+    }
+
+    package func id(at path: String) -> SyncID? {
+        ids(below: Self.root).first { self.path(of: $0) == path }
+    }
+
+    package var snapshot: FolderSnapshot {
+        var items = FolderSnapshot()
+        for id in ids(below: Self.root) {
+            let item = state.items[id]!
+            items[path(of: id)] = SnapshotEntry(
+                kind: item.state.kind, bytes: item.versions.last?.bytes ?? [],
+                mode: item.state.mode, modified: item.state.modified)
+        }
+        return items
+    }
+
+    /// The texts of a file's versions, oldest first.
+    package func history(of path: String) -> [String] {
+        id(at: path).flatMap { state.items[$0] }?.versions
+            .map { String(decoding: $0.bytes, as: UTF8.self) } ?? []
+    }
+
+    /// The names of the items that were moved to the trash themselves.
+    package var trash: [String] {
+        state.items.values.filter(\.isTrashed).map(\.state.place.name).sorted()
+    }
+
+    /// Restores a backup. Later items get the ids of those that the backup lacks.
+    package func rewind(to backup: State) {
+        state = backup
+        uploads = [:]
+        logStart = 0
+        epoch += 1
+        wakeWaiters()
+    }
+
+    /// Makes every cursor that isn't up to date too old.
+    package func truncateFeed() { logStart = state.log.count }
+
+    package func dropOldVersions() {
+        state.items = state.items.mapValues { item in
+            var item = item
+            item.versions = item.versions.suffix(1)
+            return item
+        }
+    }
+
+    /// Adds an item without any check, as a hostile server could.
+    @discardableResult
+    package func plant(
+        _ kind: SyncItem.Kind, named name: String, in parent: SyncID = root, text: String = "",
+        mode: UInt16? = nil
+    ) -> SyncID {
+        let id = SyncID(state.nextID)
+        state.nextID += 1
+        var item = Self.item(kind, named: name, in: parent)
+        item.mode = mode ?? item.mode
+        let content = kind == .folder ? nil : Self.content(of: Array(text.utf8))
+        store(item, content, as: id, by: SyncDevice(id: "", name: "web"), key: nil)
+        return id
+    }
+
+    /// Moves an item without any check, also out of the synced folder or into itself.
+    package func move(_ id: SyncID, into parent: SyncID) {
+        var item = state.items[id]!.state
+        item.place.parent = parent
+        store(item, nil, as: id, by: SyncDevice(id: "", name: "web"), key: nil)
+    }
+
+    private static func item(_ kind: SyncItem.Kind, named name: String, in parent: SyncID)
+        -> SyncItem
+    {
+        SyncItem(
+            kind: kind, place: SyncItem.Place(parent: parent, name: name), content: .empty,
+            mode: kind == .folder ? 0o755 : kind == .file ? 0o644 : 0o777,
+            modified: WallTime(nanosecondsSince1970: 0))
+    }
+}

@@ -1,0 +1,71 @@
+package import Sync
+package import VirtualWorld
+package import World
+
+/// Devices that sync one folder, the ledger of what their users wrote, and the history of the run.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+package final class SyncWorld: @unchecked Sendable {
+    package typealias Connect = (Device, any Lane) -> any SyncServer
+
+    package let simulator: Simulator
+    package private(set) var devices: [Device] = []
+    /// The server, unless the devices use a simulated cluster.
+    package let model: ModelServer?
+    package private(set) var history: [String] = []
+    /// The first broken invariant.
+    package private(set) var flaw: String?
+    /// Whether the history has every call of the engines.
+    package var logsCalls = false
+    /// A process that makes more calls than this is taken to be in an endless loop.
+    package var callCountMax = 100_000
+    /// The paths that aren't meant to be equal everywhere, such as ignored files.
+    package var isExempt: (String) -> Bool = { _ in false }
+
+    let connect: Connect
+    var ledger = Ledger()
+
+    /// Without `connect`, the devices use a model server.
+    package init(_ simulator: Simulator, names: [String] = ["A", "B", "C"], connect: Connect? = nil)
+    {
+        self.simulator = simulator
+        let model = connect == nil ? ModelServer(simulator) : nil
+        self.model = model
+        self.connect = connect ?? { device, _ in ModelConnection(to: model!, from: device) }
+        devices = names.map { Device(name: $0, in: self) }
+        model?.onSave = { [unowned self] in checkIsWhole(uploaded: $0) }
+    }
+
+    package func note(_ text: String) {
+        simulator.note(text)
+        guard flaw == nil else { return }
+        let milliseconds = simulator.time.nanoseconds / 1_000_000
+        history.append("\(milliseconds / 1000).\(String(1000 + milliseconds % 1000).dropFirst()) \(text)")
+    }
+
+    package func fail(_ invariant: Int, _ text: String) {
+        note("BROKEN: \(text)")
+        flaw = flaw ?? "\(Self.invariants[invariant - 1]): \(text)"
+    }
+
+    /// Records a content that reached the server in another way than through a device.
+    package func expect(_ text: String) {
+        ledger.record(Array(text.utf8), replacing: [], on: "web")
+    }
+
+    /// Breaks the reference cycles between the world and its devices.
+    package func end() {
+        for device in devices {
+            device.kill()
+            device.beforeCall = nil
+            device.openFiles = []
+        }
+        model?.waiters = []
+        devices = []
+    }
+
+    private static let invariants = [
+        "lost content", "no convergence", "needless change", "partial file", "changed outcome",
+        "deletion without evidence", "unconditional write", "escape", "dependence on clocks",
+    ]
+}

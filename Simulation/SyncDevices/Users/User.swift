@@ -1,0 +1,182 @@
+internal import Reconcile
+internal import World
+
+/// The person at a device. Each action is atomic and durable, ignores permissions, and does nothing
+/// if it is impossible. Missing folders are created.
+package struct User {
+    let device: Device
+    private var disk: VirtualFileSystem { device.disk }
+
+    /// How a write tries to escape the scanner.
+    package enum Stealth { case none, keepsModificationTime, sendsNoEvent }
+
+    /// A file that a program holds open for writing. It follows the inode, not the name.
+    package final class OpenFile {
+        private let user: User
+        private(set) var inode: Inode?
+
+        fileprivate init(_ inode: Inode, by user: User) {
+            self.user = user
+            self.inode = inode
+            inode.openCount += 1
+            inode.writerCount += 1
+        }
+
+        package func append(_ text: String) {
+            guard let inode, !inode.wasDeletedByUser else { return }
+            let name = inode.isLinked ? inode.path : "an unlinked file"
+            user.act("appends \(summary(of: Array(text.utf8))) to \(name) through an open file") {
+                user.replaceBytes(of: inode, with: inode.bytes + text.utf8)
+            }
+        }
+
+        package func close() {
+            guard let inode = inode.take() else { return }
+            inode.openCount -= 1
+            inode.writerCount -= 1
+            user.device.note("user closes \(inode.path)")
+            user.disk.notifyClose(of: inode)
+        }
+    }
+
+    package func write(_ path: String, _ text: String, _ stealth: Stealth = .none) {
+        write(path, bytes: Array(text.utf8), stealth)
+    }
+
+    /// Creates a file, or overwrites it in place.
+    package func write(_ path: String, bytes: [UInt8], _ stealth: Stealth = .none) {
+        let manner = stealth == .none ? "" : " (\(stealth))"
+        act("writes \(path) \(summary(of: bytes))\(manner)") {
+            guard let inode = disk.inode(at: path) ?? create(path, .file, mode: 0o644),
+                inode.kind == .file
+            else { return }
+            replaceBytes(of: inode, with: bytes, stealth)
+        }
+    }
+
+    /// Saves as most editors do: it writes a temporary file and renames it.
+    package func save(_ path: String, _ text: String) {
+        write(path + ".tmp", text)
+        move(path + ".tmp", to: path)
+    }
+
+    package func open(_ path: String) -> OpenFile? {
+        guard let inode = disk.inode(at: path), inode.kind == .file else { return nil }
+        device.note("user opens \(path)")
+        let file = OpenFile(inode, by: self)
+        device.openFiles.append(file)
+        return file
+    }
+
+    package func makeFolder(_ path: String) {
+        act("creates the folder \(path)") { _ = folder(at: path) }
+    }
+
+    package func makeLink(_ path: String, to target: String) {
+        act("links \(path) to \(target)") {
+            guard let inode = create(path, .symlink, mode: 0o777) else { return }
+            replaceBytes(of: inode, with: Array(target.utf8))
+        }
+    }
+
+    package func makeFIFO(_ path: String) {
+        act("creates the FIFO \(path)") { _ = create(path, nil, mode: 0o644) }
+    }
+
+    /// Creates a file at the top whose name needn't be UTF-8.
+    package func write(rawName: [UInt8], _ text: String) {
+        act("writes \(rawName)") {
+            let inode = disk.makeInode(.file, mode: 0o644)
+            disk.apply([.link(inode, in: disk.top, as: rawName)], isDurable: true)
+            replaceBytes(of: inode, with: Array(text.utf8))
+        }
+    }
+
+    package func delete(_ path: String) {
+        guard let inode = disk.inode(at: path) else { return }
+        act("deletes \(path) \(summary(of: inode.bytes))") {
+            for inode in inode.descendants.reversed() + [inode] { unlink(inode, for: nil) }
+        }
+    }
+
+    /// Renames an item. A file or symbolic link replaces another one.
+    package func move(_ path: String, to target: String) {
+        guard let inode = disk.inode(at: path), !(target + "/").hasPrefix(path + "/") else {
+            return
+        }
+        let old = disk.inode(at: target).flatMap { $0 === inode ? nil : $0 }
+        guard old == nil || (old?.kind != .folder && inode.kind != .folder) else { return }
+        act("moves \(path) to \(target)\(old.map { " over " + summary(of: $0.bytes) } ?? "")") {
+            let (parent, name) = target.parentAndName
+            guard let folder = folder(at: parent) else { return }
+            if let old { unlink(old, for: inode.bytes) }
+            disk.apply([.unlink(inode), .link(inode, in: folder, as: name.utf8)], isDurable: true)
+        }
+    }
+
+    package func swap(_ first: String, _ second: String) {
+        guard let one = disk.inode(at: first), let other = disk.inode(at: second),
+            !one.lineage.contains(where: { $0 === other }),
+            !other.lineage.contains(where: { $0 === one })
+        else { return }
+        act("swaps \(first) and \(second)") {
+            disk.apply(
+                [
+                    .unlink(one), .unlink(other), .link(one, in: other.parent!, as: other.name),
+                    .link(other, in: one.parent!, as: one.name),
+                ], isDurable: true)
+        }
+    }
+
+    package func setMode(_ path: String, _ mode: UInt16) {
+        guard let inode = disk.inode(at: path), inode.kind != .symlink else { return }
+        act("sets the mode of \(path) to \(String(mode, radix: 8))") {
+            disk.modify(inode, isDurable: true) { inode.mode = mode }
+        }
+    }
+
+    /// Sets the modification time to the present, plus `offset`.
+    package func touch(_ path: String, offset: Duration = .zero) {
+        guard let inode = disk.inode(at: path) else { return }
+        act("touches \(path)") {
+            disk.modify(inode, isDurable: true) {
+                inode.modified = disk.now
+                inode.modified.nanosecondsSince1970 += offset.nanoseconds
+            }
+        }
+    }
+
+    private func act(_ text: String, _ action: () -> Void) {
+        device.checkOwnItems()
+        device.note("user \(text)")
+        action()
+        device.rememberOwnItems()
+    }
+
+    private func replaceBytes(of inode: Inode, with bytes: [UInt8], _ stealth: Stealth = .none) {
+        device.world.ledger.record(bytes, replacing: inode.bytes, on: device.name)
+        disk.modify(inode, isDurable: true, isSilent: stealth == .sendsNoEvent) {
+            inode.bytes = bytes
+            if stealth != .keepsModificationTime { inode.modified = disk.now }
+        }
+    }
+
+    private func unlink(_ inode: Inode, for replacement: [UInt8]?) {
+        device.world.ledger.record(replacement, replacing: inode.bytes, on: device.name)
+        inode.wasDeletedByUser = true
+        disk.apply([.unlink(inode)], isDurable: true)
+    }
+
+    private func folder(at path: String) -> Inode? {
+        let inode = disk.inode(at: path) ?? create(path, .folder, mode: 0o755)
+        return inode?.kind == .folder ? inode : nil
+    }
+
+    private func create(_ path: String, _ kind: SyncItem.Kind?, mode: UInt16) -> Inode? {
+        let (parent, name) = path.parentAndName
+        guard disk.inode(at: path) == nil, let folder = folder(at: parent) else { return nil }
+        let inode = disk.makeInode(kind, mode: mode)
+        disk.apply([.link(inode, in: folder, as: name.utf8)], isDurable: true)
+        return inode
+    }
+}
