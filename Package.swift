@@ -253,6 +253,9 @@ let package = Package(
                 "World",
             ]),
         support(
+            "SyncDevices", at: "Simulation/SyncDevices",
+            uses: ["Chunking", "Crypto", "Reconcile", "Sync", "VirtualWorld", "World"]),
+        support(
             "VirtualWorld", at: "Simulation/VirtualWorld",
             uses: ["CEscapes", "RandomDraws", "World"]),
 
@@ -370,6 +373,7 @@ let package = Package(
                 "World",
             ]),
         tests(of: "SyncDisk", uses: ["Reconcile", "Sync", "World"]),
+        tests(of: "Sync", uses: ["Chunking", "Reconcile", "SyncDevices", "VirtualWorld", "World"]),
         tests(of: "Telemetry", uses: ["World"]),
         tests(of: "TextMerge"),
         tests(of: "VirtualWorld", uses: ["World"]),

@@ -1,3 +1,4 @@
+internal import Chunking
 internal import Reconcile
 package import Sync
 package import VirtualWorld
@@ -63,6 +64,11 @@ package final class Device: @unchecked Sendable {
 
     package func setUnreadable(_ path: String, _ isUnreadable: Bool) {
         disk.inode(at: path)?.isUnreadable = isUnreadable
+    }
+
+    /// Makes files of a few hundred bytes have several chunks.
+    package func useSmallChunks() {
+        settings.chunkSizes = ChunkSizes(minimum: 32)
     }
 
     /// Starts a process, which performs the commands and then the job.
@@ -171,7 +177,7 @@ final class EngineProcess: RandomSource, @unchecked Sendable {
     var engine: SyncEngine?
     private let lane: VirtualLane
     private var random: SeededGenerator
-    private var callCount = 0
+    var callCount = 0
 
     init(on device: Device, lane: VirtualLane, job: Device.Job, seed: UInt64) {
         self.device = device

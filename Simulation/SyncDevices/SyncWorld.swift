@@ -50,7 +50,7 @@ package final class SyncWorld: @unchecked Sendable {
 
     /// Records a content that reached the server in another way than through a device.
     package func expect(_ text: String) {
-        ledger.record(Array(text.utf8), replacing: [], on: "web")
+        ledger.record(Array(text.utf8), replacing: [])
     }
 
     /// Breaks the reference cycles between the world and its devices.

@@ -7,8 +7,7 @@
 struct Ledger {
     typealias Line = ArraySlice<UInt8>
 
-    /// The device on which each owed line was written.
-    private(set) var owed: [Line: String] = [:]
+    private(set) var owed: Set<Line> = []
     private(set) var mergeCount = 0
     private var lines: Set<Line> = []
     private var repeatedLines: Set<Line> = []
@@ -20,19 +19,19 @@ struct Ledger {
         Set(items.values.flatMap { lines(of: $0.bytes) })
     }
 
-    mutating func record(_ new: [UInt8]?, replacing old: [UInt8], on device: String) {
+    mutating func record(_ new: [UInt8]?, replacing old: [UInt8]) {
         var written: Set<Line> = []
         for line in Self.lines(of: new ?? []) {
             if !written.insert(line).inserted { repeatedLines.insert(line) }
-            if lines.insert(line).inserted { owed[line] = device }
+            if lines.insert(line).inserted { owed.insert(line) }
         }
-        for line in Self.lines(of: old) where !written.contains(line) { owed[line] = nil }
+        for line in Self.lines(of: old) where !written.contains(line) { owed.remove(line) }
         if let new { contents.insert(new) }
     }
 
     /// Gives up the lines that a disaster has destroyed.
     mutating func writeOff(allBut surviving: Set<Line>) {
-        owed = owed.filter { surviving.contains($0.key) }
+        owed.formIntersection(surviving)
     }
 
     mutating func isWhole(_ bytes: [UInt8]) -> Bool {

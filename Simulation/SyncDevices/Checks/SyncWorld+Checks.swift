@@ -9,7 +9,7 @@ extension SyncWorld {
         let reference = synced(model?.snapshot ?? devices[0].snapshot)
         for device in devices {
             device.checkOwnItems()
-            device.checkOwedLines(writtenBy: nil)
+            device.checkOwedLines()
             if let difference = synced(device.snapshot).difference(from: reference) {
                 device.fail(2, "it differs from the others: \(difference)")
             }
@@ -52,8 +52,7 @@ extension Device {
         fail(4, "\(inode.path) shows \(summary(of: inode.bytes)), which nobody wrote")
     }
 
-    /// Checks that the folder has all owed lines, or those that one device's user wrote.
-    func checkOwedLines(writtenBy author: String?) {
+    func checkOwedLines() {
         var present = Ledger.lines(in: snapshot)
         for device in world.devices {
             let exempt = device.snapshot.filter {
@@ -61,8 +60,8 @@ extension Device {
             }
             present.formUnion(Ledger.lines(in: exempt))
         }
-        let missing = world.ledger.owed.filter { !present.contains($0) && $1 == author ?? $1 }
-            .keys.sorted { $0.lexicographicallyPrecedes($1) }
+        let missing = world.ledger.owed.subtracting(present)
+            .sorted { $0.lexicographicallyPrecedes($1) }
         guard !missing.isEmpty else { return }
         fail(1, "no file has \(summary(of: Array(missing.joined(separator: [10]))))")
     }

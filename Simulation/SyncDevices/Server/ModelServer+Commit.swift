@@ -31,6 +31,10 @@ extension ModelServer {
         var outcomes: [ChangeOutcome] = []
         while outcomes.count < changes.count {
             let rest = changes[outcomes.count...]
+            if !outcomes.isEmpty, random.chance(interruptionRate) {
+                outcomes += rest.map { _ in .refused(ServerError(.unavailable, "interrupted")) }
+                break
+            }
             let group = [rest.first!] + rest.dropFirst().prefix(while: \.isJoined)
             let before = group.count > 1 ? state : nil
             do {
@@ -86,7 +90,6 @@ extension ModelServer {
     func store(
         _ target: SyncItem, _ content: Content?, as id: SyncID, by device: SyncDevice, key: String?
     ) {
-        let oldFolders = folders(above: id)
         var item = state.items[id] ?? Item(state: target)
         item.state = target
         item.isTrashed = false
@@ -102,7 +105,7 @@ extension ModelServer {
         item.state.content = item.versions.last?.info.content ?? .empty
         if target.kind == .folder { item.state.modified = WallTime(nanosecondsSince1970: 0) }
         state.items[id] = item
-        record(id, key: key, from: oldFolders)
+        record(id, key: key)
     }
 
     private func apply(_ action: ServerChange.Action, _ request: Request) throws(ServerError)
@@ -113,6 +116,9 @@ extension ModelServer {
         case .create(let target, let source, let restoring):
             guard (source == nil) == (target.kind == .folder) else {
                 throw ServerError(.invalid, "only folders have no content")
+            }
+            if let restoring, isInside(restoring) {
+                throw ServerError(.conflict, "the file isn't in the trash")
             }
             try check(target.place, for: nil)
             let content = try content(from: source, replacing: nil)
@@ -136,16 +142,14 @@ extension ModelServer {
             guard !unseen.contains(where: { $0.folders.contains(id) }) else {
                 throw ServerError(.conflict, "something in the folder has changed")
             }
-            let oldFolders = folders(above: id)
             state.items[id]!.isTrashed = true
-            record(id, key: request.key, from: oldFolders)
+            record(id, key: request.key)
             return nil
         }
     }
 
     private func isRestorable(_ id: SyncID, as kind: SyncItem.Kind) -> Bool {
-        kind != .folder && state.items[id]?.state.kind == kind
-            && ([id] + folders(above: id)).contains { state.items[$0]?.isTrashed == true }
+        kind != .folder && state.items[id]?.state.kind == kind && isInTrash(id)
     }
 
     private func check(_ id: SyncID, isAt revision: UInt64) throws(ServerError) {
@@ -188,7 +192,7 @@ extension ModelServer {
             }
             content = (chunks.flatMap { $0.bytes! }, chunks.map(\.chunk))
         case .version(let id, let number):
-            let version = try version(number, of: id)
+            let version = try version(number, of: id, orInTrash: true)
             content = (version.bytes, version.chunks)
         }
         try checkQuota(adding: content.bytes.count, replacing: id)

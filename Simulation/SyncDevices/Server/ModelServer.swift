@@ -26,7 +26,7 @@ package final class ModelServer {
 
     struct LogEntry {
         let id: SyncID
-        /// The folders above the item, before and after the change.
+        /// The folders above the item after the change. A trashed item has none.
         let folders: [SyncID]
         let key: String?
     }
@@ -49,6 +49,8 @@ package final class ModelServer {
     }
     /// While it is set, every request fails with this error.
     package var refusal: ServerError.Kind? { didSet { wakeWaiters() } }
+    /// The probability that the server gives up before a change of a commit, and refuses the rest.
+    package var interruptionRate = 0.0
     /// Alters the bytes of each fetched range.
     package var tamper: (([UInt8]) -> [UInt8])?
     package internal(set) var receivedByteCount = 0
@@ -57,6 +59,7 @@ package final class ModelServer {
     let simulator: Simulator
     var uploads: [String: [(chunk: ChunkInfo, bytes: [UInt8]?)]] = [:]
     var uploadCount = 0
+    var random: SeededGenerator
     /// The feed has forgotten the entries before this position.
     private(set) var logStart = 0
     var waiters: [() -> Void] = []
@@ -65,6 +68,7 @@ package final class ModelServer {
 
     init(_ simulator: Simulator) {
         self.simulator = simulator
+        random = simulator.draws(for: "model server")
         state.items[Self.root] = Item(state: Self.item(.folder, named: "synced", in: Self.outside))
     }
 
@@ -109,8 +113,8 @@ package final class ModelServer {
         }
     }
 
-    func version(_ number: UInt64, of id: SyncID) throws(ServerError) -> Version {
-        guard isInside(id),
+    func version(_ number: UInt64, of id: SyncID, orInTrash: Bool = false) throws(ServerError) -> Version {
+        guard isInside(id) || (orInTrash && isInTrash(id)),
             let version = state.items[id]!.versions.first(where: { $0.info.number == number })
         else { throw ServerError(.notFound, "no such version") }
         return version
@@ -150,12 +154,16 @@ package final class ModelServer {
         return folders.contains(Self.root) || folders.count == 100
     }
 
+    func isInTrash(_ id: SyncID) -> Bool {
+        ([id] + folders(above: id)).contains { state.items[$0]?.isTrashed == true }
+    }
+
     func ids(below folder: SyncID) -> [SyncID] {
         state.items.keys.filter { folders(above: $0).contains(folder) }.sorted()
     }
 
-    func record(_ id: SyncID, key: String?, from oldFolders: [SyncID] = []) {
-        state.log.append(LogEntry(id: id, folders: oldFolders + folders(above: id), key: key))
+    func record(_ id: SyncID, key: String?) {
+        state.log.append(LogEntry(id: id, folders: folders(above: id), key: key))
         wakeWaiters()
     }
 

@@ -154,7 +154,7 @@ package struct User {
     }
 
     private func replaceBytes(of inode: Inode, with bytes: [UInt8], _ stealth: Stealth = .none) {
-        device.world.ledger.record(bytes, replacing: inode.bytes, on: device.name)
+        device.world.ledger.record(bytes, replacing: inode.bytes)
         disk.modify(inode, isDurable: true, isSilent: stealth == .sendsNoEvent) {
             inode.bytes = bytes
             if stealth != .keepsModificationTime { inode.modified = disk.now }
@@ -162,7 +162,7 @@ package struct User {
     }
 
     private func unlink(_ inode: Inode, for replacement: [UInt8]?) {
-        device.world.ledger.record(replacement, replacing: inode.bytes, on: device.name)
+        device.world.ledger.record(replacement, replacing: inode.bytes)
         inode.wasDeletedByUser = true
         disk.apply([.unlink(inode)], isDurable: true)
     }

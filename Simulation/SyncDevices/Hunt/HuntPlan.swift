@@ -1,0 +1,85 @@
+internal import Chunking
+internal import Sync
+internal import VirtualWorld
+
+/// What a seed draws: how the users share the folder, what they do, and which faults are on.
+package struct HuntPlan: CustomStringConvertible {
+    package enum Sharing: CaseIterable, Sendable {
+        /// Everybody works everywhere.
+        case together
+        /// One user works in each phase.
+        case inTurns
+        /// Each user works in a folder of their own.
+        case apart
+    }
+
+    package enum Action: CaseIterable, Sendable {
+        case create, edit, saveByRename, saveWithBackup, append, delete, move, swap
+        case makeFolder, makeLink, setMode, touch, copyFromOtherDevice
+    }
+
+    package enum Fault: CaseIterable, Sendable {
+        case racingUsers, kills, powerCuts
+        case noBirthTimes, noExchange, coarseTimes, wrongClocks, unicodeNames
+        case silentWrites, overflows, fewWatches
+        case diskErrors, unreadableItems, fullDisk, unmounts
+        case lostState, restoredDevices
+        case offline, lostMessages, slowNetwork, smallPages, smallBatches, smallChunks
+        case fullQuota, lostRights, truncatedFeed, droppedVersions, rewinds
+
+        /// After these faults, deleted items may return and conflicted copies may appear.
+        static let rejoins: [Fault] = [.lostState, .restoredDevices, .rewinds]
+    }
+
+    package var sharing: Sharing
+    package var actions: [Action]
+    package var faults: [Fault]
+    /// For each device, whether it watches instead of running once.
+    package var watches: [Bool]
+    package var phaseCount: Int
+    package var stepCount: Int
+    /// How long watching devices get to catch up without being asked. With nil, they are restarted.
+    package var quietTime: Duration? = .seconds(400)
+
+    package init(seed: UInt64) {
+        var random = SeededGenerator(seed: seed, for: "sync plan")
+        sharing = [.together, .together, .inTurns, .apart].randomElement(using: &random)!
+        actions = [.create, .edit] + Action.allCases.filter { _ in random.chance(0.6) }
+        let rate = [0, 0.1, 0.1, 0.25, 0.5].randomElement(using: &random)!
+        faults = Fault.allCases.filter {
+            random.chance([.racingUsers, .kills, .powerCuts, .smallChunks].contains($0) ? 0.4 : rate)
+        }
+        if sharing != .together {
+            faults.removeAll { Fault.rejoins.contains($0) || $0 == .unicodeNames }
+        }
+        let watchRate = [0, 0, 0.5, 1].randomElement(using: &random)!
+        watches = (0..<3).map { _ in random.chance(watchRate) }
+        phaseCount = Int.random(in: 1...3, using: &random)
+        stepCount = [8, 15, 30, 60].randomElement(using: &random)!
+    }
+
+    func has(_ fault: Fault) -> Bool { faults.contains(fault) }
+
+    var mayRejoin: Bool { Fault.rejoins.contains(where: has) }
+
+    var names: [String] { ["a", "b", "c.txt"] + (has(.unicodeNames) ? ["\u{e9}", "e\u{301}"] : []) }
+
+    package var description: String {
+        "\(sharing), watching \(watches), faults: \(faults.map { "\($0)" }.joined(separator: " "))"
+    }
+
+    /// Draws the traits that a device keeps for the whole run.
+    func configure(_ device: Device) {
+        func draw(_ fault: Fault) -> Bool { has(fault) && device.random.chance(0.7) }
+        device.disk.traits.hasBirthTimes = !draw(.noBirthTimes)
+        device.disk.traits.canExchange = !draw(.noExchange)
+        device.disk.survivalRate = [0, 0.5].randomElement(using: &device.random)!
+        if draw(.coarseTimes) { device.disk.traits.timestampStep = .seconds(1) }
+        if draw(.overflows) { device.disk.traits.eventCountMax = 3 }
+        if draw(.fewWatches) { device.disk.traits.watchCountMax = 2 }
+        if draw(.smallBatches) { device.settings.batchCountMax = 2 }
+        if draw(.slowNetwork) { device.network.latency = .milliseconds(1) ... .milliseconds(700) }
+        if has(.silentWrites) { device.settings.fullScanInterval = .seconds(150) }
+        if has(.smallChunks) { device.useSmallChunks() }
+    }
+}

@@ -1,0 +1,106 @@
+internal import Sync
+internal import VirtualWorld
+
+extension SyncHunt {
+    /// Turns on the faults that strike by probability during a whole phase.
+    func beginLastingFaults() {
+        for device in world.devices {
+            let network = device.network
+            if plan.has(.diskErrors) { device.diskErrorRate = 0.01 }
+            if plan.has(.lostMessages) {
+                device.network.lostRequestRate = 0.04
+                device.network.lostAnswerRate = 0.08
+                device.network.lateRequestRate = 0.04
+                world.model?.interruptionRate = 0.1
+            }
+            repairs.append { [world] in
+                device.diskErrorRate = 0
+                device.network = network
+                world.model?.interruptionRate = 0
+            }
+        }
+    }
+
+    /// Ends the latest fault, or begins one that the plan allows.
+    func injectFault(on device: Device) {
+        if repairs.count > world.devices.count, random.chance(0.5) { return repairs.removeLast()() }
+        guard let fault = plan.faults.randomElement(using: &random) else { return }
+        switch fault {
+        case .kills: if random.chance(0.5) { device.kill() } else { device.stop() }
+        case .powerCuts: device.cutPower()
+        case .overflows: device.disk.overflow()
+        case .wrongClocks:
+            device.clock.wallOffset = random.duration(in: .seconds(-200_000) ... .seconds(200_000))
+            device.note("has a clock that is off by \(device.clock.wallOffset)")
+        case .offline: hold("\(device.name) is offline") { device.network.isOffline = $0 }
+        case .fullDisk:
+            let isStateAffected = random.chance(0.5)
+            hold("\(device.name) has a full disk") {
+                device.disk.isFull = $0
+                device.database.isFull = $0 && isStateAffected
+            }
+        case .unreadableItems:
+            let items = device.disk.top.descendants.filter(\.isVisible)
+            guard let item = items.randomElement(using: &random) else { return }
+            hold("\(device.name) can't read \(item.path)") { item.isUnreadable = $0 }
+        case .unmounts:
+            // A disk that is in use can't be unmounted, and a first run would take the empty folder.
+            guard !device.isRunning, device.status?.isUpToDate == true, !plan.mayRejoin,
+                device.openFiles.allSatisfy({ $0.inode == nil })
+            else { return }
+            hold("\(device.name) has its disk unmounted") {
+                if $0 { device.disk.unmount() } else { device.disk.mount() }
+            }
+        case .lostState:
+            device.kill()
+            device.note("loses its state")
+            if random.chance(0.5) { device.database.erase() } else { device.database.isDamaged = true }
+        case .restoredDevices: backUpOrRestore(device)
+        default: if let server = world.model { injectFault(fault, on: server) }
+        }
+    }
+
+    private func backUpOrRestore(_ device: Device) {
+        guard let backup = backups[device.name] else {
+            // Without a marker in the backup, the engine would rightly stop.
+            guard device.engineFiles.count == 1, device.status?.isUpToDate == true else { return }
+            device.note("is backed up")
+            backups[device.name] = device.backUp()
+            return
+        }
+        let parts = Int.random(in: 1...3, using: &random)
+        device.restore(backup, folder: parts & 1 != 0, state: parts & 2 != 0)
+    }
+
+    private func injectFault(_ fault: HuntPlan.Fault, on server: ModelServer) {
+        switch fault {
+        case .fullQuota: hold("the quota is full") { server.quota = $0 ? 100 : .max }
+        case .lostRights: hold("the folder is read-only") { server.isWritable = !$0 }
+        case .truncatedFeed:
+            world.note("the feed is truncated")
+            server.truncateFeed()
+        case .droppedVersions:
+            world.note("old versions are dropped")
+            server.dropOldVersions()
+        case .rewinds:
+            guard let backup = serverBackup.take() else {
+                world.note("the server is backed up")
+                serverBackup = server.state
+                return
+            }
+            world.note("the server is rewound")
+            server.rewind(to: backup)
+            world.writeOffDestroyedLines()
+        default: break
+        }
+    }
+
+    private func hold(_ text: String, _ set: @escaping (Bool) -> Void) {
+        world.note(text)
+        set(true)
+        repairs.append { [world] in
+            world.note("no longer: \(text)")
+            set(false)
+        }
+    }
+}

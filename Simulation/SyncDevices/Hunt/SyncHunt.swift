@@ -1,0 +1,215 @@
+internal import Reconcile
+internal import Sync
+package import VirtualWorld
+internal import World
+
+/// A random run of three devices. In each phase users work while faults strike. Then the faults
+/// end, and the devices must converge without having lost anything.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+package final class SyncHunt: @unchecked Sendable {
+    package enum Landmark: Int, CaseIterable, Sendable {
+        case converged, conflictedCopy, mergedText, userActedDuringRun, killedDuringRun
+        case powerCutWithStagedFiles, watcherCaughtUp
+    }
+
+    package let world: SyncWorld
+    package let plan: HuntPlan
+    package private(set) var coverage = CoverageCounters<Landmark>()
+    package private(set) var isFinished = false
+    /// Each phase lasts at least this long, so that it can span the faults of a cluster.
+    package var phaseTime = Duration.zero
+    /// While this is false, a run may end offline and is repeated.
+    package var isServerHealthy: () -> Bool = { true }
+
+    var random: SeededGenerator
+    /// Each closure ends a fault that is in effect.
+    var repairs: [() -> Void] = []
+    var backups: [String: Device.Backup] = [:]
+    var serverBackup: ModelServer.State?
+    private let users: [RandomUser]
+    private let lane: VirtualLane
+    /// The lines that the folder had when the devices last converged, and all that it ever had then.
+    private var lines: (last: Set<Ledger.Line>, ever: Set<Ledger.Line>) = ([], [])
+
+    package init(_ plan: HuntPlan, in world: SyncWorld) {
+        self.plan = plan
+        self.world = world
+        random = world.simulator.draws(for: "sync hunt")
+        users = world.devices.map { RandomUser(at: $0, plan: plan) }
+        lane = Machine(name: "users", simulator: world.simulator).boot { _ in }
+            .makeLane("users", mayBlock: false)
+        for device in world.devices { plan.configure(device) }
+        if plan.has(.smallPages) { world.model?.pageSize = 2 }
+    }
+
+    /// Runs a seed against the model server.
+    package static func run(seed: UInt64, logsCalls: Bool = false) -> SyncHunt {
+        let simulator = Simulator(seed: seed)
+        let hunt = SyncHunt(HuntPlan(seed: seed), in: SyncWorld(simulator))
+        hunt.world.logsCalls = logsCalls
+        hunt.start()
+        while !hunt.isFinished { simulator.run(for: .seconds(10)) }
+        hunt.world.end()
+        simulator.end()
+        return hunt
+    }
+
+    package func start() {
+        world.note("sync: \(plan)")
+        lane.run { [self] in
+            Task(executorPreference: lane) {
+                for _ in 0..<plan.phaseCount where world.flaw == nil {
+                    await work()
+                    heal()
+                    await converge()
+                }
+                for device in world.devices { device.kill() }
+                isFinished = true
+            }
+        }
+    }
+
+    private func work() async {
+        let active = Int.random(in: users.indices, using: &random)
+        for (index, device) in world.devices.enumerated() {
+            switch plan.sharing {
+            case .together: users[index].home = ""
+            case .inTurns: users[index].home = index == active ? "" : nil
+            case .apart: users[index].home = "\(device.name)/"
+            }
+            device.own(plan.sharing == .together ? nil : users[index].home)
+            interfere(with: device, users[index])
+        }
+        beginLastingFaults()
+        for _ in 0..<plan.stepCount where world.flaw == nil {
+            let index = Int.random(in: users.indices, using: &random)
+            let device = world.devices[index]
+            if random.chance(0.7) { users[plan.sharing == .inTurns ? active : index].act() }
+            if random.chance(0.25) { injectFault(on: device) }
+            if !device.isRunning, random.chance(0.5) {
+                device.start(plan.watches[index] ? .watch : .once)
+            }
+            let pause = [0, 2, 20, 300, 3000].randomElement(using: &random)!
+            await lane.sleep(
+                random.duration(in: .zero ... .milliseconds(pause)) + phaseTime / plan.stepCount)
+        }
+    }
+
+    /// Lets the user act, and the process die, between any two calls of the engine.
+    private func interfere(with device: Device, _ user: RandomUser) {
+        var budget = plan.stepCount / 3
+        device.beforeCall = { [unowned self] call in
+            // The calls around a change of the folder are few, and matter most.
+            let isCritical = ["rename", "exchange", "remove", "hasWriter", "commit", "setAttr"]
+                .contains(where: call.hasPrefix)
+            let rate = isCritical ? 0.1 : 0.01
+            guard budget > 0 else { return }
+            if plan.has(.racingUsers), random.chance(rate * 2) {
+                budget -= 1
+                coverage.note(.userActedDuringRun)
+                device.note("is about to call \(call)")
+                user.act()
+            }
+            guard plan.has(.kills) || plan.has(.powerCuts), random.chance(rate) else { return }
+            budget -= 1
+            device.note("is about to call \(call)")
+            coverage.note(.killedDuringRun)
+            guard plan.has(.powerCuts), !plan.has(.kills) || random.chance(0.5) else {
+                return device.kill()
+            }
+            if device.engineFiles.count > 1 { coverage.note(.powerCutWithStagedFiles) }
+            device.cutPower()
+        }
+    }
+
+    private func heal() {
+        world.note("the faults end")
+        while let repair = repairs.popLast() { repair() }
+        for (device, user) in zip(world.devices, users) {
+            device.beforeCall = nil
+            user.finish()
+        }
+    }
+
+    private func converge() async {
+        while !isServerHealthy() { await lane.sleep(.seconds(1)) }
+        // Late requests arrive, and runs that began during the faults end.
+        if world.model != nil { await lane.sleep(.seconds(10)) }
+        let staysWatching = plan.quietTime != nil && random.chance(0.7)
+        for device in world.devices where device.isRunning {
+            guard device.process?.job != .watch || !staysWatching else { continue }
+            if device.process?.job == .watch { device.stop() }
+            await wait(for: device) { !device.isRunning }
+        }
+        await round()
+        await round()
+        guard world.flaw == nil else { return }
+        world.checkConverged()
+        checkNothingIsNeedless()
+        let changeCounts = world.devices.map(\.changeCount)
+        await round()
+        for (device, count) in zip(world.devices, changeCounts) {
+            if device.isRunning {
+                coverage.note(.watcherCaughtUp)
+                device.settle()
+                await wait(for: device) { device.status != nil }
+            }
+            if device.changeCount != count { device.fail(2, "a further run changed something") }
+            if device.status?.isUpToDate != true {
+                device.fail(2, "the last run ended as \(device.status?.summary ?? "killed")")
+            }
+        }
+        coverage.note(.converged)
+    }
+
+    /// Runs each device once. Watching devices only get time, because nobody prompts them.
+    private func round() async {
+        world.note("a round begins")
+        for device in world.devices where world.flaw == nil {
+            device.process?.callCount = 0
+            guard !device.isRunning else {
+                await lane.sleep(plan.quietTime ?? .zero)
+                continue
+            }
+            // A cluster may be unavailable for a moment even without faults.
+            for _ in 0..<(world.model == nil ? 5 : 1) {
+                device.start(.once)
+                await wait(for: device) { !device.isRunning }
+                guard case .offline = device.status?.state else { break }
+                await lane.sleep(.seconds(2))
+            }
+        }
+    }
+
+    private func wait(for device: Device, until isDone: () -> Bool) async {
+        var pause = Duration.milliseconds(10)
+        while !isDone(), world.flaw == nil {
+            guard pause < .seconds(600) else { return device.fail(2, "the engine hangs") }
+            await lane.sleep(pause)
+            pause *= 1.3
+        }
+    }
+
+    /// Where users share the folder, only these two signs of a needless change are certain.
+    private func checkNothingIsNeedless() {
+        let items = world.devices[0].snapshot
+        let present = Ledger.lines(in: items)
+        defer { lines = (present, lines.ever.union(present)) }
+        if world.ledger.mergeCount > 0 { coverage.note(.mergedText) }
+        if items.keys.contains(where: { $0.contains("(") }) { coverage.note(.conflictedCopy) }
+        guard !plan.mayRejoin else { return }
+        let returned = present.intersection(lines.ever).subtracting(lines.last)
+        if let line = returned.min(by: { $0.lexicographicallyPrecedes($1) }) {
+            world.fail(3, "\(summary(of: Array(line))) returned after it was deleted everywhere")
+        }
+        guard !plan.actions.contains(.copyFromOtherDevice) else { return }
+        for (path, copy) in items.sorted(by: { $0.key < $1.key }) where !copy.bytes.isEmpty {
+            guard let open = path.lastIndex(of: "("), let close = path.lastIndex(of: ")"),
+                items[String(path[..<open].dropLast() + path[close...].dropFirst())]?.bytes
+                    == copy.bytes
+            else { continue }
+            world.fail(3, "\(path) is equal to its original")
+        }
+    }
+}

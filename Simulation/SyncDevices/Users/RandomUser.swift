@@ -1,0 +1,148 @@
+internal import Reconcile
+internal import VirtualWorld
+
+/// A user who works at random, on so few names that the devices' changes collide.
+final class RandomUser {
+    private let device: Device
+    private let plan: HuntPlan
+    private var random: SeededGenerator
+    /// The remaining steps of a save that takes several.
+    private var steps: [() -> Void] = []
+    private var files: [User.OpenFile] = []
+    private var lineCount = 0
+    /// The folder in which the user works, with a final slash. Nil while the user is away.
+    var home: String?
+
+    private var user: User { device.user }
+
+    init(at device: Device, plan: HuntPlan) {
+        self.device = device
+        self.plan = plan
+        random = device.world.simulator.draws(for: "user of \(device.name)")
+    }
+
+    func act() {
+        guard home != nil, device.disk.isMounted else { return }
+        if !steps.isEmpty { return steps.removeFirst()() }
+        switch plan.actions.randomElement(using: &random)! {
+        case .create: user.write(newPath(), bytes: newContent())
+        case .edit: edit()
+        case .saveByRename: save(keepingBackup: false)
+        case .saveWithBackup: save(keepingBackup: true)
+        case .append: append()
+        case .delete: if let item = pick() { user.delete(item.path) }
+        case .move: if let item = pick() { user.move(item.path, to: newPath()) }
+        case .swap: if let one = pick(), let other = pick() { user.swap(one.path, other.path) }
+        case .makeFolder: user.makeFolder(newPath())
+        case .makeLink: user.makeLink(newPath(), to: "../\(newLine())")
+        case .setMode: setMode()
+        case .touch: if let file = pick(.file) { user.touch(file.path, offset: .seconds(-100)) }
+        case .copyFromOtherDevice: copyFromOtherDevice()
+        }
+    }
+
+    /// Completes the current save, and closes all files.
+    func finish() {
+        while !steps.isEmpty { steps.removeFirst()() }
+        for file in files { file.close() }
+        files = []
+    }
+
+    private func edit() {
+        guard let file = pick(.file) else { return }
+        let stealth: User.Stealth =
+            plan.has(.silentWrites) && random.chance(0.3)
+            ? .sendsNoEvent : random.chance(0.2) ? .keepsModificationTime : .none
+        user.write(file.path, bytes: edited(file.bytes), stealth)
+    }
+
+    private func save(keepingBackup: Bool) {
+        guard let file = pick(.file) else { return }
+        let (path, bytes, user) = (file.path, edited(file.bytes), user)
+        if keepingBackup {
+            user.move(path, to: path + "~")
+            steps = [{ user.write(path, bytes: bytes) }, { user.delete(path + "~") }]
+        } else {
+            user.write(path + ".tmp", bytes: bytes)
+            steps = [{ user.move(path + ".tmp", to: path) }]
+        }
+        if random.chance(0.5) { while !steps.isEmpty { steps.removeFirst()() } }
+    }
+
+    private func append() {
+        if files.isEmpty || random.chance(0.2) {
+            if let file = pick(.file).flatMap({ user.open($0.path) }) { files.append(file) }
+            if random.chance(0.5) { return }
+        }
+        guard let index = files.indices.randomElement(using: &random) else { return }
+        files[index].append(newLine() + "\n")
+        if random.chance(0.4) { files.remove(at: index).close() }
+    }
+
+    private func setMode() {
+        guard let item = pick() else { return }
+        let modes: [UInt16] =
+            item.kind == .folder ? [0o755, 0o700, 0o555] : [0o644, 0o755, 0o600, 0o444]
+        user.setMode(item.path, modes.randomElement(using: &random)!)
+    }
+
+    private func copyFromOtherDevice() {
+        let other = device.world.devices.randomElement(using: &random)!
+        let files = other.disk.top.descendants.filter {
+            $0.kind == .file && $0.isVisible && $0.path.hasPrefix(home!)
+        }
+        guard let file = files.randomElement(using: &random) else { return }
+        user.write(file.path, bytes: file.bytes)
+    }
+
+    private func pick(_ kind: SyncItem.Kind? = nil) -> Inode? {
+        device.disk.inode(at: home!)?.descendants
+            .filter { $0.isVisible && (kind == nil || $0.kind == kind) }
+            .randomElement(using: &random)
+    }
+
+    private func newPath() -> String {
+        var folder = home!
+        if random.chance(0.5), let parent = pick(.folder) { folder = parent.path + "/" }
+        if random.chance(0.15) { folder += plan.names.randomElement(using: &random)! + "/" }
+        return folder + plan.names.randomElement(using: &random)!
+    }
+
+    /// All new lines have one length, so an edit may keep the size of its file.
+    private func newLine() -> String {
+        lineCount += 1
+        return device.name + String(1000 + lineCount).dropFirst()
+    }
+
+    /// Filler lines begin with a dot. They keep the edited lines of a text apart, so that it merges.
+    private func newContent() -> [UInt8] {
+        guard !random.chance(0.05) else { return [] }
+        let name = newLine()
+        guard random.chance(0.35) else {
+            return Array("\(name)\n.\(name)a\n\(newLine())\n.\(name)b\n\(newLine())\n.\(name)c\n".utf8)
+        }
+        let filler = (0..<Int.random(in: 0...12, using: &random)).map { _ in
+            ".\(String(random.next(), radix: 16))\(String(random.next(), radix: 16))\n"
+        }
+        return Array("\0\(name)\n\(filler.joined())\(newLine())\n".utf8)
+    }
+
+    /// A binary file changes at both ends, so a read that straddles the edit gives unknown content.
+    private func edited(_ bytes: [UInt8]) -> [UInt8] {
+        var lines = Ledger.lines(of: bytes).map { String(decoding: $0, as: UTF8.self) }
+        let editable = lines.indices.filter { !lines[$0].hasPrefix(".") }
+        guard let index = editable.randomElement(using: &random), !random.chance(0.1) else {
+            return newContent()
+        }
+        if bytes.first == 0 {
+            lines[0] = "\0" + newLine()
+            lines[lines.count - 1] = newLine()
+        }
+        if random.chance(0.3) {
+            lines.insert(newLine(), at: Int.random(in: 1...lines.count, using: &random))
+        } else if bytes.first != 0 {
+            lines[index] = newLine()
+        }
+        return Array((lines.joined(separator: "\n") + "\n").utf8)
+    }
+}

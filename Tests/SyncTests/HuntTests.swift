@@ -1,0 +1,29 @@
+import Glibc
+import SyncDevices
+import Testing
+import VirtualWorld
+
+func environment(_ name: String) -> String? {
+    unsafe getenv(name).map { unsafe String(cString: $0) }
+}
+
+@Suite struct HuntTests {
+    /// `SYNC_SEEDS=100..2000` picks other seeds, and `SYNC_CALLS=1` shows every call of the engines.
+    @Test func randomUsersAndFaultsBreakNoInvariant() {
+        let bounds = (environment("SYNC_SEEDS") ?? "1..60").split(separator: ".").map { UInt64($0)! }
+        var lines: [String] = []
+        let isClean = SyncHuntCommand.run(
+            seeds: bounds[0]...bounds.last!, logsCalls: environment("SYNC_CALLS") != nil
+        ) { lines.append($0) }
+        if !isClean || environment("SYNC_SEEDS") != nil { print(lines.joined(separator: "\n")) }
+        #expect(isClean)
+    }
+
+    @Test(arguments: 1...5 as ClosedRange<UInt64>)
+    func aSeedGivesTheSameRunEachTime(seed: UInt64) {
+        let digests = (0..<2).map { _ in
+            SyncHunt.run(seed: seed, logsCalls: true).world.simulator.trace.digest
+        }
+        #expect(digests[0] == digests[1])
+    }
+}
