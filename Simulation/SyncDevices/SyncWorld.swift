@@ -26,8 +26,9 @@ package final class SyncWorld: @unchecked Sendable {
     var ledger = Ledger()
 
     /// Without `connect`, the devices use a model server.
-    package init(_ simulator: Simulator, names: [String] = ["A", "B", "C"], connect: Connect? = nil)
-    {
+    package init(
+        _ simulator: Simulator, names: [String] = ["A", "B", "C"], connect: Connect? = nil
+    ) {
         self.simulator = simulator
         let model = connect == nil ? ModelServer(simulator) : nil
         self.model = model
@@ -40,7 +41,8 @@ package final class SyncWorld: @unchecked Sendable {
         simulator.note(text)
         guard flaw == nil else { return }
         let milliseconds = simulator.time.nanoseconds / 1_000_000
-        history.append("\(milliseconds / 1000).\(String(1000 + milliseconds % 1000).dropFirst()) \(text)")
+        history.append(
+            "\(milliseconds / 1000).\(String(1000 + milliseconds % 1000).dropFirst()) \(text)")
     }
 
     package func fail(_ invariant: Int, _ text: String) {
@@ -52,6 +54,9 @@ package final class SyncWorld: @unchecked Sendable {
     package func expect(_ text: String) {
         ledger.record(Array(text.utf8), replacing: [])
     }
+
+    /// Stops owing the lines of a text, because the user has asked the engine to delete them.
+    package func forgive(_ text: String) { ledger.record(nil, replacing: Array(text.utf8)) }
 
     /// Breaks the reference cycles between the world and its devices.
     package func end() {

@@ -10,7 +10,9 @@ func environment(_ name: String) -> String? {
 @Suite struct HuntTests {
     /// `SYNC_SEEDS=100..2000` picks other seeds, and `SYNC_CALLS=1` shows every call of the engines.
     @Test func randomUsersAndFaultsBreakNoInvariant() {
-        let bounds = (environment("SYNC_SEEDS") ?? "1..60").split(separator: ".").map { UInt64($0)! }
+        let bounds = (environment("SYNC_SEEDS") ?? "1..60").split(separator: ".").map {
+            UInt64($0)!
+        }
         var lines: [String] = []
         let isClean = SyncHuntCommand.run(
             seeds: bounds[0]...bounds.last!, logsCalls: environment("SYNC_CALLS") != nil

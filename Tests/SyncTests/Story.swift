@@ -109,7 +109,8 @@ final class Story {
         guard !condition || world.flaw != nil, !hasFailed else { return }
         hasFailed = true
         let history = world.history.drop { !$0.hasSuffix("the story begins") }
-        let shown = (history.isEmpty ? world.history[...] : history).suffix(world.logsCalls ? 999 : 60)
+        let shown = (history.isEmpty ? world.history[...] : history).suffix(
+            world.logsCalls ? 999 : 60)
         Issue.record(
             "\(variant) \(world.flaw ?? text())\n\(shown.joined(separator: "\n"))",
             sourceLocation: location)
@@ -140,7 +141,8 @@ extension FolderSnapshot {
             switch entry.kind {
             case .file: tree[path] = text
             case .symlink: tree[path] = "-> \(text)"
-            case .folder: if !keys.contains(where: { $0.hasPrefix(path + "/") }) { tree[path + "/"] = "" }
+            case .folder:
+                if !keys.contains(where: { $0.hasPrefix(path + "/") }) { tree[path + "/"] = "" }
             }
         }
         return tree

@@ -47,7 +47,8 @@ package struct HuntPlan: CustomStringConvertible {
         actions = [.create, .edit] + Action.allCases.filter { _ in random.chance(0.6) }
         let rate = [0, 0.1, 0.1, 0.25, 0.5].randomElement(using: &random)!
         faults = Fault.allCases.filter {
-            random.chance([.racingUsers, .kills, .powerCuts, .smallChunks].contains($0) ? 0.4 : rate)
+            random.chance(
+                [.racingUsers, .kills, .powerCuts, .smallChunks].contains($0) ? 0.4 : rate)
         }
         if sharing != .together {
             faults.removeAll { Fault.rejoins.contains($0) || $0 == .unicodeNames }
@@ -62,7 +63,9 @@ package struct HuntPlan: CustomStringConvertible {
 
     var mayRejoin: Bool { Fault.rejoins.contains(where: has) }
 
-    var names: [String] { ["a", "b", "c.txt"] + (has(.unicodeNames) ? ["\u{e9}", "e\u{301}"] : []) }
+    var names: [String] {
+        ["a", "b", "c.txt"] + (has(.unicodeNames) ? ["\u{e9}", "e\u{301}"] : [])
+    }
 
     package var description: String {
         "\(sharing), watching \(watches), faults: \(faults.map { "\($0)" }.joined(separator: " "))"

@@ -54,7 +54,11 @@ extension SyncHunt {
         case .lostState:
             device.kill()
             device.note("loses its state")
-            if random.chance(0.5) { device.database.erase() } else { device.database.isDamaged = true }
+            if random.chance(0.5) {
+                device.database.erase()
+            } else {
+                device.database.isDamaged = true
+            }
         case .restoredDevices: backUpOrRestore(device)
         default: if let server = world.model { injectFault(fault, on: server) }
         }

@@ -58,7 +58,7 @@ package final class SyncHunt: @unchecked Sendable {
     package func start() {
         world.note("sync: \(plan)")
         lane.run { [self] in
-            Task(executorPreference: lane) {
+            Task(executorPreference: lane) { [self] in
                 for _ in 0..<plan.phaseCount where world.flaw == nil {
                     await work()
                     heal()
@@ -187,7 +187,7 @@ package final class SyncHunt: @unchecked Sendable {
         while !isDone(), world.flaw == nil {
             guard pause < .seconds(600) else { return device.fail(2, "the engine hangs") }
             await lane.sleep(pause)
-            pause *= 1.3
+            pause += pause / 3
         }
     }
 

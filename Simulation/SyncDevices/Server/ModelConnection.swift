@@ -114,7 +114,8 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
         let isLost = faults.isOffline || device.random.chance(faults.lostRequestRate)
         let isLate = !isLost && device.random.chance(faults.lateRequestRate)
         let isAnswered = !isLost && !isLate && !device.random.chance(faults.lostAnswerRate)
-        let there = device.random.duration(in: isLate ? .seconds(1) ... .seconds(8) : faults.latency)
+        let there = device.random.duration(
+            in: isLate ? .seconds(1) ... .seconds(8) : faults.latency)
         let back = device.random.duration(in: faults.latency)
         return try await withCheckedThrowingContinuation { continuation in
             if !isAnswered {

@@ -71,12 +71,14 @@ extension ModelServer {
         uploadCount += 1
         uploads["upload \(uploadCount)"] = chunks.map { ($0, known[$0]) }
         return PendingUpload(
-            id: "upload \(uploadCount)", missing: chunks.indices.filter { known[chunks[$0]] == nil })
+            id: "upload \(uploadCount)", missing: chunks.indices.filter { known[chunks[$0]] == nil }
+        )
     }
 
     func uploadChunk(_ bytes: [UInt8], at index: Int, of upload: String) throws {
         guard let chunks = uploads[upload] else { throw ServerError(.notFound, "no such upload") }
-        guard chunks.indices.contains(index), [chunks[index].chunk] == Self.content(of: bytes).chunks
+        guard chunks.indices.contains(index),
+            [chunks[index].chunk] == Self.content(of: bytes).chunks
         else { throw ServerError(.invalid, "the chunk doesn't match its hash") }
         receivedByteCount += bytes.count
         uploads[upload]![index].bytes = bytes

@@ -73,7 +73,8 @@ package final class ModelServer {
     }
 
     var now: WallTime {
-        WallTime(nanosecondsSince1970: 1_767_225_600_000_000_000 + Int64(simulator.time.nanoseconds))
+        WallTime(
+            nanosecondsSince1970: 1_767_225_600_000_000_000 + Int64(simulator.time.nanoseconds))
     }
 
     // MARK: Reading
@@ -113,7 +114,9 @@ package final class ModelServer {
         }
     }
 
-    func version(_ number: UInt64, of id: SyncID, orInTrash: Bool = false) throws(ServerError) -> Version {
+    func version(_ number: UInt64, of id: SyncID, orInTrash: Bool = false) throws(ServerError)
+        -> Version
+    {
         guard isInside(id) || (orInTrash && isInTrash(id)),
             let version = state.items[id]!.versions.first(where: { $0.info.number == number })
         else { throw ServerError(.notFound, "no such version") }

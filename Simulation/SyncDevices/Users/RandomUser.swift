@@ -119,7 +119,8 @@ final class RandomUser {
         guard !random.chance(0.05) else { return [] }
         let name = newLine()
         guard random.chance(0.35) else {
-            return Array("\(name)\n.\(name)a\n\(newLine())\n.\(name)b\n\(newLine())\n.\(name)c\n".utf8)
+            return Array(
+                "\(name)\n.\(name)a\n\(newLine())\n.\(name)b\n\(newLine())\n.\(name)c\n".utf8)
         }
         let filler = (0..<Int.random(in: 0...12, using: &random)).map { _ in
             ".\(String(random.next(), radix: 16))\(String(random.next(), radix: 16))\n"

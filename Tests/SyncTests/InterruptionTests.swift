@@ -1,0 +1,103 @@
+import Sync
+import SyncDevices
+import Testing
+
+/// Each test plays a story once for every call that B's engine makes, and interferes at that call.
+@Suite struct InterruptionTests {
+    static let stories = Conflict.all.filter(\.isKey)
+
+    @Test(arguments: stories)
+    func aKillChangesNoOutcome(_ conflict: Conflict) {
+        atEveryCall(of: conflict, { $0.b.kill() }) { $0.converge(to: conflict.outcome) }
+    }
+
+    @Test(arguments: stories)
+    func aPowerCutChangesNoOutcome(_ conflict: Conflict) {
+        atEveryCall(of: conflict, { $0.b.cutPower() }) { $0.converge(to: conflict.outcome) }
+    }
+
+    @Test(arguments: stories)
+    func aPowerCutThatSparesSomeWritesChangesNoOutcomeWithoutExchange(_ conflict: Conflict) {
+        atEveryCall(of: conflict, canExchange: false) {
+            $0.b.disk.survivalRate = 0.5
+            $0.b.cutPower()
+        } then: {
+            $0.converge(to: conflict.outcome)
+        }
+    }
+
+    @Test(arguments: stories)
+    func editsAfterAKillSurviveAlsoOnceTheCommitKeyHasExpired(_ conflict: Conflict) {
+        atEveryCall(of: conflict, { $0.b.kill() }) {
+            editEveryFile(on: $0.b)
+            $0.wait(2 * 86400)
+            $0.converge()
+        }
+    }
+
+    @Test(arguments: stories, [true, false])
+    func editsDuringARunSurvive(_ conflict: Conflict, canExchange: Bool) {
+        atEveryCall(of: conflict, canExchange: canExchange, { editEveryFile(on: $0.b) }) {
+            $0.converge()
+        }
+    }
+
+    @Test(arguments: stories)
+    func writesThroughFilesThatWereOpenedDuringARunSurvive(_ conflict: Conflict) {
+        var files: [User.OpenFile] = []
+        atEveryCall(of: conflict) { story in
+            files = story.b.snapshot.keys.sorted().compactMap(story.b.user.open)
+        } then: { story in
+            for (number, file) in files.enumerated() {
+                file.append("\nlate \(number)\n")
+                file.close()
+            }
+            story.converge()
+        }
+    }
+
+    @Test func aFileThatIsChangedAgainAfterAKillMakesNoCopy() {
+        let upload = Conflict(
+            "", from: ["f": "1", "g": "g"], a: { _ in },
+            b: {
+                $0.write("f", "2")
+                $0.write("new", "3")
+                $0.write("brief", "4")
+            }, gives: [:])
+        atEveryCall(of: upload, { $0.b.kill() }) {
+            $0.b.user.write("f", "5")
+            $0.b.user.move("new", to: "moved")
+            $0.b.user.delete("brief")
+            $0.converge(to: ["f": "5", "g": "g", "moved": "3"])
+        }
+    }
+
+    private func editEveryFile(on device: Device) {
+        for (path, entry) in device.snapshot.sorted(by: { $0.key < $1.key }) {
+            device.user.write(path, bytes: entry.bytes + "\nedit of \(path)\n".utf8)
+        }
+    }
+
+    private func atEveryCall(
+        of conflict: Conflict, canExchange: Bool = true, _ interfere: @escaping (Story) -> Void,
+        then finish: (Story) -> Void
+    ) {
+        for number in 1...2000 {
+            let story = conflict.begin { $0.disk.traits.canExchange = canExchange }
+            var count = 0
+            story.b.beforeCall = { [unowned story] call in
+                count += 1
+                guard count == number else { return }
+                story.variant = "At call \(number), \(call):"
+                story.b.note("is about to call \(call)")
+                interfere(story)
+            }
+            story.sync(story.b)
+            story.b.beforeCall = nil
+            guard count >= number else { return #expect(number > 10) }
+            finish(story)
+            if story.hasFailed { return }
+        }
+        Issue.record("the run doesn't end")
+    }
+}

@@ -1,0 +1,175 @@
+import Reconcile
+import Sync
+import SyncDevices
+import Testing
+
+@Suite struct StopTests {
+    static func files(_ count: Int, in folder: String = "d") -> Story.Tree {
+        Story.Tree(uniqueKeysWithValues: (0..<count).map { ("\(folder)/\($0)", "\(folder) \($0)") })
+    }
+
+    @Test(arguments: [true, false])
+    func anUnmountedDiskStopsUntilItIsBack(isWatching: Bool) {
+        let story = Story(["f": "f"])
+        if isWatching { story.watch(story.b) }
+        story.b.disk.unmount()
+        story.a.user.write("g", "g")
+        story.sync(story.a)
+        let status = isWatching ? story.settle(story.b) : story.run(story.b)
+        story.expect(status?.state, .stopped(.folderMissing))
+        story.expect(story.b, has: [:])
+        story.expect(story.b.engineFiles, [])
+        story.b.disk.mount()
+        if isWatching { story.wait(400) } else { story.sync(story.b) }
+        story.expect(story.b, has: ["f": "f", "g": "g"])
+        story.converge()
+    }
+
+    @Test func aDiskThatIsUnmountedAtAnyCallDeletesNothing() {
+        for number in 1...1000 {
+            let story = Story(["f": "f", "d/g": "g"])
+            var count = 0
+            story.b.beforeCall = { [unowned story] _ in
+                count += 1
+                if count == number { story.b.disk.unmount() }
+            }
+            story.sync(story.b)
+            story.b.beforeCall = nil
+            story.b.disk.mount()
+            story.converge(to: ["f": "f", "d/g": "g"])
+            if count < number || story.hasFailed { break }
+        }
+    }
+
+    @Test(arguments: [ServerError.Kind.folderGone, .unauthenticated])
+    func localFilesStayWhenTheRemoteFolderIsOutOfReach(kind: ServerError.Kind) {
+        let story = Story(["f": "f"])
+        story.server.refusal = kind
+        story.a.user.write("g", "g")
+        story.expect(
+            story.run(story.a)?.state,
+            .stopped(kind == .folderGone ? .remoteFolderGone : .unauthenticated))
+        story.server.refusal = nil
+        story.converge(to: ["f": "f", "g": "g"])
+    }
+
+    @Test(arguments: [SyncCommand.confirm, .rejoin])
+    func aMassDeletionWaitsForTheUser(command: SyncCommand) {
+        let story = Story(Self.files(50))
+        story.a.user.delete("d")
+        story.a.user.write("new", "new")
+        story.sync(story.a, story.a)
+        story.expect(
+            story.a.status?.state, .stopped(.massDeletion(deletedCount: 50, totalCount: 50)))
+        story.expect(story.server.snapshot.tree, Self.files(50))
+        story.run(story.a, after: command)
+        story.converge(
+            to: (command == .confirm ? [:] : Self.files(50)).merging(["new": "new"]) { $1 })
+    }
+
+    @Test func aConfirmationCoversOnlyOneMassDeletion() {
+        let story = Story(Self.files(60).merging(Self.files(50, in: "e")) { $1 })
+        story.a.user.delete("d")
+        story.sync(story.a)
+        story.run(story.a, after: .confirm)
+        story.a.user.delete("e")
+        story.sync(story.a)
+        story.expect(story.server.snapshot.tree, Self.files(50, in: "e"))
+    }
+
+    @Test func aSlowMassDeletionStopsAWatchingDevice() {
+        let story = Story(Self.files(80))
+        story.watch(story.a)
+        for number in 0..<80 {
+            story.a.user.delete("d/\(number)")
+            story.wait(3)
+        }
+        story.expect(story.server.snapshot.tree.count, 31)
+    }
+
+    @Test func fewDeletionsMovesAndGitAreNoMassDeletion() {
+        for (tree, path) in [
+            (Self.files(49), "d"), (Self.files(50).merging(Self.files(50, in: "e")) { $1 }, "d"),
+            (Self.files(60, in: ".git"), ".git"),
+        ] {
+            let story = Story(tree)
+            story.a.user.delete(path)
+            story.converge(to: tree.filter { !$0.key.hasPrefix(path) })
+        }
+        let story = Story(Self.files(60))
+        for number in 0..<60 { story.a.user.move("d/\(number)", to: "e/\(number)") }
+        story.a.user.delete("d")
+        story.converge()
+    }
+
+    @Test(arguments: [true, false])
+    func withoutItsStateADeviceRejoinsAndDeletesNothing(isDamaged: Bool) {
+        let story = Story(["same": "s", "behind": "1", "edited": "e", "here": "h", "there": "t"])
+        story.a.user.write("behind", "2")
+        story.a.user.delete("there")
+        story.sync(story.a)
+        story.b.user.write("edited", "mine")
+        story.b.user.delete("here")
+        if isDamaged { story.b.database.isDamaged = true } else { story.b.database.erase() }
+        story.converge(to: [
+            "same": "s", "behind": "2", "edited": "mine", copy("edited", of: "A"): "e", "here": "h",
+            "there": "t",
+        ])
+    }
+
+    @Test(arguments: [(true, false), (false, true), (true, true)], [true, false])
+    func aRestoredDeviceUndoesNothing(parts: (folder: Bool, state: Bool), isWatching: Bool) {
+        let story = Story(["f": "1"])
+        if isWatching { story.watch(story.b) }
+        let backup = story.b.backUp()
+        story.b.user.write("f", "2")
+        story.b.user.write("new", "new")
+        if isWatching { story.wait(3) } else { story.sync(story.b) }
+        story.b.restore(backup, folder: parts.folder, state: parts.state)
+        story.converge(to: ["f": "2", "new": "new"])
+    }
+
+    @Test func aRewoundServerGetsBackWhatItLost() {
+        let story = Story(["f": "1", "both": "old"])
+        let backup = story.server.state
+        story.a.user.write("f", "2")
+        story.a.user.write("lost", "lost")
+        story.converge()
+        story.server.rewind(to: backup)
+        story.world.expect("other")
+        story.server.plant(.file, named: "reuses the id", text: "other")
+        story.converge(to: ["f": "2", "both": "old", "lost": "lost", "reuses the id": "other"])
+    }
+
+    @Test func aVersionThatWasSavedAfterARewindIsKept() {
+        let story = Story(["f": "1"])
+        let backup = story.server.state
+        story.b.user.write("f", "before")
+        story.sync(story.b)
+        story.server.rewind(to: backup)
+        story.wait(5)
+        story.a.user.write("f", "after")
+        story.converge()
+        story.expect(story.a.snapshot.tree["f"], "after")
+    }
+
+    @Test func afterAResyncDeletionsAndEditsStillApply() {
+        let story = Story(["there": "t", "here": "h", "f": "old"])
+        story.a.user.delete("there")
+        story.sync(story.a)
+        story.b.user.delete("here")
+        story.b.user.write("f", "new")
+        story.server.truncateFeed()
+        story.converge(to: ["f": "new"])
+    }
+
+    @Test func aFolderThatLeavesAndEntersTakesItsContentsAlong() throws {
+        let story = Story(["d/e/f": "f"])
+        let id = try #require(story.server.id(at: "d"))
+        story.server.move(id, into: ModelServer.outside)
+        story.sync(story.a)
+        story.expect(story.a, has: [:])
+        story.server.move(id, into: ModelServer.root)
+        story.converge(to: ["d/e/f": "f"])
+    }
+}
