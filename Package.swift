@@ -69,7 +69,7 @@ let package = Package(
             uses: [
                 "Accounts", "Admin", "Backup", "CommandLine", "Commands", "Gateway", "HTTP",
                 "Identity", "JSON", "NativeClient", "Node", "Platform", "Replication", "Schema",
-                "Telemetry", "World",
+                "SyncClient", "Telemetry", "World",
             ]),
         program("schema-generator", at: "Sources/Program/SchemaGenerator"),
         .plugin(
@@ -100,7 +100,8 @@ let package = Package(
         module(
             "SyncClient", in: "Tools",
             uses: [
-                "APIModel", "Chunking", "Client", "Coding", "CommandLine", "Commands", "Crypto",
+                "APIModel", "Chunking", "Client", "CLinux", "CLinuxFiles", "Coding", "CommandLine",
+                "Commands", "Crypto",
                 "JSON", "Platform", "Reconcile", "Sync", "SyncDisk", "World",
             ]),
         module(

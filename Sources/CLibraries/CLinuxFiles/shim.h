@@ -6,6 +6,7 @@
 #include <linux/stat.h>
 #include <sys/statfs.h>
 #include <sys/syscall.h>
+#include <sys/xattr.h>
 
 enum { open_path_only = __O_PATH, rename_no_replace = 1, rename_exchange = 2 };
 

@@ -62,6 +62,12 @@ package struct SyncChange: Hashable, Sendable {
     package var path: String
     /// The path before a move.
     package var oldPath: String?
+
+    package init(action: Action, path: String, oldPath: String? = nil) {
+        self.action = action
+        self.path = path
+        self.oldPath = oldPath
+    }
 }
 
 package struct TransferProgress: Hashable, Sendable {

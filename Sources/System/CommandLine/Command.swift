@@ -3,7 +3,7 @@
 package struct Command<Action: Sendable>: Sendable {
     package enum Body: Sendable {
         case action(Action)
-        case group([Command])
+        case group
     }
 
     package let name: String
@@ -21,13 +21,16 @@ package struct Command<Action: Sendable>: Sendable {
     /// options.
     package let file: Key<String?>?
     package let body: Body
+    /// The subcommands. If the command also has an action, that runs unless the first word names
+    /// a subcommand.
+    package let commands: [Command]
     /// The heading under which the parent's help lists this command.
     fileprivate(set) var heading = "Commands"
 
     package init(
         _ name: String, summary: String, discussion: String = "", examples: [Example] = [],
         arguments: [any AnyKey] = [], sections: [HelpSection] = [], rules: [KeyConstraint] = [],
-        file: Key<String?>? = nil, action: Action
+        file: Key<String?>? = nil, commands: [Command] = [], action: Action
     ) {
         self.name = name
         self.summary = summary
@@ -37,6 +40,7 @@ package struct Command<Action: Sendable>: Sendable {
         self.sections = sections
         self.rules = rules
         self.file = file
+        self.commands = commands
         body = .action(action)
         precondition(
             self.arguments.count(where: \.isList) <= 1, "only one argument takes several words")
@@ -58,22 +62,24 @@ package struct Command<Action: Sendable>: Sendable {
         sections = []
         rules = []
         file = nil
-        body = .group(commands)
+        self.commands = commands
+        body = .group
     }
 
     /// The same command with its actions converted to another type.
     package func map<Other: Sendable>(_ transform: (Action) -> Other) -> Command<Other> {
+        let commands = commands.map { $0.map(transform) }
         var mapped =
             switch body {
             case .action(let action):
                 Command<Other>(
                     name, summary: summary, discussion: discussion, examples: examples,
                     arguments: arguments, sections: sections, rules: rules, file: file,
-                    action: transform(action))
-            case .group(let commands):
+                    commands: commands, action: transform(action))
+            case .group:
                 Command<Other>(
                     group: name, summary: summary, discussion: discussion,
-                    commands: commands.map { $0.map(transform) })
+                    commands: commands)
             }
         mapped.heading = heading
         return mapped
@@ -87,13 +93,6 @@ package struct Command<Action: Sendable>: Sendable {
     }
 
     package var keys: [KeyDeclaration] { sections.flatMap(\.keys) }
-
-    package var commands: [Command] {
-        switch body {
-        case .action: []
-        case .group(let commands): commands
-        }
-    }
 }
 
 /// Options that belong together, under a title of their own in the help.

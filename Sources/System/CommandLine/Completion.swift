@@ -121,8 +121,9 @@ extension Program {
             """
         for place in places {
             let at = "complete -c \(root.name) -n '__\(root.name)_at \(place.path)'"
+            let files = place.hasArguments ? "" : " -f"
             for (word, summary) in place.words {
-                text += "\(at) -f -a \(word) -d '\(quoted(summary, for: .fish))'\n"
+                text += "\(at)\(files) -a \(word) -d '\(quoted(summary, for: .fish))'\n"
             }
             for (flag, summary) in place.flags {
                 let name =
@@ -148,6 +149,7 @@ private func quoted(_ text: String, for shell: Shell = .zsh) -> String {
 private struct CompletionContext {
     let path: String
     let isGroup: Bool
+    let hasArguments: Bool
     /// The subcommands.
     let words: [(word: String, summary: String)]
     let flags: [(word: String, summary: String)]
@@ -167,7 +169,8 @@ private struct CompletionContext {
             key.choices.map { (key.flag, $0) }
         }
         let own = CompletionContext(
-            path: path, isGroup: !command.commands.isEmpty, words: words,
+            path: path, isGroup: !command.commands.isEmpty,
+            hasArguments: !command.arguments.isEmpty, words: words,
             flags: flags + [(word: "--help", summary: "Show help.")], choices: choices)
         return [own] + command.commands.flatMap { all(below: $0, under: path) }
     }

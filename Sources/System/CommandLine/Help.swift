@@ -19,7 +19,8 @@ struct Help<Action: Sendable> {
         if !command.discussion.isEmpty {
             blocks.append(wrapped(command.discussion, indentation: 0))
         }
-        blocks.append("USAGE: " + usage)
+        let hasBoth = !path.isGroup && !command.commands.isEmpty
+        blocks.append("USAGE: " + usage + (hasBoth ? "\n       " + groupUsage : ""))
         for (heading, commands) in commandGroups {
             blocks.append(block(heading, commands.map { ($0.name, [$0.summary]) }))
         }
@@ -43,14 +44,16 @@ struct Help<Action: Sendable> {
             }
             blocks.append(lines.reduce("EXAMPLES:") { "\($0)\n\($1)" })
         }
-        if path.isGroup {
+        if !command.commands.isEmpty {
             blocks.append("Run `\(path.text) help COMMAND` for more information about a command.")
         }
         return blocks.map { $0 + "\n" }.joined(separator: "\n")
     }
 
+    private var groupUsage: String { path.text + " COMMAND [OPTIONS]" }
+
     var usage: String {
-        if path.isGroup { return path.text + " COMMAND [OPTIONS]" }
+        if path.isGroup { return groupUsage }
         let arguments = command.arguments.map { argument in
             let name = argument.name.uppercased() + (argument.isList ? "..." : "")
             if case .required = argument.fallback { return " " + name }

@@ -22,9 +22,12 @@ package struct Program<Action: Sendable>: Sendable {
 
         var path = CommandPath(root)
         var rest = words[...]
-        while let word = rest.first, !word.hasPrefix("-"), path.isGroup {
+        while let word = rest.first, !word.hasPrefix("-"), !path.command.commands.isEmpty {
             if word == "help" { return help(rest.dropFirst(), below: path, environment) }
-            guard path.enter(word) else { return .refusal(path.unknownCommand(word)) }
+            guard path.enter(word) else {
+                if path.isGroup { return .refusal(path.unknownCommand(word)) }
+                break
+            }
             rest = rest.dropFirst()
         }
         let flags = rest.prefix { $0 != "--" }
@@ -133,7 +136,7 @@ struct CommandPath<Action: Sendable>: Sendable {
     }
 
     func unknownCommand(_ word: String) -> String {
-        guard isGroup else {
+        guard !command.commands.isEmpty else {
             return report(["\(shown(word)): \(text) has no subcommands"])
         }
         let names = command.commands.map(\.name) + ["help"]

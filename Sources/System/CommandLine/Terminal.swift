@@ -94,7 +94,7 @@ package enum Terminal {
     private static var environment: Environment {
         Environment(
             arguments: Array(CommandLine.arguments.dropFirst()), variables: variables,
-            width: width, readFile: contents)
+            width: width(of: STDOUT_FILENO), readFile: contents)
     }
 
     private static var variables: [String: String] {
@@ -111,9 +111,10 @@ package enum Terminal {
         return variables
     }
 
-    private static var width: Int {
+    /// The number of columns of a terminal, or 80 if the file isn't one.
+    package static func width(of file: Int32) -> Int {
         var size = winsize()
-        guard unsafe ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else {
+        guard unsafe ioctl(file, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else {
             return 80
         }
         return Int(size.ws_col)

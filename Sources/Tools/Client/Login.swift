@@ -52,21 +52,24 @@ package struct Login: Sendable {
     }
 }
 
+/// The folder that an XDG environment variable names, or else its default in the home folder.
+package func xdgFolder(_ name: String, default path: String) -> String {
+    func variable(_ name: String) -> String? {
+        unsafe getenv(name).flatMap { unsafe String(validatingCString: $0) }
+            .flatMap { $0.isEmpty ? nil : $0 }
+    }
+    var home = variable("HOME")
+    if home == nil, let entry = unsafe getpwuid(getuid()) {
+        home = unsafe String(cString: entry.pointee.pw_dir)
+    }
+    return variable(name) ?? (home ?? "") + "/" + path
+}
+
 /// The user's configuration directory, `~/.config/cairn`.
 package struct UserConfigFolder: Sendable {
-    private let root: String
+    package let root = xdgFolder("XDG_CONFIG_HOME", default: ".config") + "/cairn"
 
-    package init() {
-        func variable(_ name: String) -> String? {
-            unsafe getenv(name).flatMap { unsafe String(validatingCString: $0) }
-                .flatMap { $0.isEmpty ? nil : $0 }
-        }
-        var home = variable("HOME")
-        if home == nil, let entry = unsafe getpwuid(getuid()) {
-            home = unsafe String(cString: entry.pointee.pw_dir)
-        }
-        root = (variable("XDG_CONFIG_HOME") ?? (home ?? "") + "/.config") + "/cairn"
-    }
+    package init() {}
 
     func path(_ name: String) -> String { root + "/" + name }
 

@@ -4,7 +4,7 @@ package import CommandLine
 package struct CommandAction: Sendable {
     package let run: @Sendable (Settings) async throws -> Void
 
-    init(_ run: @escaping @Sendable (Settings) async throws -> Void) { self.run = run }
+    package init(_ run: @escaping @Sendable (Settings) async throws -> Void) { self.run = run }
 }
 
 /// The commands that use the REST API, in the order of the help text.

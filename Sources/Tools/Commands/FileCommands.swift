@@ -1,24 +1,25 @@
 internal import APIModel
-internal import Client
-internal import CommandLine
+package import Client
+package import CommandLine
 internal import JSON
 
 /// The commands for files and their options. They use the REST API.
-enum FileCommands {
+package enum FileCommands {
     // MARK: Keys
 
-    static let url = Key(
+    package static let url = Key(
         optional: "url", .string, help: "The server's address, such as https://cairn.example.org.",
         reach: .outsideFile)
-    static let authority = Key(
+    package static let authority = Key(
         optional: "ca", .path,
         help: "The CA certificate, if the cluster uses a private CA.",
         reach: .outsideFile)
-    private static let token = Key(
+    package static let token = Key(
         optional: "token", .string, help: "An API token to use instead of a login.",
         reach: .outsideFile,
         isSecret: true)
-    static let connection = HelpSection("Connection", [url, authority, token, Terminal.json])
+    package static let connection = HelpSection(
+        "Connection", [url, authority, token, Terminal.json])
 
     static let linkPassword = Key(
         optional: "link-password", .string, help: "The password of a public link.",
@@ -49,9 +50,10 @@ enum FileCommands {
         of: .path, count: 1...Int.max, allowsDuplicates: true)
     static let to = Key(
         required: "dest", .path, help: "A folder in the cluster, or the new path for one item.")
-    static let dryRun = Key(
+    package static let dryRun = Key(
         flag: "dry-run", short: "n", help: "Show what would be done, and change nothing.")
-    static let quiet = Key(flag: "quiet", short: "q", help: "Print only errors and warnings.")
+    package static let quiet = Key(
+        flag: "quiet", short: "q", help: "Print only errors and warnings.")
     private static let alwaysRecursive = Key(
         flag: "recursive", short: "rR", help: "Include the content of folders. This is always on.")
     private static let parents = Key(
@@ -237,7 +239,7 @@ enum FileCommands {
 
     // MARK: Logging in
 
-    static func login(_ settings: Settings) throws -> Login {
+    package static func login(_ settings: Settings) throws -> Login {
         let folder = UserConfigFolder()
         guard let token = settings[token] else {
             var login = try Login.read(from: folder)
@@ -274,7 +276,7 @@ enum FileCommands {
     }
 
     /// A client for a short command, which says so if it has to wait for the cluster.
-    static func client(_ settings: Settings, for paths: [String] = []) throws -> APIClient {
+    package static func client(_ settings: Settings, for paths: [String] = []) throws -> APIClient {
         let client = try APIClient(login(settings, for: paths))
         client.failFast { gateway in
             Terminal.say(

@@ -75,7 +75,7 @@ struct LoginCommand {
         var request = API.LogIn()
         request.name = user
         request.password = password
-        request.clientName = "cairn on \(Self.hostName)"
+        request.clientName = "cairn on \(hostName)"
         request.newPassword = settings[Self.newPassword]
         request.code = settings[Self.code]
         guard let token = try send(request, with: client).token else { throw notCairn }
@@ -151,11 +151,10 @@ struct LoginCommand {
     }
 
     private var notCairn: UsageError { UsageError(description: "\(url) is not a Cairn server") }
+}
 
-    private static var hostName: String {
-        var bytes = [CChar](repeating: 0, count: 256)
-        guard unsafe gethostname(&bytes, 255) == 0 else { return "an unnamed machine" }
-        return String(
-            decoding: bytes.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
-    }
+package var hostName: String {
+    var bytes = [CChar](repeating: 0, count: 256)
+    guard unsafe gethostname(&bytes, 255) == 0 else { return "an unnamed machine" }
+    return String(decoding: bytes.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
 }

@@ -119,12 +119,16 @@ final class TransferReport: Sendable {
             let total = max(0, transfers.plannedByteCount.load(ordering: .relaxed))
             let moved = movedByteCount() - before
             let rate = Double(moved) / max(0.001, (ContinuousClock.now - start) / .seconds(1))
-            let percent = total > 0 ? min(100, 100 * moved / total) : 0
-            let seconds = rate >= 1 ? max(0, total - moved) / Int(rate) : 0
-            let zero = seconds % 60 < 10 ? "0" : ""
-            Terminal.say(
-                "\(clearLine)\(percent) % of \(shortByteCount(total)), "
-                    + "\(shortByteCount(Int(rate)))/s, \(seconds / 60):\(zero)\(seconds % 60) left")
+            Terminal.say(clearLine + progressText(moved, of: total, rate: rate))
         }
     }
+}
+
+/// Describes a transfer of `total` bytes that moves `rate` bytes per second.
+package func progressText(_ moved: Int, of total: Int, rate: Double) -> String {
+    let percent = total > 0 ? min(100, 100 * moved / total) : 0
+    let seconds = rate >= 1 ? max(0, total - moved) / Int(rate) : 0
+    let zero = seconds % 60 < 10 ? "0" : ""
+    return "\(percent) % of \(shortByteCount(total)), \(shortByteCount(Int(rate)))/s, "
+        + "\(seconds / 60):\(zero)\(seconds % 60) left"
 }

@@ -4,8 +4,11 @@ internal import World
 /// Runs an external program to completion.
 package enum HelperProcess {
     /// Returns the exit code, or nil if the program can't start, was killed, or took too long. The
-    /// program gets no environment and no input, and its output is discarded. This call blocks.
-    package static func run(_ words: [String], within time: Duration) -> Int32? {
+    /// program gets only the given `NAME=VALUE` variables and no input, and its output is discarded.
+    /// This call blocks.
+    package static func run(_ words: [String], variables: [String] = [], within time: Duration)
+        -> Int32?
+    {
         checkMayBlock()
         var actions = unsafe posix_spawn_file_actions_t()
         var attributes = posix_spawnattr_t()
@@ -28,7 +31,8 @@ package enum HelperProcess {
             &attributes, Int16(POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK))
         var arguments = unsafe words.map { unsafe strdup($0) } + [nil]
         defer { unsafe arguments.forEach { unsafe free($0) } }
-        var environment: [UnsafeMutablePointer<CChar>?] = unsafe [nil]
+        var environment = unsafe variables.map { unsafe strdup($0) } + [nil]
+        defer { unsafe environment.forEach { unsafe free($0) } }
         var process: pid_t = 0
         guard
             unsafe posix_spawn(

@@ -1,0 +1,195 @@
+internal import CommandLine
+internal import Glibc
+internal import JSON
+internal import Sync
+internal import SyncDisk
+
+/// The commands that show or steer a synced folder. Each asks the running client, or does the work
+/// itself if none runs.
+struct FolderCommands {
+    private typealias Keys = SyncCommands
+    private typealias Target = (state: StateFolder, pairing: Pairing, path: String)
+
+    private let settings: Settings
+
+    init(_ settings: Settings) { self.settings = settings }
+
+    // MARK: Showing
+
+    func status() async throws {
+        let waits = settings[Keys.wait]
+        let reports = try await reports(for: settings[Keys.path], waits: waits)
+        for report in reports { settings.say(report.text, report.json) }
+        if reports.isEmpty {
+            Terminal.say("No folder is synced; start with `cairn sync FOLDER`.\n")
+        }
+        if waits, let report = reports.first(where: { !$0.isUpToDate }) {
+            throw SyncClientError("\(report.string("folder")) is not up to date")
+        }
+    }
+
+    func conflicts() async throws {
+        if let kept = settings[Keys.keep] { return try await resolveConflict(keeping: kept) }
+        var count = 0
+        for report in try await reports(for: settings[Keys.copy], waits: false) {
+            for conflict in report.list("conflicts") {
+                let path = { report.string("folder") + "/" + (conflict[$0]?.string ?? "") }
+                settings.say(
+                    Terminal.escaped(path("path")),
+                    object([
+                        ("path", .string(path("path"))), ("original", .string(path("original"))),
+                    ]))
+                count += 1
+            }
+        }
+        guard Terminal.isInteractive, !settings[Terminal.json] else { return }
+        Terminal.say(
+            count == 0
+                ? "No conflicts.\n"
+                : "Resolve each with `cairn sync conflicts COPY --keep copy|original`.\n")
+    }
+
+    private func reports(for path: String?, waits: Bool) async throws -> [StatusReport] {
+        let targets: [Target] =
+            try path.map { [try StateFolder.find($0)] } ?? StateFolder.all().map { ($0, $1, "") }
+        var reports: [StatusReport] = []
+        for target in targets {
+            let request = object([("command", .string("status")), ("wait", .boolean(waits))])
+            let answer = try ControlClient(target.state)?.sendUnlessEnded(
+                request, withinSeconds: waits ? 0 : 60)
+            let report =
+                if let answer { StatusReport(json: answer) } else { try await inspect(target) }
+            reports.append(report.limited(to: target.path))
+        }
+        return reports
+    }
+
+    private func inspect(_ target: Target) async throws -> StatusReport {
+        var status = SyncStatus()
+        if target.pairing.kind == .mount {
+            status.state = .offline(reason: "the folder isn't mounted")
+        } else {
+            // Looking takes no lock, so that it never keeps a client from starting.
+            let session = try SyncSession(target.pairing, target.state, settings, locks: nil)
+            let engine = try session.makeEngine(folder: LinuxFolder(path: session.path))
+            status = try await session.onLane { await engine.inspect() }
+        }
+        return StatusReport(status, of: target.pairing, isRunning: false)
+    }
+
+    // MARK: Steering
+
+    func pause() async throws {
+        let target = try wholeFolder()
+        try await perform(.pause, on: target, syncs: false)
+        done("Paused; `cairn sync resume \(target.pairing.folder.quoted)` continues.")
+    }
+
+    func resume() async throws {
+        try await perform(.resume, on: wholeFolder(), syncs: false)
+        done("Resumed.")
+    }
+
+    func setExcluded(_ isExcluded: Bool) async throws {
+        let target = try StateFolder.find(settings[Keys.subfolder])
+        guard !target.path.isEmpty else {
+            throw SyncClientError(
+                "\(target.pairing.path) is the synced folder itself; name one of its subfolders")
+        }
+        let command: SyncCommand =
+            isExcluded ? .exclude(path: target.path) : .include(path: target.path)
+        let report = try await perform(command, on: target, syncs: true)?.limited(to: target.path)
+        if let report, !report.isUpToDate {
+            for line in report.notices + [report.headline] {
+                Terminal.say(Terminal.escaped(line) + "\n")
+            }
+        }
+        done("\(isExcluded ? "Excluded" : "Included") \(target.path) on this device.")
+    }
+
+    func endStop(_ command: SyncCommand) async throws {
+        let target = try wholeFolder()
+        if command == .rejoin, target.pairing.kind == .sync {
+            try target.pairing.folder.create(mode: 0o777)
+            ControlFolder(in: target.pairing.folder).remember(remote: target.pairing.remote)
+        }
+        guard let report = try await perform(command, on: target, syncs: true) else { return }
+        for line in report.notices { Terminal.say(Terminal.escaped(line) + "\n") }
+        guard report.isUpToDate else { throw SyncClientError(report.headline) }
+        done("Up to date.")
+    }
+
+    private func resolveConflict(keeping kept: Keys.Kept) async throws {
+        guard let copy = settings[Keys.copy] else {
+            throw UsageError(description: "--keep needs the path of a conflicted copy")
+        }
+        let target = try StateFolder.find(copy)
+        let command = SyncCommand.resolveConflict(copy: target.path, keepsCopy: kept == .copy)
+        try await perform(command, on: target, syncs: false)
+        done("Kept the \(kept).")
+    }
+
+    func forget() throws {
+        let (state, pairing, _) = try wholeFolder()
+        guard pairing.kind == .sync else {
+            throw SyncClientError(
+                "\(pairing.path) is a mount, whose cache may hold changes that aren't uploaded; "
+                    + "once `cairn sync status --wait` succeeds, unmount it and delete \(state.path)"
+            )
+        }
+        try SyncService(pairing.folder).remove()
+        guard try ControlClient(state) == nil else {
+            throw SyncClientError(
+                "\(pairing.path) is being synced; end that `cairn sync` process, then try again")
+        }
+        let locks = try SyncSession.Locks(pairing.folder, state)
+        defer { withExtendedLifetime(locks) {} }
+        // Without the pairing the rest is never used, so an interruption does no harm.
+        guard unsafe unlink(state.pairingPath) == 0 else {
+            throw SyncClientError(cannot: "remove \(state.pairingPath)")
+        }
+        try RealPath(resolved: state.path).removeAll()
+        if let rest = ControlFolder(in: pairing.folder).remove() {
+            Terminal.say(
+                Terminal.escaped(
+                    "\(rest) holds files of an interrupted run; check and delete them.") + "\n")
+        }
+        done("\(pairing.path) is no longer synced. Its files stay on both sides.")
+    }
+
+    private func wholeFolder() throws -> Target {
+        let target = try StateFolder.find(settings[Keys.folder])
+        guard target.path.isEmpty else {
+            throw SyncClientError(
+                "this command applies to a whole synced folder; name \(target.pairing.path)")
+        }
+        return target
+    }
+
+    /// If `syncs`, the command's changes are carried out too, and the resulting status is returned.
+    @discardableResult
+    private func perform(_ command: SyncCommand, on target: Target, syncs: Bool) async throws
+        -> StatusReport?
+    {
+        if let client = try ControlClient(target.state) {
+            return StatusReport(json: try client.send(command.request(waits: syncs)))
+        }
+        guard target.pairing.kind == .sync else {
+            throw SyncClientError("\(target.pairing.path) isn't mounted; run `cairn mount` first")
+        }
+        let locks = try SyncSession.Locks(target.pairing.folder, target.state)
+        let session = try SyncSession(target.pairing, target.state, settings, locks: locks)
+        let engine = try session.makeEngine(folder: LinuxFolder(path: session.path))
+        defer { withExtendedLifetime(session) {} }
+        guard syncs else {
+            try await session.onLane { try await engine.perform(command) }
+            return nil
+        }
+        let status = try await session.runOnce(engine, after: command)
+        return StatusReport(status, of: target.pairing, isRunning: false)
+    }
+
+    private func done(_ text: String) {
+        settings.say(Terminal.escaped(text), object([("done", .boolean(true))]))
+    }
+}

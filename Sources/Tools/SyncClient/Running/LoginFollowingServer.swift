@@ -1,0 +1,113 @@
+internal import Chunking
+internal import Client
+internal import Platform
+internal import Reconcile
+internal import Sync
+internal import Synchronization
+internal import World
+
+/// The remote folder, through whichever login is current. When the server refuses a login, the next
+/// call reads the login again, so `cairn login` revives a running client.
+///
+/// No call uses a login before it is known to belong to the pairing's account.
+final class LoginFollowingServer: SyncServer {
+    let root: SyncID
+    private let pairing: Pairing
+    private let readLogin: @Sendable () throws -> Login
+    private let lane: EventLoop
+    private let current = Mutex<(server: RESTSyncServer, digest: String, isRefused: Bool)?>(nil)
+
+    init(_ pairing: Pairing, login: @escaping @Sendable () throws -> Login) throws {
+        self.pairing = pairing
+        readLogin = login
+        lane = try EventLoop(name: "login", mayBlock: true)
+        // An item's id ends in its number.
+        root = SyncID(pairing.remoteID.split(separator: "-").last.flatMap { UInt64($0) } ?? 0)
+    }
+
+    private func use<Result>(_ body: (RESTSyncServer) async throws -> Result) async throws -> Result
+    {
+        var server = current.withLock { $0?.isRefused == false ? $0?.server : nil }
+        if server == nil {
+            server = try await withCheckedThrowingContinuation { continuation in
+                lane.run { continuation.resume(with: Swift.Result { try self.connect() }) }
+            }
+        }
+        do { return try await body(server!) } catch let error as ServerError
+            where error.kind == .unauthenticated
+        {
+            current.withLock { if $0?.server === server { $0?.isRefused = true } }
+            throw error
+        }
+    }
+
+    private func connect() throws -> RESTSyncServer {
+        let login: Login
+        do { login = try readLogin() } catch { throw ServerError(.unauthenticated, "\(error)") }
+        var server = current.withLock { $0?.digest == login.digest ? $0?.server : nil }
+        do {
+            if server == nil {
+                if login.digest != pairing.loginDigest { try pairing.verify(login) }
+                server = try RESTSyncServer(
+                    login, folder: pairing.remoteID,
+                    device: pairing.deviceID.isEmpty ? nil : pairing.deviceID,
+                    upLimit: pairing.upLimit, downLimit: pairing.downLimit)
+            }
+        } catch {
+            let isRefused = error is SyncClientError || (error as? APIClient.Refused)?.status == 401
+            throw ServerError(isRefused ? .unauthenticated : .unavailable, "\(error)")
+        }
+        current.withLock { $0 = (server!, login.digest, false) }
+        return server!
+    }
+
+    func tree(below folder: SyncID, page: String?) async throws -> TreePage {
+        try await use { try await $0.tree(below: folder, page: page) }
+    }
+
+    func changes(since cursor: String, wait: Duration) async throws -> ChangePage {
+        try await use { try await $0.changes(since: cursor, wait: wait) }
+    }
+
+    func commit(_ changes: [ServerChange], key: String, cursor: String) async throws
+        -> [ChangeOutcome]
+    {
+        try await use { try await $0.commit(changes, key: key, cursor: cursor) }
+    }
+
+    func outcomes(ofCommit key: String, cursor: String) async throws -> [ChangeOutcome]? {
+        try await use { try await $0.outcomes(ofCommit: key, cursor: cursor) }
+    }
+
+    func fetch(_ ranges: [VersionRange]) async throws -> [Result<[UInt8], ServerError>] {
+        try await use { try await $0.fetch(ranges) }
+    }
+
+    func chunks(of id: SyncID, version: UInt64) async throws -> [ChunkInfo] {
+        try await use { try await $0.chunks(of: id, version: version) }
+    }
+
+    func versions(of id: SyncID) async throws -> [ServerVersion] {
+        try await use { try await $0.versions(of: id) }
+    }
+
+    func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload {
+        try await use { try await $0.beginUpload(of: chunks, replacing: id) }
+    }
+
+    func uploadChunk(_ bytes: [UInt8], _ chunk: ChunkInfo, at index: Int, of upload: String)
+        async throws
+    {
+        try await use { try await $0.uploadChunk(bytes, chunk, at: index, of: upload) }
+    }
+
+    func cancelUpload(_ upload: String) async throws {
+        try await use { try await $0.cancelUpload(upload) }
+    }
+
+    func reportSynced(cursor: String) async throws {
+        try await use { try await $0.reportSynced(cursor: cursor) }
+    }
+
+    func interruptWaiting() { current.withLock { $0?.server }?.interruptWaiting() }
+}

@@ -1,0 +1,94 @@
+package import CommandLine
+internal import Commands
+internal import Glibc
+internal import Platform
+package import Sync
+package import SyncDisk
+internal import World
+
+/// A paired folder, with all that an engine needs except the folder itself. Only one session at a
+/// time can change a folder.
+package final class SyncSession: Sendable {
+    package let pairing: Pairing
+    package let state: StateFolder
+    package let server: any SyncServer
+    package let store: SQLiteStateStore
+    let output: SyncOutput
+    let lane: EventLoop
+    private let engineSettings: SyncSettings
+    private let locks: Locks?
+
+    /// The real path of the folder.
+    package var path: String { pairing.path }
+
+    /// Locks the folder, and pairs it if this is its first run. `settings` must have the keys of
+    /// `SyncOptions.pairing`. This call blocks.
+    package convenience init(folder: String, kind: Pairing.Kind, _ settings: Settings) throws {
+        let folder = try RealPath(folder)
+        let state = try StateFolder(of: folder)
+        // A folder that is refused must not get the state folder inside it.
+        if try state.pairing() == nil { try Pairing.checkPlace(of: folder) }
+        let locks = try Locks(folder, state)
+        let saved = try state.pairing()
+        var pairing = try saved ?? Pairing(folder, kind: kind, settings, isDryRun: false)
+        try pairing.update(kind: kind, settings, isDryRun: false)
+        // A database without a pairing may be of another remote folder.
+        if saved == nil, kind == .sync { try SQLiteStateStore(path: state.databasePath).reset() }
+        if pairing != saved { try state.save(pairing) }
+        try self.init(pairing, state, settings, locks: locks, hasTimers: true)
+    }
+
+    /// Without `locks`, the session's engine may only look.
+    init(
+        _ pairing: Pairing, _ state: StateFolder, _ settings: Settings, locks: Locks?,
+        hasTimers: Bool = false
+    ) throws {
+        (self.pairing, self.state, self.locks) = (pairing, state, locks)
+        server =
+            pairing.remoteID.isEmpty
+            ? EmptyServer() : try LoginFollowingServer(pairing) { try FileCommands.login(settings) }
+        store = SQLiteStateStore(path: state.databasePath)
+        lane = try EventLoop(name: "sync", mayBlock: true)
+        let output = SyncOutput(
+            pairing, isJSON: settings[Terminal.json],
+            isQuiet: hasTimers && settings[FileCommands.quiet])
+        self.output = output
+        var engine = SyncSettings(
+            device: SyncDevice(id: pairing.deviceID, name: pairing.deviceName))
+        engine.mergesText = pairing.mergesText
+        engine.onChange = { output.add($0) }
+        if hasTimers { SyncOptions.setTimers(of: &engine, from: settings) }
+        engineSettings = engine
+    }
+
+    package func makeEngine(folder: any SyncFolder) throws -> SyncEngine {
+        SyncEngine(
+            folder: folder, server: server, state: store, lane: lane, random: SystemRandom(),
+            settings: engineSettings)
+    }
+
+    /// The exclusive right to change a folder and its state. The kernel releases it when the
+    /// process ends.
+    struct Locks: Sendable {
+        private let state: FolderLock
+        private let folder: UnixSocket
+
+        init(_ path: RealPath, _ state: StateFolder) throws {
+            let taken = SyncClientError(
+                "another process is already syncing \(path); `cairn sync status \(path.quoted)` "
+                    + "shows what it is doing")
+            guard let lock = try state.lock() else { throw taken }
+            self.state = lock
+            // The same folder may be run with another XDG_STATE_HOME. A lock on the folder itself
+            // would keep its disk from being unmounted, so an abstract socket stands in for it.
+            // The name includes the inode of the root, which tells containers apart.
+            var root = stat()
+            _ = unsafe stat("/", &root)
+            let name = "\0cairn-sync-\(geteuid())-\(root.st_dev)-\(root.st_ino)-\(state.key)"
+            folder = try UnixSocket()
+            guard folder.listen(at: name) == EADDRINUSE else { return }
+            // Any user can take an abstract name, which must not keep this user from syncing.
+            if folder.connect(to: name) == 0, folder.isPeerSameUser { throw taken }
+        }
+    }
+}

@@ -1,0 +1,125 @@
+internal import APIModel
+internal import Client
+internal import CommandLine
+internal import Commands
+internal import Glibc
+internal import Sync
+
+extension Pairing {
+    /// Pairs a folder on its first run. A dry run creates nothing, and leaves `remoteID` empty if
+    /// the remote folder doesn't exist.
+    init(_ folder: RealPath, kind: Kind, _ settings: Settings, isDryRun: Bool) throws {
+        self.init(kind: kind, path: folder.description)
+        remote = try settings[SyncOptions.remote] ?? Self.defaultRemote(of: folder)
+        let login = try FileCommands.login(settings)
+        (gateway, loginDigest) = (login.gateway, login.digest)
+        account = try FileCommands.client(settings).call(API.GetMe()).name
+        deviceName = settings[SyncOptions.device] ?? hostName
+        do {
+            remoteID = try RESTSyncServer.resolveFolder(remote, creating: !isDryRun, login)
+        } catch let error as ServerError where error.kind == .notFound && isDryRun {
+            return
+        }
+        guard !isDryRun else { return }
+        try folder.create(mode: 0o777)
+        deviceID = try RESTSyncServer.registerDevice(named: deviceName, login)
+        if kind == .sync { ControlFolder(in: folder).remember(remote: remote) }
+    }
+
+    private static func defaultRemote(of folder: RealPath) throws -> String {
+        let control = ControlFolder(in: folder)
+        guard control.hasMarker else { return "/" }
+        guard let remote = control.remote else {
+            throw SyncClientError(
+                "\(folder) was synced before, but its state is missing; name its remote folder "
+                    + "with --remote PATH (/ is the whole drive)")
+        }
+        return remote
+    }
+
+    /// Refuses a folder whose items would be synced twice, or that holds the client's own files.
+    static func checkPlace(of folder: RealPath) throws {
+        var status = stat()
+        if unsafe stat(folder.description, &status) == 0, status.st_mode & S_IFMT != S_IFDIR {
+            throw SyncClientError("\(folder) is not a folder; only folders can be synced")
+        }
+        let root = try StateFolder.root()
+        guard root.relative(to: folder) == nil, folder.relative(to: root) == nil else {
+            throw SyncClientError(
+                "\(folder) overlaps \(root), where the sync state is kept; sync a subfolder, or "
+                    + "set XDG_STATE_HOME to a folder outside it")
+        }
+        let config = try RealPath(UserConfigFolder().root)
+        guard config.relative(to: folder) == nil else {
+            throw SyncClientError(
+                "\(folder) contains \(config), so your login would be uploaded; sync another "
+                    + "folder, or set XDG_CONFIG_HOME to a folder outside it")
+        }
+        for other in try StateFolder.all().map(\.pairing.folder) {
+            let isInside = folder.relative(to: other) != nil
+            guard isInside || other.relative(to: folder) != nil else { continue }
+            throw SyncClientError(
+                "\(folder) \(isInside ? "is inside" : "contains") the synced folder \(other); "
+                    + "choose another folder, or run `cairn sync forget \(other.quoted)` first")
+        }
+    }
+
+    /// Checks the flags of a later run against the pairing, and takes over its options.
+    mutating func update(kind: Kind, _ settings: Settings, isDryRun: Bool) throws {
+        guard kind == self.kind else {
+            throw SyncClientError(
+                "\(path) is used by `cairn \(self.kind)`; to change that, \(wayOut)")
+        }
+        if let named = settings[SyncOptions.remote], RemotePath(named) != RemotePath(remote) {
+            var id: String?
+            do {
+                id = try RESTSyncServer.resolveFolder(
+                    named, creating: false, FileCommands.login(settings))
+            } catch let error as ServerError where error.kind == .notFound {}
+            guard id == remoteID else {
+                throw SyncClientError(
+                    "\(path) syncs with \(remote), not with \(named); to change that, \(wayOut)")
+            }
+            remote = named
+        }
+        // Without a login or a connection the run starts anyway, and `LoginFollowingServer` checks
+        // the login later.
+        if let login = try? FileCommands.login(settings), login.digest != loginDigest {
+            do {
+                try verify(login)
+                (gateway, loginDigest) = (login.gateway, login.digest)
+            } catch let error as SyncClientError { throw error } catch {}
+        }
+        if let name = settings[SyncOptions.device], name != deviceName, !isDryRun {
+            deviceID = try RESTSyncServer.registerDevice(named: name, FileCommands.login(settings))
+            deviceName = name
+        }
+        mergesText = settings[SyncOptions.merge]
+        (upLimit, downLimit) = (settings[SyncOptions.upLimit], settings[SyncOptions.downLimit])
+    }
+
+    /// Throws `SyncClientError` if the login is for another account or cluster. This call blocks.
+    func verify(_ login: Login) throws {
+        let client = try APIClient(login)
+        let name = try client.call(API.GetMe()).name
+        // A cluster may get a new address. It is then recognized by this device's random id.
+        if name == account {
+            if login.isSameCluster(as: gateway) { return }
+            if try client.call(API.ListDevices()).items.contains(where: { $0.id == deviceID }) {
+                return
+            }
+        }
+        throw SyncClientError(
+            "\(path) syncs with \(account) at \(gateway), but you are logged in as \(name) at "
+                + "\(login.gateway); run `cairn login \(gateway) --user \(account)`, or to change "
+                + "the account, \(wayOut)")
+    }
+
+    private var wayOut: String {
+        "run `cairn sync forget \(folder.quoted)` first, which keeps the files"
+    }
+}
+
+extension Login {
+    var digest: String { shortDigest(of: "\(gateway) \(token)") }
+}

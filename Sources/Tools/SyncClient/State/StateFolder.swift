@@ -1,0 +1,82 @@
+internal import Client
+internal import Crypto
+internal import JSON
+internal import Platform
+internal import World
+
+/// The private folder with the state of one synced folder: `XDG_STATE_HOME/cairn/sync/KEY`, where
+/// the key is a digest of the synced folder's real path.
+package struct StateFolder: Sendable {
+    package let path: String
+    let key: String
+
+    static var home: String { xdgFolder("XDG_STATE_HOME", default: ".local/state") }
+
+    static func root() throws -> RealPath { try RealPath(home + "/cairn/sync") }
+
+    init(of folder: RealPath) throws { try self.init(key: shortDigest(of: folder.description)) }
+
+    private init(key: String) throws { self.init(path: "\(try Self.root())/\(key)", key: key) }
+
+    init(path: String, key: String) { (self.path, self.key) = (path, key) }
+
+    var databasePath: String { path + "/state.db" }
+    var pairingPath: String { path + "/pairing.json" }
+
+    /// Nil if the folder was never paired, or the record is damaged.
+    package func pairing() throws -> Pairing? {
+        do throws(FileError) { return Pairing(parsing: try SmallFile.text(at: pairingPath)) } catch
+        {
+            guard error.kind == .notFound else { throw error }
+            return nil
+        }
+    }
+
+    func save(_ pairing: Pairing) throws {
+        try SmallFile.write(pairing.json.indentedText + "\n", to: pairingPath)
+    }
+
+    /// Creates the state folder if it is missing, and locks it. Nil if another process has the lock.
+    func lock() throws -> FolderLock? {
+        try RealPath(resolved: path).create(mode: 0o700)
+        do throws(FileError) { return try FolderLock(folder: path) } catch {
+            guard FolderLock.isTaken(error) else { throw error }
+            return nil
+        }
+    }
+
+    /// All of the user's synced folders, sorted by path.
+    static func all() throws -> [(state: StateFolder, pairing: Pairing)] {
+        let root = try root()
+        guard root.exists else { return [] }
+        return try SmallFile.names(in: root.description).compactMap { key in
+            let state = try StateFolder(key: key)
+            return (try? state.pairing()).map { (state: state, pairing: $0) }
+        }
+        .sorted { $0.pairing.path < $1.pairing.path }
+    }
+
+    /// The synced folder that is or contains `path`, and the path relative to it.
+    package static func containing(_ path: String) throws -> (state: StateFolder, path: String) {
+        let found = try find(path)
+        return (found.state, found.path)
+    }
+
+    static func find(_ path: String) throws -> (state: StateFolder, pairing: Pairing, path: String)
+    {
+        let folders = try all()
+        for item in [try RealPath(ofItem: path), try RealPath(path)] {
+            for (state, pairing) in folders {
+                if let below = item.relative(to: pairing.folder) { return (state, pairing, below) }
+            }
+        }
+        throw SyncClientError(
+            "\(path) is not in a synced folder; `cairn sync status` lists the synced folders")
+    }
+}
+
+/// The first 64 bits of the text's SHA-256 digest, in hexadecimal.
+func shortDigest(of text: String) -> String {
+    let bytes = Array(text.utf8)
+    return String(unsafe SHA256.digest(of: bytes.span.bytes).description.prefix(16))
+}
