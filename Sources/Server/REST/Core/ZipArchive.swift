@@ -10,10 +10,17 @@ struct ZipArchive {
         fileprivate let id: Int
         fileprivate let name: [UInt8]
         fileprivate let time: (date: UInt16, time: UInt16)
+        fileprivate let preciseTimes: [UInt8]
+        /// The file type and the permission bits, as in `st_mode`.
+        fileprivate let mode: UInt32
         fileprivate let isFolder: Bool
 
-        /// `path` is separated by slashes, and shorter than 65,535 bytes.
-        init(id: Int, path: String, modified: WallTime, isFolder: Bool) {
+        /// `path` is separated by slashes, and shorter than 65,535 bytes. The content of a symbolic
+        /// link is its target.
+        init(
+            id: Int, path: String, modified: WallTime, permissions: UInt32?, isFolder: Bool,
+            isSymlink: Bool
+        ) {
             // Windows takes a backslash for a separator, and `C:` for a drive. Control characters
             // would reach the terminal of the user who unpacks the archive.
             let bytes = path.utf8.enumerated().map { index, byte in
@@ -25,6 +32,11 @@ struct ZipArchive {
             self.id = id
             name = bytes + (isFolder ? [UInt8(ascii: "/")] : [])
             time = ZipArchive.time(modified)
+            preciseTimes = ZipArchive.preciseTimes(modified)
+            mode =
+                isSymlink
+                ? 0o120777
+                : isFolder ? 0o040000 | (permissions ?? 0o755) : 0o100000 | (permissions ?? 0o644)
             self.isFolder = isFolder
         }
     }
@@ -61,9 +73,10 @@ struct ZipArchive {
         bytes.append(isFolder ? 0 : .max as UInt32)
         bytes.append(isFolder ? 0 : .max as UInt32)
         bytes.append(UInt16(name.count))
-        bytes.append(isFolder ? 0 : 20 as UInt16)
+        bytes.append(UInt16((isFolder ? 0 : 20) + header.preciseTimes.count))
         bytes += name
         if !isFolder { bytes.append64([0, 0]) }
+        bytes += header.preciseTimes
         offset += UInt64(bytes.count)
         return bytes
     }
@@ -99,14 +112,15 @@ struct ZipArchive {
             bytes.append(.max as UInt32)
             bytes.append(.max as UInt32)
             bytes.append(UInt16(header.name.count))
-            bytes.append(28 as UInt16)
+            bytes.append(UInt16(28 + header.preciseTimes.count))
             bytes.append(0 as UInt16)
             bytes.append(0 as UInt16)
             bytes.append(0 as UInt16)
-            bytes.append((header.isFolder ? 0o040755 : 0o100644) << 16 as UInt32)
+            bytes.append(header.mode << 16)
             bytes.append(.max as UInt32)
             bytes += header.name
             bytes.append64([entry.byteCount, entry.byteCount, entry.start])
+            bytes += header.preciseTimes
         }
         directoryByteCount += UInt64(bytes.count)
         return bytes.isEmpty ? nil : bytes
@@ -134,6 +148,21 @@ struct ZipArchive {
         bytes.append(.max as UInt32)
         bytes.append(.max as UInt32)
         bytes.append(0 as UInt16)
+        return bytes
+    }
+
+    /// The extra fields with a modification time: Info-ZIP's in seconds, which `unzip` reads, and
+    /// the NTFS field in steps of 100 ns, which is the finest that the format has.
+    private static func preciseTimes(_ time: WallTime) -> [UInt8] {
+        let nanoseconds = UInt64(clamping: time.nanosecondsSince1970)
+        var bytes: [UInt8] = []
+        if let seconds = Int32(exactly: nanoseconds / 1_000_000_000) {
+            bytes += [0x55, 0x54, 5, 0, 1]
+            bytes.append(seconds)
+        }
+        bytes += [0x0a, 0, 32, 0, 0, 0, 0, 0, 1, 0, 24, 0]
+        let ticksSince1601 = nanoseconds / 100 + 116_444_736_000_000_000
+        for _ in 0..<3 { bytes.append(ticksSince1601) }
         return bytes
     }
 

@@ -173,6 +173,6 @@ extension ZipArchive.Header {
         let entry = tree.entries[index]
         self.init(
             id: index, path: try tree.path(at: index), modified: entry.modified,
-            isFolder: entry.isFolder)
+            permissions: entry.mode, isFolder: entry.isFolder, isSymlink: entry.isSymlink)
     }
 }

@@ -11,7 +11,9 @@ package struct ItemTree: Sendable {
         /// The index of the enclosing folder's entry; nil for a top-level item.
         fileprivate(set) var parent: Int?
         package let modified: WallTime
+        package let mode: UInt32?
         package let isFolder: Bool
+        package let isSymlink: Bool
         fileprivate let hasChildren: Bool
     }
 
@@ -67,7 +69,9 @@ package struct ItemTree: Sendable {
         entries.append(
             Entry(
                 id: item.id, name: item.name, parent: parent,
-                modified: item.modified, isFolder: item.isFolder, hasChildren: item.childCount > 0))
+                modified: item.modified, mode: item.mode, isFolder: item.isFolder,
+                isSymlink: item.file?.mediaType.lowercased() == "inode/symlink",
+                hasChildren: item.childCount > 0))
     }
 
     /// Adds numbers to duplicate names among the top-level items, which may come from different
