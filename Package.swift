@@ -325,7 +325,8 @@ let package = Package(
             uses: ["CommandSequences", "ControlModel", "KeyValue", "RocksDB", "Schema"]),
         tests(of: "Crypto", uses: ["COpenSSL", "World"]),
         tests(
-            of: "Drive", uses: ["CommandSequences", "DriveModel", "KeyValue", "RocksDB", "Schema"]),
+            of: "Drive",
+            uses: ["CommandSequences", "Crypto", "DriveModel", "KeyValue", "RocksDB", "Schema"]),
         tests(
             of: "Files",
             uses: [

@@ -122,6 +122,7 @@ import Testing
         (Case(send: #"POST login {"name":"zoe","password":"correct horse zoe"}"#), 200),
         (Case(before: account, send: #"POST login/link {"code":"{user_id}-{password}"}"#), 200),
         (Case(before: link, send: #"POST links/{code}/open {"password":""}"#), 200),
+        (Case(send: #"POST files/fetch {"ranges":[{"id":"root","version":1,"size":1}]}"#), 200),
         (Case(send: #"POST files/check-hash {"checksum":"{hash}"}"#), 200),
         (Case(send: draw), 200), (Case(send: begin), 200), (Case(before: begin, send: chunk), 204),
         (

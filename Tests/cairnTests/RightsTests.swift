@@ -57,6 +57,8 @@ import Testing
             GET shares?resource_id={file_id}
             GET shares/{share_id}
             GET search?q=text&folder_id={folder_id}
+            GET sync/tree?folder={folder_id}
+            POST files/fetch {"ranges":[{"id":"{file_id}","version":1,"size":5}]}
             """
         ),
         // A made-up token is invalid for every caller with credentials.
@@ -183,7 +185,9 @@ import Testing
                         request != "POST logout"
                     else { continue }
                     // A token has its owner's rights, except that it never manages credentials.
-                    let isRead = request.hasPrefix("GET") || request.contains("check-hash")
+                    let isRead =
+                        request.hasPrefix("GET") || request.contains("check-hash")
+                        || request.contains("files/fetch")
                     let managesCredentials = !isRead && request.contains(" me/")
                     #expect(try fixture.admits(.readOnlyToken, request) == isRead, "\(request)")
                     #expect(try fixture.admits(.token, request) != managesCredentials, "\(request)")
@@ -242,12 +246,14 @@ import Testing
         func admits(_ caller: Caller, _ request: String) throws -> Bool {
             try prepare(request)
             do {
-                // A batch has an answer for each file.
+                // A batch and a fetch have an answer for each file.
                 let answer = String(decoding: try send(request, as: caller).body, as: UTF8.self)
-                return !(request.contains("files/batch") && answer.contains(#""error""#))
+                let hasParts = request.contains("files/batch") || request.contains("files/fetch")
+                return !(hasParts && answer.contains(#""error""#))
             } catch let error as APIClient.Refused {
                 #expect(error.status < 500, "\(request): \(error)")
                 if error.code == "no_thumbnail" { return true }
+                if error.code == "folder_gone" { return false }
                 return ![401, 403, 404].contains(error.status) && error.code != "no_account_token"
             }
         }

@@ -178,7 +178,7 @@ extension DriveSequence {
     }
 
     private func question(_ step: inout Step) -> DriveQueryQuestion {
-        let kind = step.below(26)
+        let kind = step.below(29)
         let item = itemResult(&step).item ?? 0
         let countMax = UInt32(truncatingIfNeeded: step.number())
         let number = step.optionalNumber()
@@ -222,6 +222,16 @@ extension DriveSequence {
                 DriveAuditQuery(before: number, countMax: countMax, isAboutDownloads: step.oneIn(2))
             )
         case 21: return .notices(NoticesQuery(after: number ?? 0, countMax: countMax))
+        case 26: return .subtree(SubtreeQuery(folder: item, countMax: countMax))
+        case 27:
+            let cursor = FolderCursor(
+                sequence: number ?? 0, head: FeedPosition(sequence: 0), rights: 0)
+            return .folderChanges(
+                FolderChangesQuery(folder: item, cursor: cursor, countMax: countMax))
+        case 28:
+            let range = FetchRange(
+                item: item, version: number ?? 1, offset: step.number(), byteCount: step.number())
+            return .fetch(FetchQuery(ranges: [range]))
         default:
             var search = SearchQuery(countMax: countMax, cursor: cursor)
             search.order = step.pick([nil, nil, .name, .size])

@@ -10,6 +10,8 @@ internal import Schema
 // 3. Changes to an item are skipped while it is outside the folder, and rights are inherited. So a
 //    folder that has entered, or whose rights may have changed, must be listed again, even if the
 //    client never learned that it had left.
+// 4. The same holds for every folder that gets another parent. It may have left a subtree that the
+//    client was listing, and the client has then dropped the children that the listing lacked.
 extension Transaction {
     func folderChanges(_ query: FolderChangesQuery) throws(Failure) -> FolderChangesAnswer {
         let root = try syncedFolder(query.folder, seenAt: query.cursor.head)
@@ -35,7 +37,7 @@ extension Transaction {
                 if reported.insert(change.item).inserted {
                     answer.items.append(try syncedItem(at: place))
                 }
-                if try needsListing(after: change, place, in: root) { relisted.insert(change.item) }
+                if try needsListing(after: change, place) { relisted.insert(change.item) }
             } else if try wasInside(root, before: change), reported.insert(change.item).inserted {
                 answer.gone.append(ItemNumber(item: change.item))
             }
@@ -58,16 +60,14 @@ extension Transaction {
         return try bytes(at: keys.copied(change.item)) != nil || root.walk.contains(change.item)
     }
 
-    /// Whether the client may lack changes below an item that is now inside (invariant 3).
-    private func needsListing(
-        after change: ChangeRow, _ place: VisiblePlace, in root: VisiblePlace
-    ) throws(Failure) -> Bool {
+    /// Whether the client may lack changes below an item that is now inside (invariants 3 and 4).
+    private func needsListing(after change: ChangeRow, _ place: VisiblePlace) throws(Failure)
+        -> Bool
+    {
         let isNeeded =
             switch change.kind {
             case .restored: true
-            case .moved:
-                change.formerFolders(below: root.walk.number) == nil
-                    || !isOwner && change.parent != change.parentBefore
+            case .moved: change.parent != change.parentBefore
             default: changesOwnRights(change)
             }
         guard isNeeded else { return false }

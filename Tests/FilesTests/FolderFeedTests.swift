@@ -1,0 +1,84 @@
+import Files
+import Identity
+import Testing
+import VirtualWorld
+import World
+
+@Suite struct FolderFeedTests {
+    private let node: VirtualFiles
+    private let anna: Caller
+    private let bob: Caller
+    /// A folder that anna shares with bob.
+    private let team: ItemID
+
+    init() throws {
+        node = try VirtualFiles()
+        _ = try node.addUser("root")
+        let anna = try node.addUser("anna")
+        (self.anna, bob) = (anna, try node.addUser("bob"))
+        team = try node.run {
+            let team = try await $0.createFolder("team", in: .root(of: anna.drive), for: anna).id
+            _ = try await $0.share(team, with: ["bob"], as: .viewer, for: anna)
+            return team
+        }
+    }
+
+    private func create(_ name: String, in parent: ItemID) throws {
+        try node.run { [anna] in try await $0.createFolder(name, in: parent, for: anna) }
+    }
+
+    private func wait(as caller: Caller) throws -> VirtualFiles.Call<FolderChanges> {
+        let cursor = try node.run { [team] in try await $0.subtree(of: team, for: caller).cursor }
+        return try node.begin { [team] in
+            try await $0.changes(below: team, since: cursor, wait: .seconds(30), for: caller)
+        }
+    }
+
+    @Test func `a wait ends at once for a change in the folder, and not for one elsewhere`() throws
+    {
+        var call = try wait(as: bob)
+        try create("private", in: .root(of: anna.drive))
+        node.simulator.run(for: .seconds(5))
+        #expect(call.result == nil)
+        try create("plans", in: team)
+        node.simulator.run(for: .milliseconds(20))
+        #expect(try call.result?.get().items.map(\.name) == ["plans"])
+
+        call = try wait(as: bob)
+        node.simulator.run(for: .seconds(26))
+        #expect(call.result == nil)
+        node.simulator.run(for: .seconds(5))
+        #expect(try call.result?.get().items.isEmpty == true)
+    }
+
+    @Test func `a wait fails when the folder is trashed, and a restored cluster refuses cursors`()
+        throws
+    {
+        let (team, anna, restored) = (team, anna, try #require(node.restored))
+        let cursor = try node.run { try await $0.subtree(of: team, for: anna).cursor }
+        let refusal = node.refusal { _ in
+            try await restored.changes(below: team, since: cursor, for: anna)
+        }
+        #expect(refusal == "rewound")
+        let call = try wait(as: bob)
+        try node.run { try await $0.trash(team, for: anna) }
+        node.simulator.run(for: .seconds(1))
+        let error = #expect(throws: (any Error).self) { try call.result?.get() }
+        #expect(error.flatMap { ServiceError($0) }?.code == "folder_gone")
+    }
+
+    @Test func `a device that waits for a shared folder shows as synced`() throws {
+        var laptop = bob
+        laptop.device = try node.run { [bob] in
+            try await $0.registerDevice("laptop", kind: "desktop", system: nil, for: bob)
+        }
+        var times: [WallTime] = []
+        for _ in 0..<2 {
+            _ = try wait(as: laptop)
+            node.simulator.run(for: .seconds(61))
+            let devices = try node.run { [bob] in try await $0.devices(for: bob) }
+            times.append(try #require(devices.first?.lastSync?.time))
+        }
+        #expect(times[0] < times[1])
+    }
+}
