@@ -346,7 +346,9 @@ let package = Package(
         tests(of: "JSON"),
         tests(of: "KeyValue", uses: ["RocksDB"]),
         tests(of: "CommandLine", uses: ["JSON", "World"], resources: [.copy("Snapshots")]),
+        tests(of: "Names"),
         tests(of: "Placement"),
+        tests(of: "Reconcile", uses: ["Crypto", "Names", "World"]),
         tests(of: "Platform", uses: ["TestCertificates", "World"]),
         // They walk through so many states that optimising them saves time.
         tests(of: "Raft", rules: rules),

@@ -48,7 +48,15 @@ extension Planner {
         guard let name = intendedName(of: merged.place.name) else { return false }
         var place = Place(parent: merged.place.parent, name: name)
         let side: Side = trees[id][.remote]?.place == merged.place ? .remote : .local
-        if trees.occupant(of: place, on: side) != nil || reserved[place] != nil {
+        let holder = trees.occupant(of: place, on: side)
+        // The deletion of a file waits for nothing, so waiting for it can't form a cycle.
+        if let holder, trees[holder].remainingSide == side, trees[holder][side]?.kind != .folder,
+            !trees.agenda.dormant.contains(holder)
+        {
+            block(id, .waiting(for: holder))
+            return true
+        }
+        if holder != nil || reserved[place] != nil {
             place = copyPlace(for: place)
         }
         move(id, to: place, on: side, isSynced: false)

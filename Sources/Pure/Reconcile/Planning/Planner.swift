@@ -93,7 +93,7 @@ struct Planner {
             }
             place(id, (side == .local ? local : remote).moved(to: merged.place), on: side)
             // An edit needn't wait for a move that is blocked.
-            if obstacles[id] == nil || record.hasContentConflict { return }
+            if busy.contains(id) || obstacles[id] == nil || record.hasContentConflict { return }
         }
         if record.hasContentConflict { return emit(.resolve, id, merged, advancing: []) }
         // The content travels first. The server then has an edit even if the local file is locked.

@@ -73,12 +73,14 @@ package struct SyncTrees: Sendable {
     /// Records what the scanner saw. A removed folder's children follow at `pruneRemoved`.
     package mutating func setLocal(_ id: SyncID, _ item: LocalItem?) {
         if item == nil { noteRemoval(of: id, on: .local) }
+        noteMove(of: id, to: item?.item, on: .local)
         modify(id) { $0.local = item }
     }
 
     /// Records an item of the server, unless a later revision is known.
     package mutating func setRemote(_ item: ServerItem) {
         guard !item.id.isProvisional, !item.item.place.parent.isProvisional else { return }
+        noteMove(of: item.id, to: item.item, on: .remote)
         modify(item.id) { if $0.remote?.revision ?? 0 <= item.revision { $0.remote = item } }
     }
 
@@ -151,14 +153,12 @@ package struct SyncTrees: Sendable {
         guard new != old else { return }
         store(new, as: id)
         unsaved.insert(id)
-        for side in Side.allCases {
-            // The scope of everything below a folder depends on the folder's path.
-            if let before = old[side], before.kind == .folder, let after = new[side],
-                before.place != after.place
-            {
-                agenda.resumeAll()
-            }
-        }
+    }
+
+    /// The scope of everything below a folder depends on the folder's path.
+    private mutating func noteMove(of id: SyncID, to item: SyncItem?, on side: Side) {
+        guard let item, item.kind == .folder, let old = table.item(id, on: side) else { return }
+        if old.place != item.place { agenda.resumeAll() }
     }
 
     private mutating func store(_ new: SyncRecord, as id: SyncID) {
