@@ -125,6 +125,7 @@ import Testing
         (Case(send: #"POST files/fetch {"ranges":[{"id":"root","version":1,"size":1}]}"#), 200),
         (Case(send: #"POST files/check-hash {"checksum":"{hash}"}"#), 200),
         (Case(send: draw), 200), (Case(send: begin), 200), (Case(before: begin, send: chunk), 204),
+        (Case(before: begin, send: "PUT files/upload/{upload_id}/pages/{page}/chunks text"), 204),
         (
             Case(
                 before: begin,

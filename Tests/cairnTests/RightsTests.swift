@@ -91,6 +91,7 @@ import Testing
             PATCH files/{file_id}/comments/{comment_id} {"text":"other"}
             DELETE files/{file_id}/comments/{comment_id}
             PUT files/upload/{upload_id}/chunks/{hash} text
+            PUT files/upload/{upload_id}/pages/{page}/chunks text
             PUT files/upload/{upload_id}/pages/{page} {"chunk_hashes":["{hash}"],"chunk_sizes":[5]}
             DELETE uploads/{upload_id}
             DELETE files/{file_id}/versions/{version_id}

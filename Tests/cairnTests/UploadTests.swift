@@ -21,6 +21,7 @@ import Testing
             try checkFormWithoutFile(client)
             try checkLengths(client)
             try checkHashes(client)
+            try checkSeveralChunksAtOnce(client)
             try checkLargeMetadata(client)
             try checkDeviceName(client)
             try checkTerabyte(server, client)
@@ -187,6 +188,35 @@ import Testing
         #expect(Date().timeIntervalSince(began) < 15)
         withExtendedLifetime(waiting) {}
         try anna.client().call(API.CancelUpload { $0.upload = upload.id })
+    }
+
+    private func checkSeveralChunksAtOnce(_ client: APIClient) throws {
+        let parts = [5, 70_000, 65_536, 1, 600_000].enumerated().map {
+            [UInt8](repeating: UInt8(100 + $0), count: $1)
+        }
+        let begin = start("several", parts.map { (hash($0), $0.count) })
+        let upload = try client.call(begin).id
+        func send(_ places: Range<Int>, _ body: [UInt8], page: Int = 0) throws {
+            let request = API.UploadChunks {
+                ($0.upload, $0.page, $0.first, $0.count) = (
+                    upload, page, places.lowerBound, places.count
+                )
+            }
+            try client.call(request, body: .bytes(body))
+        }
+        let middle = Array(parts[1..<4].joined())
+        for body in [middle + [0], middle.dropLast(), middle.dropLast() + [0]] as [[UInt8]] {
+            #expect(try refusal { try send(1..<4, body) }?.hasSuffix("checksum_mismatch") == true)
+        }
+        #expect(try refusal { try send(4..<6, parts[4]) } == "404 no_chunk")
+        #expect(try refusal { try send(0..<1, parts[0], page: 1) } == "404 no_chunk")
+        #expect(try client.call(begin).missing == parts.map(hash))
+        try send(1..<4, middle)
+        #expect(try client.call(begin).missing == [hash(parts[0]), hash(parts[4])])
+        try send(0..<5, Array(parts.joined()))
+        let file = try #require(try client.call(API.CompleteUpload { $0.upload = upload }).item).id
+        #expect(try client.send("GET", "files/\(file)/download").body == Array(parts.joined()))
+        _ = try client.send("DELETE", "files/\(file)?permanent=true")
     }
 
     private func checkFormForAnotherDrive(_ anna: TestUser, _ bob: TestUser, _ inbox: String) throws

@@ -154,6 +154,12 @@ enum FileAction: Sendable {
         let upload = try await files.beginUpload(
             of: request, chunks: DeclaredChunks(hashes, byteCounts: parts.map(\.count)), for: caller
         )
+        if !isHasty, parts.count > 1, bytes.count % 2 == 0, upload.missing.count == parts.count {
+            try await files.receive(
+                chunks: parts.indices, onPage: 0, of: upload.id, from: InMemoryByteSource(bytes),
+                for: caller)
+            return (upload.id, hashes)
+        }
         for (part, hash) in zip(parts, hashes) where upload.missing.contains(hash) && !isHasty {
             try await files.receive(
                 chunk: hash, of: upload.id, from: InMemoryByteSource(part), for: caller)

@@ -110,6 +110,32 @@ extension API {
         ]
     }
 
+    package struct UploadChunks: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .put, "files/upload/{upload_id}/pages/{page}/chunks",
+            "Send consecutive chunks of a page in one body, which is faster for small chunks.",
+            access: .writeOrLink, rawBodies: [.bytes],
+            retryWithoutKey: "A chunk may be sent more than once.")
+        package static let countMax = 16
+
+        package var upload = ""
+        package var page = 0
+        package var first = 0
+        package var count = 1
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .path("upload_id", \.upload), .path("page", \.page).limited(to: 0...65_535),
+            .defaulted(
+                "first", \.first, in: .query, "The first chunk's index in the page. Defaults to 0."
+            )
+            .limited(to: 0...1_023),
+            .defaulted("count", \.count, in: .query, "The number of chunks. Defaults to 1.")
+                .limited(to: 1...countMax),
+        ]
+    }
+
     package struct CompleteUpload: APIOperation {
         package typealias Output = SavedFile
         package static let definition = OperationDefinition(

@@ -10,7 +10,7 @@ internal import World
 extension RESTService {
     static let uploadRoutes = [
         Route(uploadFile), Route(uploadVersion), Route(responding: uploadFromForm),
-        Route(startUpload), Route(declareChunks), Route(uploadChunk),
+        Route(startUpload), Route(declareChunks), Route(uploadChunk), Route(uploadChunks),
         Route(responding: completeUpload), Route(uploadBatch), Route(checkHash), Route(listUploads),
         Route(cancelUpload),
     ]
@@ -86,6 +86,16 @@ extension RESTService {
         try await files.receive(
             chunk: input.hash, of: Self.upload(input.upload),
             from: BodySource(request: call.request), for: call.caller)
+        return API.NoContent()
+    }
+
+    private func uploadChunks(_ input: API.UploadChunks, _ call: APICall) async throws
+        -> API.NoContent
+    {
+        try await files.receive(
+            chunks: input.first..<input.first + input.count, onPage: input.page,
+            of: Self.upload(input.upload), from: BodySource(request: call.request), for: call.caller
+        )
         return API.NoContent()
     }
 

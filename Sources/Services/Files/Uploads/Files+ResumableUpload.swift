@@ -220,34 +220,4 @@ extension Files {
         }
         return (found, mark)
     }
-
-    /// Stores a chunk of an upload. A chunk may be sent more than once.
-    package func receive(
-        chunk hash: Digest, of id: UploadID, from source: some ByteSource, for caller: Caller
-    ) async throws {
-        let question = UploadQuery(upload: id.number, chunk: hash.fixed)
-        guard let place = try await resumable(question, in: id.drive, caller).0.found else {
-            throw ServiceError(
-                .notFound, "no_chunk", "the upload has no chunk \(hash); declare it first")
-        }
-        let byteCount = Int(place.byteCount)
-        // One extra byte detects a body that is too long.
-        let chunk = try await fillBuffer(upTo: byteCount + 1, from: source, for: caller.client)
-        guard chunk.byteCount == byteCount else {
-            throw ServiceError(
-                .invalid, "checksum_mismatch",
-                "the chunk was declared with \(byteCount) bytes; send exactly that many")
-        }
-        await hashing.computeHash(chunk, Int(place.place), of: nil)
-        try check(chunk.id, hash)
-        // The upload may have ended while the bytes arrived. A chunk that isn't missing takes no
-        // more space, and storing it again replaces lost replicas.
-        let space = ReserveSpace(
-            upload: id.number, byteCount: place.isMissing ? UInt64(byteCount) : 0)
-        _ = try await change(.reserveSpace(space), in: id.drive, caller)
-        try await storage.store(chunk, until: clock.now() + settings.chunkTime)
-        guard place.isMissing else { return }
-        let receive = ReceiveChunk(upload: id.number, page: place.page, place: place.place)
-        _ = try await change(.receiveChunk(receive), in: id.drive, caller)
-    }
 }

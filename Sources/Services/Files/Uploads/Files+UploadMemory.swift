@@ -91,7 +91,7 @@ extension Files {
         return allocate(capacity, try await admission.memory.acquire(capacity, for: client))
     }
 
-    private func availableBuffer(_ byteCount: Int, _ client: ClientID?) -> ChunkBuffer? {
+    func availableBuffer(_ byteCount: Int, _ client: ClientID?) -> ChunkBuffer? {
         let capacity = ChunkBuffer.capacity(for: byteCount)
         guard let client else { return allocate(capacity, nil) }
         return admission.memory.tryAcquire(capacity, for: client).map { allocate(capacity, $0) }

@@ -16,6 +16,8 @@ struct ChunkedFile: Sendable {
 // before the next page. A later run repeats the same requests, and so finds the same upload.
 extension Transfers {
     private static let chunkCountPerPage = 1_024
+    /// Consecutive chunks share a request up to this size.
+    private static let requestByteCountMax = 8 << 20
 
     /// Returns the saved file, or nil for an upload-only link.
     func upload(_ file: ChunkedFile) async throws -> API.Item? {
@@ -58,29 +60,56 @@ extension Transfers {
         for upload: String
     ) async throws {
         var missing = missing
-        var wanted: [ChunkedFile.Chunk] = []
-        for chunk in chunks {
-            if missing.remove(chunk.hash) != nil {
-                wanted.append(chunk)
-            } else {
+        var runs: [ArraySlice<ChunkedFile.Chunk>] = []
+        for (index, chunk) in zip(chunks.indices, chunks) {
+            if missing.remove(chunk.hash) == nil {
                 pool.progress.sent.wrappingAdd(chunk.range.count, ordering: .relaxed)
+            } else if let run = runs.last, run.endIndex == index,
+                run.count < API.UploadChunks.countMax,
+                chunk.range.upperBound - run[run.startIndex].range.lowerBound
+                    <= Self.requestByteCountMax
+            {
+                runs[runs.count - 1] = chunks[run.startIndex...index]
+            } else {
+                runs.append(chunks[index...index])
             }
         }
         try await withThrowingTaskGroup(of: Void.self) { group in
-            for (index, chunk) in wanted.enumerated() {
+            for (index, run) in runs.enumerated() {
                 if index >= pool.connectionCount { try await group.next() }
                 group.addTask {
-                    try await self.run { client in
-                        let bytes = try source.read(chunk.range)
-                        try source.verifyUnchanged()
-                        let request = API.UploadChunk {
-                            ($0.upload, $0.hash) = (upload, chunk.hash)
-                        }
-                        try client.call(request, body: .bytes(bytes))
-                    }
+                    try await self.run { try Self.send(run, of: source, for: upload, $0) }
                 }
             }
             try await group.waitForAll()
+        }
+    }
+
+    /// Sends consecutive chunks of one page in one request. Their indices are those in the file.
+    private static func send(
+        _ chunks: ArraySlice<ChunkedFile.Chunk>, of source: SourceFile, for upload: String,
+        _ client: APIClient
+    ) throws {
+        guard let first = chunks.first, let last = chunks.last else { return }
+        let bytes = try source.read(first.range.lowerBound..<last.range.upperBound)
+        try source.verifyUnchanged()
+        guard chunks.count > 1 else {
+            let request = API.UploadChunk { ($0.upload, $0.hash) = (upload, first.hash) }
+            try client.call(request, body: .bytes(bytes))
+            return
+        }
+        let request = API.UploadChunks {
+            ($0.upload, $0.count) = (upload, chunks.count)
+            $0.page = chunks.startIndex / chunkCountPerPage
+            $0.first = chunks.startIndex % chunkCountPerPage
+        }
+        do { try client.call(request, body: .bytes(bytes)) } catch let refusal as APIClient.Refused
+            where refusal.status == 404
+        {
+            // A gateway of an earlier release takes only single chunks.
+            for index in chunks.indices {
+                try send(chunks[index...index], of: source, for: upload, client)
+            }
         }
     }
 
