@@ -82,6 +82,10 @@ struct SyncService {
         var variables = [
             "XDG_CONFIG_HOME=\(configHome)", "XDG_STATE_HOME=\(try RealPath(StateFolder.home))",
         ]
+        // The Debian package's wrapper script finds the Swift runtime through this variable.
+        if let paths = unsafe getenv("LD_LIBRARY_PATH") {
+            variables.append("LD_LIBRARY_PATH=\(unsafe String(cString: paths))")
+        }
         if let url = settings[FileCommands.url] { variables.append("CAIRN_URL=\(url)") }
         if let path = settings[FileCommands.authority] {
             variables.append("CAIRN_CA=\(try RealPath(path))")
