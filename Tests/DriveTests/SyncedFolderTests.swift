@@ -270,7 +270,7 @@ import Testing
             var mirror = FolderMirror(of: WellKnownItem.root, as: Self.owner)
             try mirror.catchUp(shard)
             let items = mirror.items.values.sorted { $0.name < $1.name }
-            #expect(items.map(\.digest?.array) == expected)
+            #expect(items.map { $0.digest?.array } == expected)
             #expect(try items.map { try shard.info($0.name)?.entry.digest?.array } == expected)
             #expect(
                 try shard.versions(of: items[3].item).first?.version.digest?.array == expected[3])
