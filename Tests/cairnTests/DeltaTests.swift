@@ -78,7 +78,6 @@ import Testing
             #expect(range.body == Array(bytes[start..<start + 4_096]))
         }
         let each = try (counters().read - before) / starts.count
-        print("RANGE", each)
         #expect((4_096..<40_000).contains(each))
 
         let put = try cost(of: "mv big old; { echo new; cat old; } >big; cairn put big /")
