@@ -79,6 +79,30 @@ void   cairn__drive_transaction__init
   static const Cairn__DriveTransaction init_value = CAIRN__DRIVE_TRANSACTION__INIT;
   *message = init_value;
 }
+void   cairn__commit_part__init
+                     (Cairn__CommitPart         *message)
+{
+  static const Cairn__CommitPart init_value = CAIRN__COMMIT_PART__INIT;
+  *message = init_value;
+}
+void   cairn__commit_change__init
+                     (Cairn__CommitChange         *message)
+{
+  static const Cairn__CommitChange init_value = CAIRN__COMMIT_CHANGE__INIT;
+  *message = init_value;
+}
+void   cairn__commit_state__init
+                     (Cairn__CommitState         *message)
+{
+  static const Cairn__CommitState init_value = CAIRN__COMMIT_STATE__INIT;
+  *message = init_value;
+}
+void   cairn__version_reference__init
+                     (Cairn__VersionReference         *message)
+{
+  static const Cairn__VersionReference init_value = CAIRN__VERSION_REFERENCE__INIT;
+  *message = init_value;
+}
 void   cairn__actor__init
                      (Cairn__Actor         *message)
 {
@@ -359,6 +383,12 @@ void   cairn__drive_result__init
                      (Cairn__DriveResult         *message)
 {
   static const Cairn__DriveResult init_value = CAIRN__DRIVE_RESULT__INIT;
+  *message = init_value;
+}
+void   cairn__synced_item_info__init
+                     (Cairn__SyncedItemInfo         *message)
+{
+  static const Cairn__SyncedItemInfo init_value = CAIRN__SYNCED_ITEM_INFO__INIT;
   *message = init_value;
 }
 void   cairn__written_file__init
@@ -1057,7 +1087,7 @@ const ProtobufCMessageDescriptor cairn__sweep_drives__descriptor =
   (ProtobufCMessageInit) cairn__sweep_drives__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_transaction__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__drive_transaction__field_descriptors[9] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1155,24 +1185,405 @@ static const ProtobufCFieldDescriptor cairn__drive_transaction__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    220,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveTransaction, commit),
+    &cairn__commit_part__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_transaction__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__drive_transaction__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 15, 5 },
   { 20, 7 },
-  { 0, 8 }
+  { 220, 8 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor cairn__drive_transaction__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveTransaction),
-  8,
+  9,
   cairn__drive_transaction__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__drive_transaction__number_ranges,
+  4,  cairn__drive_transaction__number_ranges,
   (ProtobufCMessageInit) cairn__drive_transaction__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__commit_part__field_descriptors[7] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitPart, folder),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitPart, sequence),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitPart, change_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitPart, first),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__CommitPart, n_changes),
+    offsetof(Cairn__CommitPart, changes),
+    &cairn__commit_change__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__CommitPart, has_reservation),
+    offsetof(Cairn__CommitPart, reservation),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitPart, head),
+    &cairn__feed_position__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__commit_part__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor cairn__commit_part__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__CommitPart),
+  7,
+  cairn__commit_part__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__commit_part__number_ranges,
+  (ProtobufCMessageInit) cairn__commit_part__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__commit_change__field_descriptors[8] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitChange, action),
+    &cairn__commit_action__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__CommitChange, has_is_joined),
+    offsetof(Cairn__CommitChange, is_joined),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__CommitChange, has_item),
+    offsetof(Cairn__CommitChange, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__CommitChange, has_revision),
+    offsetof(Cairn__CommitChange, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitChange, state),
+    &cairn__commit_state__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitChange, content),
+    &cairn__content__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitChange, version),
+    &cairn__version_reference__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitChange, refused),
+    &cairn__drive_error__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__commit_change__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 8 }
+};
+const ProtobufCMessageDescriptor cairn__commit_change__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__CommitChange),
+  8,
+  cairn__commit_change__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__commit_change__number_ranges,
+  (ProtobufCMessageInit) cairn__commit_change__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__commit_state__field_descriptors[7] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitState, parent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitState, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitState, kind),
+    &cairn__item_kind__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__CommitState, has_is_symbolic_link),
+    offsetof(Cairn__CommitState, is_symbolic_link),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitState, default_type),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitState, mode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CommitState, modified),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__commit_state__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor cairn__commit_state__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__CommitState),
+  7,
+  cairn__commit_state__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__commit_state__number_ranges,
+  (ProtobufCMessageInit) cairn__commit_state__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__version_reference__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VersionReference, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VersionReference, version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__version_reference__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__version_reference__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__VersionReference),
+  2,
+  cairn__version_reference__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__version_reference__number_ranges,
+  (ProtobufCMessageInit) cairn__version_reference__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[7] =
@@ -2632,7 +3043,7 @@ const ProtobufCMessageDescriptor cairn__set_star__descriptor =
   (ProtobufCMessageInit) cairn__set_star__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2706,23 +3117,36 @@ static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[6] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    220,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__BeginUpload, has_replaced),
+    offsetof(Cairn__BeginUpload, replaced),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__begin_upload__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__begin_upload__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 120, 4 },
   { 130, 5 },
-  { 0, 6 }
+  { 220, 6 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__begin_upload__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__BeginUpload),
-  6,
+  7,
   cairn__begin_upload__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__begin_upload__number_ranges,
+  4,  cairn__begin_upload__number_ranges,
   (ProtobufCMessageInit) cairn__begin_upload__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4317,7 +4741,7 @@ const ProtobufCMessageDescriptor cairn__see_notices__descriptor =
   (ProtobufCMessageInit) cairn__see_notices__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_answer__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__drive_answer__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4379,26 +4803,39 @@ static const ProtobufCFieldDescriptor cairn__drive_answer__field_descriptors[5] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    220,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__DriveAnswer, has_commit_change_count),
+    offsetof(Cairn__DriveAnswer, commit_change_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_answer__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__drive_answer__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 10, 4 },
-  { 0, 5 }
+  { 220, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__drive_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveAnswer),
-  5,
+  6,
   cairn__drive_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__drive_answer__number_ranges,
+  3,  cairn__drive_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[11] =
+static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[12] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4532,24 +4969,213 @@ static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[11]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    220,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveResult, synced),
+    &cairn__synced_item_info__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_result__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__drive_result__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 15, 8 },
   { 20, 9 },
-  { 0, 11 }
+  { 220, 11 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor cairn__drive_result__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveResult),
-  11,
+  12,
   cairn__drive_result__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__drive_result__number_ranges,
+  4,  cairn__drive_result__number_ranges,
   (ProtobufCMessageInit) cairn__drive_result__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__synced_item_info__field_descriptors[13] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SyncedItemInfo, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SyncedItemInfo, parent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SyncedItemInfo, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SyncedItemInfo, kind),
+    &cairn__item_kind__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SyncedItemInfo, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SyncedItemInfo, modified),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SyncedItemInfo, is_writable),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__SyncedItemInfo, has_is_symlink),
+    offsetof(Cairn__SyncedItemInfo, is_symlink),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    9,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__SyncedItemInfo, has_mode),
+    offsetof(Cairn__SyncedItemInfo, mode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    10,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__SyncedItemInfo, has_version),
+    offsetof(Cairn__SyncedItemInfo, version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    11,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__SyncedItemInfo, has_byte_count),
+    offsetof(Cairn__SyncedItemInfo, byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    12,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__SyncedItemInfo, has_digest),
+    offsetof(Cairn__SyncedItemInfo, digest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    13,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__SyncedItemInfo, has_saved),
+    offsetof(Cairn__SyncedItemInfo, saved),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__synced_item_info__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 13 }
+};
+const ProtobufCMessageDescriptor cairn__synced_item_info__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__SyncedItemInfo),
+  13,
+  cairn__synced_item_info__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__synced_item_info__number_ranges,
+  (ProtobufCMessageInit) cairn__synced_item_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[9] =
@@ -4811,6 +5437,26 @@ const ProtobufCEnumDescriptor cairn__slot_step__descriptor =
   cairn__slot_step__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
+static const ProtobufCEnumValue cairn__commit_action__enum_values_by_number[3] =
+{
+  { NULL, NULL, 1 }, /* CODE_SIZE */
+  { NULL, NULL, 2 }, /* CODE_SIZE */
+  { NULL, NULL, 3 }, /* CODE_SIZE */
+};
+static const ProtobufCIntRange cairn__commit_action__value_ranges[] = {
+{1, 0},{0, 3}
+};
+const ProtobufCEnumDescriptor cairn__commit_action__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  3,
+  cairn__commit_action__enum_values_by_number,
+  0, NULL, /* CODE_SIZE */
+  1,
+  cairn__commit_action__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
 static const ProtobufCEnumValue cairn__on_clash__enum_values_by_number[2] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
@@ -4830,7 +5476,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[66] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[71] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4898,18 +5544,23 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[6
   { NULL, NULL, 131 }, /* CODE_SIZE */
   { NULL, NULL, 132 }, /* CODE_SIZE */
   { NULL, NULL, 200 }, /* CODE_SIZE */
+  { NULL, NULL, 220 }, /* CODE_SIZE */
+  { NULL, NULL, 221 }, /* CODE_SIZE */
+  { NULL, NULL, 222 }, /* CODE_SIZE */
+  { NULL, NULL, 223 }, /* CODE_SIZE */
+  { NULL, NULL, 224 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{0, 66}
+{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{220, 66},{0, 71}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  66,
+  71,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  7,
+  8,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

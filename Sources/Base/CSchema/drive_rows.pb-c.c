@@ -1588,7 +1588,7 @@ const ProtobufCMessageDescriptor cairn__version_row__descriptor =
   (ProtobufCMessageInit) cairn__version_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__manifest_row__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__manifest_row__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1638,25 +1638,38 @@ static const ProtobufCFieldDescriptor cairn__manifest_row__field_descriptors[4] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    220,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__ManifestRow, has_committed_by),
+    offsetof(Cairn__ManifestRow, committed_by),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__manifest_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__manifest_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 220, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__manifest_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ManifestRow),
-  4,
+  5,
   cairn__manifest_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__manifest_row__number_ranges,
+  2,  cairn__manifest_row__number_ranges,
   (ProtobufCMessageInit) cairn__manifest_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[16] =
+static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[17] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1850,23 +1863,36 @@ static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[16] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    220,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__UploadMark, has_replaced),
+    offsetof(Cairn__UploadMark, replaced),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__upload_mark__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__upload_mark__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 120, 9 },
   { 130, 10 },
-  { 0, 16 }
+  { 220, 16 },
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor cairn__upload_mark__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__UploadMark),
-  16,
+  17,
   cairn__upload_mark__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__upload_mark__number_ranges,
+  4,  cairn__upload_mark__number_ranges,
   (ProtobufCMessageInit) cairn__upload_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -29,6 +29,19 @@ static inline long cairn_status(CURL *handle) {
     curl_easy_getinfo(handle, CURLINFO_RESPONSE_CODE, &status);
     return status;
 }
+// The bytes that the current request has sent and received.
+static inline curl_off_t cairn_transferred(CURL *handle) {
+    curl_off_t sent = 0, received = 0;
+    curl_easy_getinfo(handle, CURLINFO_SIZE_UPLOAD_T, &sent);
+    curl_easy_getinfo(handle, CURLINFO_SIZE_DOWNLOAD_T, &received);
+    return sent + received;
+}
+// The result of a multi handle's only request, after that request has ended.
+static inline CURLcode cairn_result(CURLM *multi) {
+    int left = 0;
+    CURLMsg *message = curl_multi_info_read(multi, &left);
+    return message && message->msg == CURLMSG_DONE ? message->data.result : CURLE_RECV_ERROR;
+}
 // The certificates that the server presented, if CURLOPT_CERTINFO is set.
 static inline const struct curl_certinfo *cairn_certificates(CURL *handle) {
     struct curl_certinfo *certificates = NULL;

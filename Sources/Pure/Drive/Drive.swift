@@ -96,12 +96,20 @@ package struct Drive: Sendable {
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes?) {
         let transaction = try Transaction(
             drive: command.drive, actor: command.actor, time: time, limits, on: state, ancestors)
+        transaction.checked = command.checked
+        if let part = command.commit {
+            guard let request = command.request, command.operations.isEmpty else {
+                throw refusal(.malformed)
+            }
+            let answer = try transaction.commit(
+                part, request: request, digest: command.requestDigest)
+            return (answer, try transaction.finish())
+        }
         if let request = command.request,
             let known = try transaction.answer(to: request, digest: command.requestDigest)
         {
             return (known, try transaction.finish())
         }
-        transaction.checked = command.checked
         let results: [DriveResult]
         if command.isIndependent == true {
             results = try transaction.executeEach(command.operations)

@@ -232,6 +232,12 @@ package struct Limits: Sendable {
     /// The latest time of a command or query, in the year 2262. A later time counts as this one,
     /// so adding a duration to a time can't overflow.
     static let timeMax = UInt64(Int64.max)
+    /// The maximum number of changes in a sync device's commit. Exceeding the limit fails with
+    /// `malformed`.
+    package static let commitChangeCountMax = 256
+    /// The maximum number of changes that a commit reads from the feed, to tell whether a folder
+    /// may go to the trash. Exceeding the limit fails with `changedBelow`.
+    package var examinedChangeCountMax: UInt64 = 2_000
     /// The maximum number of items in one page. Larger requests are capped.
     package var pageCountMax = 1_000
     /// The maximum number of folder entries that one listing query skips before its page. This

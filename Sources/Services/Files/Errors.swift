@@ -26,11 +26,13 @@ extension DriveError: ServiceErrorConvertible {
             .notFound
         case .forbidden, .roleTooHigh, .accessKept, .linkExhausted: .forbidden
         case .nameTaken, .driveExists, .cycle, .notInTrash, .versionCurrent: .conflict
-        case .changed: .preconditionFailed
+        case .changed, .changedBelow: .preconditionFailed
         case .requestReused: .keyReused
         case .tooManyUploads: .tooManyRequests
         case .quotaExceeded, .linkByteLimit, .linkFileLimit, .tooManyAbandoned: .quotaExceeded
         case .slotFrozen, .slotMoved, .slotElsewhere, .checkTooOld, .outboxFull: .unavailable
+        case .commitClosed, .storageUnavailable: .unavailable
+        case .storageFull: .storageFull
         case .fileTooLarge: .tooLarge
         case .resync, .rewound, .folderGone: .gone
         default: .invalid

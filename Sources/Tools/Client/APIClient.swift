@@ -9,16 +9,20 @@ package import JSON
 ///
 /// `@unchecked Sendable`: each client has one user at a time.
 package final class APIClient: @unchecked Sendable {
-    private let connection: HTTPConnection
+    let connection: HTTPConnection
     let login: Login
-    private var gateways: [String]
-    private let folder = UserConfigFolder()
-    private var isLearning = false
+    private(set) var gateways: [String]
+    let folder = UserConfigFolder()
+    /// When a supervised request last checked the list of gateways.
+    var gatewaysChecked: ContinuousClock.Instant?
+    private(set) var isLearning = false
     /// Reports a slow request to the user. Set only for interactive commands.
     private var reportWait: ((_ gateway: String) -> Void)?
     /// The error from an outage that `refreshGateways` ran into. The next request fails with it,
     /// instead of waiting as long again.
     private var knownOutage: Refused?
+    /// If set, requests follow these limits and give up soon, for a caller that retries by itself.
+    package var supervision: Supervision?
     /// The cached result of `sharedItems`.
     var knownSharedItems: [API.IncomingShare]?
 
@@ -28,6 +32,7 @@ package final class APIClient: @unchecked Sendable {
 
     /// The maximum number of attempts for a request when gateways fail.
     private static let attemptCountMax = 8
+    private static let gatewayCountMax = 1_000
 
     package init(
         _ login: Login, progress: HTTPConnection.ByteCounters = .init()
@@ -70,10 +75,16 @@ package final class APIClient: @unchecked Sendable {
             }
             return
         }
+        folder.remember(Self.alternatives(to: login.gateway, in: urls), knownTo: login.gateway)
+        useGateways(urls)
+    }
+
+    func useGateways(_ urls: [String]) {
         let known = Self.alternatives(to: login.gateway, in: urls)
-        folder.remember(known, knownTo: login.gateway)
         gateways = gateways.filter { $0 == login.gateway || known.contains($0) }
-        gateways += known.filter { !gateways.contains($0) }
+        for url in known.prefix(Self.gatewayCountMax) where !gateways.contains(url) {
+            gateways.append(url)
+        }
     }
 
     /// A client that has logged in over HTTPS never sends its token over plain HTTP.
@@ -114,14 +125,11 @@ package final class APIClient: @unchecked Sendable {
         _ method: String, _ path: String, _ body: HTTPConnection.Body = .none,
         _ headers: [String] = [], key: String? = nil, to sink: (([UInt8]) -> Bool)? = nil
     ) throws -> HTTPConnection.Response {
-        if let outage = knownOutage.take() { throw outage }
-        var request = HTTPConnection.Request(method, "")
-        request.headers = headers + (link?.headers ?? [])
-        if !login.token.isEmpty { request.headers.append("Authorization: Bearer \(login.token)") }
-        if method != "GET" {
-            request.headers.append("Idempotency-Key: \(key ?? Self.newIdempotencyKey())")
+        if let supervision {
+            return try send(request(method, body, headers, key: key), to: path, supervision)
         }
-        request.body = body
+        if let outage = knownOutage.take() { throw outage }
+        var request = request(method, body, headers, key: key)
         // A 503 response explains an outage better than a connection error, so keep it to report.
         var unavailable: HTTPConnection.Response?
         let start = ContinuousClock.now
@@ -166,6 +174,20 @@ package final class APIClient: @unchecked Sendable {
         preconditionFailure("the last attempt ends the loop")
     }
 
+    /// Makes a request with the login's credentials. The caller sets its URL.
+    func request(
+        _ method: String, _ body: HTTPConnection.Body, _ headers: [String], key: String?
+    ) -> HTTPConnection.Request {
+        var request = HTTPConnection.Request(method, "")
+        request.headers = headers + (link?.headers ?? [])
+        if !login.token.isEmpty { request.headers.append("Authorization: Bearer \(login.token)") }
+        if method != "GET" {
+            request.headers.append("Idempotency-Key: \(key ?? Self.newIdempotencyKey())")
+        }
+        request.body = body
+        return request
+    }
+
     /// Sends a request, and waits while the account is over its rate limit. Even the lowest limit
     /// allows one request a minute.
     private func sendWithinLimit(
@@ -189,7 +211,7 @@ package final class APIClient: @unchecked Sendable {
 
     func nextGateway() { gateways.append(gateways.removeFirst()) }
 
-    private static func checked(
+    static func checked(
         _ response: HTTPConnection.Response
     ) throws -> HTTPConnection.Response {
         guard !(200..<300).contains(response.status) else { return response }

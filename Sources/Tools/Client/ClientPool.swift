@@ -9,12 +9,13 @@ package actor ClientPool {
     private var free: [Worker] = []
     private var waiting: [CheckedContinuation<Worker, Never>] = []
 
-    package init(_ login: Login, connectionCount: Int) throws {
+    /// Without `refreshesGateways`, creating the pool doesn't use the network.
+    package init(_ login: Login, connectionCount: Int, refreshesGateways: Bool = true) throws {
         self.connectionCount = connectionCount
         isUploadOnly = login.link?.isUploadOnly == true
         for number in 0..<connectionCount {
             let client = try APIClient(login, progress: progress)
-            if number == 0 { client.refreshGateways() }
+            if number == 0, refreshesGateways { client.refreshGateways() }
             let loop = try EventLoop(name: "transfer-\(number)", mayBlock: true)
             free.append(Worker(client, on: loop))
         }

@@ -15,6 +15,7 @@ package import Synchronization
         package var url: String
         package var headers: [String] = []
         package var body = Body.none
+        var supervision: Supervision?
 
         package init(_ method: String, _ url: String) {
             self.method = method
@@ -36,6 +37,9 @@ package import Synchronization
             case notConnected
             /// The connection broke; the server may have executed the request.
             case broken
+            /// The server was silent for too long; it may have executed the request.
+            case timedOut
+            case interrupted
             case untrusted
             case sink
         }
@@ -54,6 +58,8 @@ package import Synchronization
 
     private let handle: OpaquePointer
     private let progress: ByteCounters
+    /// Runs the supervised requests, and holds their open connections.
+    private lazy var runner = SupervisedRunner()
     /// Called at least once a second while a request waits for the start of its response.
     var whileWaiting: (() -> Void)?
 
@@ -65,10 +71,11 @@ package import Synchronization
         self.progress = progress
         set(CURLOPT_NOSIGNAL, 1)
         set(CURLOPT_CONNECTTIMEOUT, 5)
+        // Keepalive probes reveal a dead machine within about half a minute, also in a long poll.
         set(CURLOPT_TCP_KEEPALIVE, 1)
-        // Abort a transfer that stalls for half a minute.
+        set(CURLOPT_TCP_KEEPIDLE, 15)
+        set(CURLOPT_TCP_KEEPINTVL, 2)
         set(CURLOPT_LOW_SPEED_LIMIT, 1)
-        set(CURLOPT_LOW_SPEED_TIME, 30)
         set(CURLOPT_BUFFERSIZE, 512 << 10)
         set(CURLOPT_UPLOAD_BUFFERSIZE, 1 << 20)
         if let authority { unsafe _ = cairn_set_text(native, CURLOPT_CAINFO, authority) }
@@ -120,6 +127,7 @@ package import Synchronization
         let sink: (([UInt8]) -> Bool)?
         let progress: ByteCounters
         var whileWaiting: (() -> Void)?
+        var supervision: Supervision?
 
         init(_ body: Body, _ sink: (([UInt8]) -> Bool)?, _ progress: ByteCounters) {
             self.body = body
@@ -133,6 +141,7 @@ package import Synchronization
             case .none: break
             case .bytes(let bytes):
                 count = min(room.count, bytes.count - position)
+                if let limit = supervision?.upLimit { count = limit.take(upTo: count) }
                 unsafe bytes[position..<position + count].withUnsafeBytes {
                     unsafe room.copyMemory(from: $0)
                 }
@@ -188,6 +197,7 @@ package import Synchronization
             return size * count
         }
         transfer.whileWaiting = whileWaiting
+        transfer.supervision = request.supervision
         set(CURLOPT_NOPROGRESS, whileWaiting == nil ? 1 : 0)
         unsafe _ = cairn_set_progress(native) { context, _, _, _, _ in
             guard let context = unsafe context else { return 0 }
@@ -200,10 +210,18 @@ package import Synchronization
         ] {
             unsafe _ = cairn_set_pointer(native, option, context)
         }
-        let code = withExtendedLifetime(transfer) { unsafe curl_easy_perform(native) }
+        defer { withExtendedLifetime(transfer) {} }
+        let code = try perform(request)
         guard code == CURLE_OK else { throw Self.failure(code, request.url) }
         transfer.response.status = unsafe cairn_status(native)
         return transfer.response
+    }
+
+    private func perform(_ request: Request) throws(Failure) -> CURLcode {
+        // Without supervision, abort a transfer that stalls for half a minute.
+        set(CURLOPT_LOW_SPEED_TIME, request.supervision == nil ? 30 : 0)
+        guard let supervision = request.supervision else { return unsafe curl_easy_perform(native) }
+        return unsafe try runner.run(native, to: request.url, supervision)
     }
 
     private static func failure(_ code: CURLcode, _ url: String) -> Failure {
@@ -240,8 +258,9 @@ extension HTTPConnection.Transfer {
 
     fileprivate func take(_ bytes: [UInt8]) -> Bool {
         progress.received.wrappingAdd(bytes.count, ordering: .relaxed)
+        supervision?.downLimit?.take(bytes.count)
         if let sink, (200..<300).contains(response.status) { return sink(bytes) }
         response.body += bytes
-        return response.body.count < 64 << 20
+        return response.body.count < supervision?.responseByteCountMax ?? 64 << 20
     }
 }

@@ -28,6 +28,10 @@ typedef struct Cairn__StepSlot Cairn__StepSlot;
 typedef struct Cairn__ImportRows Cairn__ImportRows;
 typedef struct Cairn__SweepDrives Cairn__SweepDrives;
 typedef struct Cairn__DriveTransaction Cairn__DriveTransaction;
+typedef struct Cairn__CommitPart Cairn__CommitPart;
+typedef struct Cairn__CommitChange Cairn__CommitChange;
+typedef struct Cairn__CommitState Cairn__CommitState;
+typedef struct Cairn__VersionReference Cairn__VersionReference;
 typedef struct Cairn__Actor Cairn__Actor;
 typedef struct Cairn__ActorLink Cairn__ActorLink;
 typedef struct Cairn__ActorGroup Cairn__ActorGroup;
@@ -75,6 +79,7 @@ typedef struct Cairn__RequestAccess Cairn__RequestAccess;
 typedef struct Cairn__SeeNotices Cairn__SeeNotices;
 typedef struct Cairn__DriveAnswer Cairn__DriveAnswer;
 typedef struct Cairn__DriveResult Cairn__DriveResult;
+typedef struct Cairn__SyncedItemInfo Cairn__SyncedItemInfo;
 typedef struct Cairn__WrittenFile Cairn__WrittenFile;
 typedef struct Cairn__DriveError Cairn__DriveError;
 
@@ -111,6 +116,12 @@ typedef enum _Cairn__SlotStep {
   CAIRN__SLOT_STEP__SLOT_STEP_CLEAR = 8
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__SLOT_STEP)
 } Cairn__SlotStep;
+typedef enum _Cairn__CommitAction {
+  CAIRN__COMMIT_ACTION__COMMIT_ACTION_CREATE = 1,
+  CAIRN__COMMIT_ACTION__COMMIT_ACTION_UPDATE = 2,
+  CAIRN__COMMIT_ACTION__COMMIT_ACTION_TRASH = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__COMMIT_ACTION)
+} Cairn__CommitAction;
 typedef enum _Cairn__OnClash {
   /*
    * If the item's name is taken, the operation fails with `name_taken`.
@@ -188,7 +199,12 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_ANSWER_TOO_LARGE = 82,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_LINK_BYTE_LIMIT = 130,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_LINK_FILE_LIMIT = 131,
-  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_ABANDONED = 132
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_ABANDONED = 132,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_COMMIT_CLOSED = 220,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_CHANGED_BELOW = 221,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_CHECKSUM_MISMATCH = 222,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_STORAGE_FULL = 223,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_STORAGE_UNAVAILABLE = 224
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DRIVE_ERROR_CODE)
 } Cairn__DriveErrorCode;
 
@@ -463,10 +479,138 @@ struct  Cairn__DriveTransaction
    */
   protobuf_c_boolean has_memo;
   ProtobufCBinaryData memo;
+  /*
+   * Changes from a sync device. The transaction then has a `request`, and no operations.
+   */
+  Cairn__CommitPart *commit;
 };
 #define CAIRN__DRIVE_TRANSACTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_transaction__descriptor) \
-    , 0, NULL, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL} }
+    , 0, NULL, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, NULL }
+
+
+/*
+ * Consecutive changes of a sync device's commit. A commit with much content takes several parts.
+ * The answer has the results from `first` on, which may end before the part does.
+ */
+struct  Cairn__CommitPart
+{
+  ProtobufCMessage base;
+  /*
+   * The synced folder. The changes affect nothing outside it.
+   */
+  uint64_t folder;
+  /*
+   * The sequence number of the last change that the device has read.
+   */
+  uint64_t sequence;
+  /*
+   * The end of the feed when the device last read it, which reveals a rollback.
+   */
+  Cairn__FeedPosition *head;
+  /*
+   * The number of changes in the whole commit. Zero closes the commit and returns all its results.
+   */
+  uint32_t change_count;
+  /*
+   * The index of this part's first change in the whole commit.
+   */
+  uint32_t first;
+  /*
+   * At most 256 items.
+   */
+  size_t n_changes;
+  Cairn__CommitChange **changes;
+  /*
+   * The upload that has reserved space for the chunks of the commit's contents. The part ends it.
+   */
+  protobuf_c_boolean has_reservation;
+  uint64_t reservation;
+};
+#define CAIRN__COMMIT_PART__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__commit_part__descriptor) \
+    , 0, 0, NULL, 0, 0, 0,NULL, 0, 0 }
+
+
+/*
+ * One conditional change of a commit.
+ */
+struct  Cairn__CommitChange
+{
+  ProtobufCMessage base;
+  Cairn__CommitAction action;
+  /*
+   * This change and the one before it are both applied, or neither is.
+   */
+  protobuf_c_boolean has_is_joined;
+  protobuf_c_boolean is_joined;
+  /*
+   * The item to update or trash. For a creation: the file to restore from the trash, if possible.
+   */
+  protobuf_c_boolean has_item;
+  uint64_t item;
+  /*
+   * The revision that the item to update or trash must have.
+   */
+  protobuf_c_boolean has_revision;
+  uint64_t revision;
+  /*
+   * The state of the item after a creation or an update.
+   */
+  Cairn__CommitState *state;
+  /*
+   * The file's new content. At most one of these two fields is set.
+   */
+  Cairn__Content *content;
+  Cairn__VersionReference *version;
+  /*
+   * The gateway has refused the change. The drive stores the reason with the other results.
+   */
+  Cairn__DriveError *refused;
+};
+#define CAIRN__COMMIT_CHANGE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__commit_change__descriptor) \
+    , CAIRN__COMMIT_ACTION__COMMIT_ACTION_CREATE, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL }
+
+
+struct  Cairn__CommitState
+{
+  ProtobufCMessage base;
+  uint64_t parent;
+  /*
+   * At most 1 KiB.
+   */
+  char *name;
+  Cairn__ItemKind kind;
+  protobuf_c_boolean has_is_symbolic_link;
+  protobuf_c_boolean is_symbolic_link;
+  /*
+   * The media type of a file that has none yet. At most 127 bytes.
+   */
+  char *default_type;
+  /*
+   * POSIX permission bits. Only those of 0777 are stored.
+   */
+  uint32_t mode;
+  /*
+   * Folders ignore the modification time.
+   */
+  uint64_t modified;
+};
+#define CAIRN__COMMIT_STATE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__commit_state__descriptor) \
+    , 0, NULL, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, NULL, 0, 0 }
+
+
+struct  Cairn__VersionReference
+{
+  ProtobufCMessage base;
+  uint64_t item;
+  uint64_t version;
+};
+#define CAIRN__VERSION_REFERENCE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__version_reference__descriptor) \
+    , 0, 0 }
 
 
 /*
@@ -964,10 +1108,15 @@ struct  Cairn__BeginUpload
    */
   protobuf_c_boolean has_byte_count_stored;
   uint64_t byte_count_stored;
+  /*
+   * For an upload that a commit completes: the file that it will probably replace.
+   */
+  protobuf_c_boolean has_replaced;
+  uint64_t replaced;
 };
 #define CAIRN__BEGIN_UPLOAD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__begin_upload__descriptor) \
-    , 0, 0, NULL, NULL, NULL, 0, 0, 0, 0 }
+    , 0, 0, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -1529,10 +1678,15 @@ struct  Cairn__DriveAnswer
    */
   protobuf_c_boolean has_memo;
   ProtobufCBinaryData memo;
+  /*
+   * For a commit: the number of its changes. It is zero if the commit was closed before it arrived.
+   */
+  protobuf_c_boolean has_commit_change_count;
+  uint32_t commit_change_count;
 };
 #define CAIRN__DRIVE_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_answer__descriptor) \
-    , NULL, 0,NULL, 0, 0, NULL, 0, {0,NULL} }
+    , NULL, 0,NULL, 0, 0, NULL, 0, {0,NULL}, 0, 0 }
 
 
 struct  Cairn__DriveResult
@@ -1576,10 +1730,55 @@ struct  Cairn__DriveResult
    * Why this operation was refused, in a transaction whose operations fail independently.
    */
   Cairn__DriveError *refused;
+  /*
+   * For a change of a commit: the item right after its creation or update.
+   */
+  Cairn__SyncedItemInfo *synced;
 };
 #define CAIRN__DRIVE_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_result__descriptor) \
-    , 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, NULL, NULL }
+    , 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, NULL, NULL, NULL }
+
+
+/*
+ * An item with the properties that a sync client keeps.
+ */
+struct  Cairn__SyncedItemInfo
+{
+  ProtobufCMessage base;
+  uint64_t item;
+  uint64_t parent;
+  /*
+   * At most 255 bytes.
+   */
+  char *name;
+  Cairn__ItemKind kind;
+  uint64_t revision;
+  uint64_t modified;
+  protobuf_c_boolean is_writable;
+  protobuf_c_boolean has_is_symlink;
+  protobuf_c_boolean is_symlink;
+  protobuf_c_boolean has_mode;
+  uint32_t mode;
+  protobuf_c_boolean has_version;
+  uint64_t version;
+  protobuf_c_boolean has_byte_count;
+  uint64_t byte_count;
+  /*
+   * Absent for folders, and if the file's chunk list is too long for a shard to hash.
+   * Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_digest;
+  ProtobufCBinaryData digest;
+  /*
+   * When the current version was saved.
+   */
+  protobuf_c_boolean has_saved;
+  uint64_t saved;
+};
+#define CAIRN__SYNCED_ITEM_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__synced_item_info__descriptor) \
+    , 0, 0, NULL, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0 }
 
 
 /*
@@ -1693,6 +1892,18 @@ void   cairn__sweep_drives__init
 /* Cairn__DriveTransaction methods */
 void   cairn__drive_transaction__init
                      (Cairn__DriveTransaction         *message);
+/* Cairn__CommitPart methods */
+void   cairn__commit_part__init
+                     (Cairn__CommitPart         *message);
+/* Cairn__CommitChange methods */
+void   cairn__commit_change__init
+                     (Cairn__CommitChange         *message);
+/* Cairn__CommitState methods */
+void   cairn__commit_state__init
+                     (Cairn__CommitState         *message);
+/* Cairn__VersionReference methods */
+void   cairn__version_reference__init
+                     (Cairn__VersionReference         *message);
 /* Cairn__Actor methods */
 void   cairn__actor__init
                      (Cairn__Actor         *message);
@@ -1834,6 +2045,9 @@ void   cairn__drive_answer__init
 /* Cairn__DriveResult methods */
 void   cairn__drive_result__init
                      (Cairn__DriveResult         *message);
+/* Cairn__SyncedItemInfo methods */
+void   cairn__synced_item_info__init
+                     (Cairn__SyncedItemInfo         *message);
 /* Cairn__WrittenFile methods */
 void   cairn__written_file__init
                      (Cairn__WrittenFile         *message);
@@ -1877,6 +2091,18 @@ typedef void (*Cairn__SweepDrives_Closure)
                   void *closure_data);
 typedef void (*Cairn__DriveTransaction_Closure)
                  (const Cairn__DriveTransaction *message,
+                  void *closure_data);
+typedef void (*Cairn__CommitPart_Closure)
+                 (const Cairn__CommitPart *message,
+                  void *closure_data);
+typedef void (*Cairn__CommitChange_Closure)
+                 (const Cairn__CommitChange *message,
+                  void *closure_data);
+typedef void (*Cairn__CommitState_Closure)
+                 (const Cairn__CommitState *message,
+                  void *closure_data);
+typedef void (*Cairn__VersionReference_Closure)
+                 (const Cairn__VersionReference *message,
                   void *closure_data);
 typedef void (*Cairn__Actor_Closure)
                  (const Cairn__Actor *message,
@@ -2019,6 +2245,9 @@ typedef void (*Cairn__DriveAnswer_Closure)
 typedef void (*Cairn__DriveResult_Closure)
                  (const Cairn__DriveResult *message,
                   void *closure_data);
+typedef void (*Cairn__SyncedItemInfo_Closure)
+                 (const Cairn__SyncedItemInfo *message,
+                  void *closure_data);
 typedef void (*Cairn__WrittenFile_Closure)
                  (const Cairn__WrittenFile *message,
                   void *closure_data);
@@ -2032,6 +2261,7 @@ typedef void (*Cairn__DriveError_Closure)
 /* --- descriptors --- */
 
 extern const ProtobufCEnumDescriptor    cairn__slot_step__descriptor;
+extern const ProtobufCEnumDescriptor    cairn__commit_action__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__on_clash__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__drive_error_code__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_command__descriptor;
@@ -2046,6 +2276,10 @@ extern const ProtobufCMessageDescriptor cairn__step_slot__descriptor;
 extern const ProtobufCMessageDescriptor cairn__import_rows__descriptor;
 extern const ProtobufCMessageDescriptor cairn__sweep_drives__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_transaction__descriptor;
+extern const ProtobufCMessageDescriptor cairn__commit_part__descriptor;
+extern const ProtobufCMessageDescriptor cairn__commit_change__descriptor;
+extern const ProtobufCMessageDescriptor cairn__commit_state__descriptor;
+extern const ProtobufCMessageDescriptor cairn__version_reference__descriptor;
 extern const ProtobufCMessageDescriptor cairn__actor__descriptor;
 extern const ProtobufCMessageDescriptor cairn__actor_link__descriptor;
 extern const ProtobufCMessageDescriptor cairn__actor_group__descriptor;
@@ -2093,6 +2327,7 @@ extern const ProtobufCMessageDescriptor cairn__request_access__descriptor;
 extern const ProtobufCMessageDescriptor cairn__see_notices__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_result__descriptor;
+extern const ProtobufCMessageDescriptor cairn__synced_item_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__written_file__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_error__descriptor;
 

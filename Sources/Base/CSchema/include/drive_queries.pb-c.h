@@ -46,7 +46,6 @@ typedef struct Cairn__TrashedQuery Cairn__TrashedQuery;
 typedef struct Cairn__ChangesQuery Cairn__ChangesQuery;
 typedef struct Cairn__ChangesAnswer Cairn__ChangesAnswer;
 typedef struct Cairn__Change Cairn__Change;
-typedef struct Cairn__SyncedItemInfo Cairn__SyncedItemInfo;
 typedef struct Cairn__FolderCursor Cairn__FolderCursor;
 typedef struct Cairn__SubtreeQuery Cairn__SubtreeQuery;
 typedef struct Cairn__SubtreePosition Cairn__SubtreePosition;
@@ -857,47 +856,6 @@ struct  Cairn__Change
 
 
 /*
- * An item with the properties that a sync client keeps.
- */
-struct  Cairn__SyncedItemInfo
-{
-  ProtobufCMessage base;
-  uint64_t item;
-  uint64_t parent;
-  /*
-   * At most 255 bytes.
-   */
-  char *name;
-  Cairn__ItemKind kind;
-  uint64_t revision;
-  uint64_t modified;
-  protobuf_c_boolean is_writable;
-  protobuf_c_boolean has_is_symlink;
-  protobuf_c_boolean is_symlink;
-  protobuf_c_boolean has_mode;
-  uint32_t mode;
-  protobuf_c_boolean has_version;
-  uint64_t version;
-  protobuf_c_boolean has_byte_count;
-  uint64_t byte_count;
-  /*
-   * Absent for folders, and if the file's chunk list is too long for a shard to hash.
-   * Exactly 32 bytes.
-   */
-  protobuf_c_boolean has_digest;
-  ProtobufCBinaryData digest;
-  /*
-   * When the current version was saved.
-   */
-  protobuf_c_boolean has_saved;
-  uint64_t saved;
-};
-#define CAIRN__SYNCED_ITEM_INFO__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__synced_item_info__descriptor) \
-    , 0, 0, NULL, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0 }
-
-
-/*
  * What a client knows about the changes below a folder.
  */
 struct  Cairn__FolderCursor
@@ -1308,7 +1266,8 @@ struct  Cairn__ChunkPlace
 
 /*
  * Asks which chunks the drive's saved files already contain, so that the owner needn't upload them
- * again. Other actors get false for every chunk, because they may not read all files.
+ * again. Other actors may not read all files, so they learn only about the file that their upload
+ * replaces.
  */
 struct  Cairn__KnownChunksQuery
 {
@@ -2059,9 +2018,6 @@ void   cairn__changes_answer__init
 /* Cairn__Change methods */
 void   cairn__change__init
                      (Cairn__Change         *message);
-/* Cairn__SyncedItemInfo methods */
-void   cairn__synced_item_info__init
-                     (Cairn__SyncedItemInfo         *message);
 /* Cairn__FolderCursor methods */
 void   cairn__folder_cursor__init
                      (Cairn__FolderCursor         *message);
@@ -2316,9 +2272,6 @@ typedef void (*Cairn__ChangesAnswer_Closure)
 typedef void (*Cairn__Change_Closure)
                  (const Cairn__Change *message,
                   void *closure_data);
-typedef void (*Cairn__SyncedItemInfo_Closure)
-                 (const Cairn__SyncedItemInfo *message,
-                  void *closure_data);
 typedef void (*Cairn__FolderCursor_Closure)
                  (const Cairn__FolderCursor *message,
                   void *closure_data);
@@ -2520,7 +2473,6 @@ extern const ProtobufCMessageDescriptor cairn__trashed_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__changes_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__changes_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__change__descriptor;
-extern const ProtobufCMessageDescriptor cairn__synced_item_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__folder_cursor__descriptor;
 extern const ProtobufCMessageDescriptor cairn__subtree_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__subtree_position__descriptor;

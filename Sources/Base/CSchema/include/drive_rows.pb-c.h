@@ -685,10 +685,15 @@ struct  Cairn__ManifestRow
    * The upload's state. Set while the manifest belongs to an upload in progress.
    */
   Cairn__UploadMark *upload;
+  /*
+   * The user whose upload became this manifest in a commit. Their later commits may use it too.
+   */
+  protobuf_c_boolean has_committed_by;
+  uint64_t committed_by;
 };
 #define CAIRN__MANIFEST_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__manifest_row__descriptor) \
-    , 0, 0, 0, NULL }
+    , 0, 0, 0, NULL, 0, 0 }
 
 
 struct  Cairn__UploadMark
@@ -760,10 +765,15 @@ struct  Cairn__UploadMark
   ProtobufCBinaryData limiting_link;
   protobuf_c_boolean has_created;
   uint64_t created;
+  /*
+   * The file that the upload will probably replace. Its chunks needn't be sent again.
+   */
+  protobuf_c_boolean has_replaced;
+  uint64_t replaced;
 };
 #define CAIRN__UPLOAD_MARK__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__upload_mark__descriptor) \
-    , 0, 0, 0, 0, {0,NULL}, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0 }
+    , 0, 0, 0, 0, {0,NULL}, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0, 0, 0 }
 
 
 /*

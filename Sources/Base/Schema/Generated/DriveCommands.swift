@@ -21,6 +21,12 @@ package enum SlotStep: UInt32, CaseIterable, Sendable {
     case clear = 8
 }
 
+package enum CommitAction: UInt32, CaseIterable, Sendable {
+    case create = 1
+    case update = 2
+    case trash = 3
+}
+
 package enum OnClash: UInt32, CaseIterable, Sendable {
     /// If the item's name is taken, the operation fails with `name_taken`.
     case refuse = 1
@@ -95,6 +101,11 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case linkByteLimit = 130
     case linkFileLimit = 131
     case tooManyAbandoned = 132
+    case commitClosed = 220
+    case changedBelow = 221
+    case checksumMismatch = 222
+    case storageFull = 223
+    case storageUnavailable = 224
 }
 
 package enum DriveCommandBody: Equatable, Sendable {
@@ -534,11 +545,13 @@ package struct DriveTransaction: Message {
     /// Opaque bytes that the answer echoes; a retry gets those of the first attempt. Gateways keep
     /// encrypted secrets here. At most 512 bytes.
     package var memo: [UInt8]?
+    /// Changes from a sync device. The transaction then has a `request`, and no operations.
+    package var commit: CommitPart?
 
     package init(
         drive: UInt64, actor: Actor, operations: [DriveOperation] = [],
         request: FixedBytes<16>? = nil, checked: UInt64? = nil, isIndependent: Bool? = nil,
-        requestDigest: FixedBytes<32>? = nil, memo: [UInt8]? = nil
+        requestDigest: FixedBytes<32>? = nil, memo: [UInt8]? = nil, commit: CommitPart? = nil
     ) {
         self.drive = drive
         self.actor = actor
@@ -548,6 +561,7 @@ package struct DriveTransaction: Message {
         self.isIndependent = isIndependent
         self.requestDigest = requestDigest
         self.memo = memo
+        self.commit = commit
     }
 
     package static let layout = unsafe Layout(cairn__drive_transaction__init)
@@ -572,6 +586,7 @@ package struct DriveTransaction: Message {
         memo =
             unsafe try c.pointee.has_memo != 0
             ? readBytes(c.pointee.memo, max: 512, "DriveTransaction.memo") : nil
+        commit = unsafe try c.pointee.commit != nil ? CommitPart(Native(c.pointee.commit)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -604,6 +619,240 @@ package struct DriveTransaction: Message {
             unsafe c.pointee.has_memo = 1
             unsafe c.pointee.memo = try arena.bytes(memo, max: 512, "DriveTransaction.memo")
         }
+        if let commit {
+            unsafe c.pointee.commit = try commit.fill(arena).bound(to: Cairn__CommitPart.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Consecutive changes of a sync device's commit. A commit with much content takes several parts.
+/// The answer has the results from `first` on, which may end before the part does.
+package struct CommitPart: Message {
+    /// The synced folder. The changes affect nothing outside it.
+    package var folder: UInt64
+    /// The sequence number of the last change that the device has read.
+    package var sequence: UInt64
+    /// The end of the feed when the device last read it, which reveals a rollback.
+    package var head: FeedPosition
+    /// The number of changes in the whole commit. Zero closes the commit and returns all its results.
+    package var changeCount: UInt32
+    /// The index of this part's first change in the whole commit.
+    package var first: UInt32
+    /// At most 256 items.
+    package var changes: [CommitChange]
+    /// The upload that has reserved space for the chunks of the commit's contents. The part ends it.
+    package var reservation: UInt64?
+
+    package init(
+        folder: UInt64, sequence: UInt64, head: FeedPosition, changeCount: UInt32, first: UInt32,
+        changes: [CommitChange] = [], reservation: UInt64? = nil
+    ) {
+        self.folder = folder
+        self.sequence = sequence
+        self.head = head
+        self.changeCount = changeCount
+        self.first = first
+        self.changes = changes
+        self.reservation = reservation
+    }
+
+    package static let layout = unsafe Layout(cairn__commit_part__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__CommitPart.self)
+        folder = unsafe c.pointee.folder
+        sequence = unsafe c.pointee.sequence
+        head = unsafe try FeedPosition(Native(c.pointee.head))
+        changeCount = unsafe c.pointee.change_count
+        first = unsafe c.pointee.first
+        changes = unsafe try readList(
+            c.pointee.changes, count: c.pointee.n_changes, max: 256, "CommitPart.changes"
+        ) { item throws(SchemaError) in unsafe try CommitChange(Native(item)) }
+        reservation = unsafe c.pointee.has_reservation != 0 ? c.pointee.reservation : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__commit_part__init, for: "CommitPart")
+        unsafe c.pointee.folder = folder
+        unsafe c.pointee.sequence = sequence
+        unsafe c.pointee.head = try head.fill(arena).bound(to: Cairn__FeedPosition.self)
+        unsafe c.pointee.change_count = changeCount
+        unsafe c.pointee.first = first
+        unsafe (c.pointee.changes, c.pointee.n_changes) = try arena.list(
+            changes, max: 256, "CommitPart.changes"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__CommitChange.self)
+        }
+        if let reservation {
+            unsafe c.pointee.has_reservation = 1
+            unsafe c.pointee.reservation = reservation
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// One conditional change of a commit.
+package struct CommitChange: Message {
+    package var action: CommitAction
+    /// This change and the one before it are both applied, or neither is.
+    package var isJoined: Bool?
+    /// The item to update or trash. For a creation: the file to restore from the trash, if possible.
+    package var item: UInt64?
+    /// The revision that the item to update or trash must have.
+    package var revision: UInt64?
+    /// The state of the item after a creation or an update.
+    package var state: CommitState?
+    /// The file's new content. At most one of these two fields is set.
+    package var content: Content?
+    package var version: VersionReference?
+    /// The gateway has refused the change. The drive stores the reason with the other results.
+    package var refused: DriveError?
+
+    package init(
+        action: CommitAction, isJoined: Bool? = nil, item: UInt64? = nil, revision: UInt64? = nil,
+        state: CommitState? = nil, content: Content? = nil, version: VersionReference? = nil,
+        refused: DriveError? = nil
+    ) {
+        self.action = action
+        self.isJoined = isJoined
+        self.item = item
+        self.revision = revision
+        self.state = state
+        self.content = content
+        self.version = version
+        self.refused = refused
+    }
+
+    package static let layout = unsafe Layout(cairn__commit_change__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__CommitChange.self)
+        action = unsafe try readValue(c.pointee.action.rawValue, "CommitChange.action")
+        isJoined = unsafe c.pointee.has_is_joined != 0 ? c.pointee.is_joined != 0 : nil
+        item = unsafe c.pointee.has_item != 0 ? c.pointee.item : nil
+        revision = unsafe c.pointee.has_revision != 0 ? c.pointee.revision : nil
+        state = unsafe try c.pointee.state != nil ? CommitState(Native(c.pointee.state)) : nil
+        content = unsafe try c.pointee.content != nil ? Content(Native(c.pointee.content)) : nil
+        version =
+            unsafe try c.pointee.version != nil ? VersionReference(Native(c.pointee.version)) : nil
+        refused = unsafe try c.pointee.refused != nil ? DriveError(Native(c.pointee.refused)) : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__commit_change__init, for: "CommitChange")
+        unsafe c.pointee.action = Cairn__CommitAction(rawValue: action.rawValue)
+        if let isJoined {
+            unsafe c.pointee.has_is_joined = 1
+            unsafe c.pointee.is_joined = isJoined ? 1 : 0
+        }
+        if let item {
+            unsafe c.pointee.has_item = 1
+            unsafe c.pointee.item = item
+        }
+        if let revision {
+            unsafe c.pointee.has_revision = 1
+            unsafe c.pointee.revision = revision
+        }
+        if let state {
+            unsafe c.pointee.state = try state.fill(arena).bound(to: Cairn__CommitState.self)
+        }
+        if let content {
+            unsafe c.pointee.content = try content.fill(arena).bound(to: Cairn__Content.self)
+        }
+        if let version {
+            unsafe c.pointee.version = try version.fill(arena).bound(
+                to: Cairn__VersionReference.self)
+        }
+        if let refused {
+            unsafe c.pointee.refused = try refused.fill(arena).bound(to: Cairn__DriveError.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct CommitState: Message {
+    package var parent: UInt64
+    /// At most 1 KiB.
+    package var name: String
+    package var kind: ItemKind
+    package var isSymbolicLink: Bool?
+    /// The media type of a file that has none yet. At most 127 bytes.
+    package var defaultType: String?
+    /// POSIX permission bits. Only those of 0777 are stored.
+    package var mode: UInt32
+    /// Folders ignore the modification time.
+    package var modified: UInt64
+
+    package init(
+        parent: UInt64, name: String, kind: ItemKind, isSymbolicLink: Bool? = nil,
+        defaultType: String? = nil, mode: UInt32, modified: UInt64
+    ) {
+        self.parent = parent
+        self.name = name
+        self.kind = kind
+        self.isSymbolicLink = isSymbolicLink
+        self.defaultType = defaultType
+        self.mode = mode
+        self.modified = modified
+    }
+
+    package static let layout = unsafe Layout(cairn__commit_state__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__CommitState.self)
+        parent = unsafe c.pointee.parent
+        name = unsafe try readText(c.pointee.name, max: 1024, "CommitState.name")
+        kind = unsafe try readValue(c.pointee.kind.rawValue, "CommitState.kind")
+        isSymbolicLink =
+            unsafe c.pointee.has_is_symbolic_link != 0 ? c.pointee.is_symbolic_link != 0 : nil
+        defaultType =
+            unsafe try c.pointee.default_type != nil
+            ? readText(c.pointee.default_type, max: 127, "CommitState.default_type") : nil
+        mode = unsafe c.pointee.mode
+        modified = unsafe c.pointee.modified
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__commit_state__init, for: "CommitState")
+        unsafe c.pointee.parent = parent
+        unsafe c.pointee.name = try arena.text(name, max: 1024, "CommitState.name")
+        unsafe c.pointee.kind = Cairn__ItemKind(rawValue: kind.rawValue)
+        if let isSymbolicLink {
+            unsafe c.pointee.has_is_symbolic_link = 1
+            unsafe c.pointee.is_symbolic_link = isSymbolicLink ? 1 : 0
+        }
+        if let defaultType {
+            unsafe c.pointee.default_type = try arena.text(
+                defaultType, max: 127, "CommitState.default_type")
+        }
+        unsafe c.pointee.mode = mode
+        unsafe c.pointee.modified = modified
+        return unsafe Native(c)
+    }
+}
+
+package struct VersionReference: Message {
+    package var item: UInt64
+    package var version: UInt64
+
+    package init(item: UInt64, version: UInt64) {
+        self.item = item
+        self.version = version
+    }
+
+    package static let layout = unsafe Layout(cairn__version_reference__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__VersionReference.self)
+        item = unsafe c.pointee.item
+        version = unsafe c.pointee.version
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__version_reference__init, for: "VersionReference")
+        unsafe c.pointee.item = item
+        unsafe c.pointee.version = version
         return unsafe Native(c)
     }
 }
@@ -1596,10 +1845,13 @@ package struct BeginUpload: Message {
     package var declaresChunks: Bool?
     /// The bytes that the gateway has received and is about to store.
     package var byteCountStored: UInt64?
+    /// For an upload that a commit completes: the file that it will probably replace.
+    package var replaced: UInt64?
 
     package init(
         byteCount: UInt64? = nil, item: ItemReference, label: String? = nil,
-        draft: FileDraft? = nil, declaresChunks: Bool? = nil, byteCountStored: UInt64? = nil
+        draft: FileDraft? = nil, declaresChunks: Bool? = nil, byteCountStored: UInt64? = nil,
+        replaced: UInt64? = nil
     ) {
         self.byteCount = byteCount
         self.item = item
@@ -1607,6 +1859,7 @@ package struct BeginUpload: Message {
         self.draft = draft
         self.declaresChunks = declaresChunks
         self.byteCountStored = byteCountStored
+        self.replaced = replaced
     }
 
     package static let layout = unsafe Layout(cairn__begin_upload__init)
@@ -1623,6 +1876,7 @@ package struct BeginUpload: Message {
             unsafe c.pointee.has_declares_chunks != 0 ? c.pointee.declares_chunks != 0 : nil
         byteCountStored =
             unsafe c.pointee.has_byte_count_stored != 0 ? c.pointee.byte_count_stored : nil
+        replaced = unsafe c.pointee.has_replaced != 0 ? c.pointee.replaced : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1645,6 +1899,10 @@ package struct BeginUpload: Message {
         if let byteCountStored {
             unsafe c.pointee.has_byte_count_stored = 1
             unsafe c.pointee.byte_count_stored = byteCountStored
+        }
+        if let replaced {
+            unsafe c.pointee.has_replaced = 1
+            unsafe c.pointee.replaced = replaced
         }
         return unsafe Native(c)
     }
@@ -2706,16 +2964,19 @@ package struct DriveAnswer: Message {
     package var slot: SlotRow?
     /// The opaque `memo` bytes of the transaction's first attempt. At most 512 bytes.
     package var memo: [UInt8]?
+    /// For a commit: the number of its changes. It is zero if the commit was closed before it arrived.
+    package var commitChangeCount: UInt32?
 
     package init(
         refused: DriveError? = nil, results: [DriveResult] = [], changeLast: UInt64? = nil,
-        slot: SlotRow? = nil, memo: [UInt8]? = nil
+        slot: SlotRow? = nil, memo: [UInt8]? = nil, commitChangeCount: UInt32? = nil
     ) {
         self.refused = refused
         self.results = results
         self.changeLast = changeLast
         self.slot = slot
         self.memo = memo
+        self.commitChangeCount = commitChangeCount
     }
 
     package static let layout = unsafe Layout(cairn__drive_answer__init)
@@ -2731,6 +2992,8 @@ package struct DriveAnswer: Message {
         memo =
             unsafe try c.pointee.has_memo != 0
             ? readBytes(c.pointee.memo, max: 512, "DriveAnswer.memo") : nil
+        commitChangeCount =
+            unsafe c.pointee.has_commit_change_count != 0 ? c.pointee.commit_change_count : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2753,6 +3016,10 @@ package struct DriveAnswer: Message {
         if let memo {
             unsafe c.pointee.has_memo = 1
             unsafe c.pointee.memo = try arena.bytes(memo, max: 512, "DriveAnswer.memo")
+        }
+        if let commitChangeCount {
+            unsafe c.pointee.has_commit_change_count = 1
+            unsafe c.pointee.commit_change_count = commitChangeCount
         }
         return unsafe Native(c)
     }
@@ -2777,12 +3044,14 @@ package struct DriveResult: Message {
     package var written: WrittenFile?
     /// Why this operation was refused, in a transaction whose operations fail independently.
     package var refused: DriveError?
+    /// For a change of a commit: the item right after its creation or update.
+    package var synced: SyncedItemInfo?
 
     package init(
         item: UInt64? = nil, name: String? = nil, revision: UInt64? = nil, version: UInt64? = nil,
         isConflict: Bool? = nil, upload: UInt64? = nil, count: UInt64? = nil,
         comment: UInt64? = nil, outcome: [UInt8]? = nil, written: WrittenFile? = nil,
-        refused: DriveError? = nil
+        refused: DriveError? = nil, synced: SyncedItemInfo? = nil
     ) {
         self.item = item
         self.name = name
@@ -2795,6 +3064,7 @@ package struct DriveResult: Message {
         self.outcome = outcome
         self.written = written
         self.refused = refused
+        self.synced = synced
     }
 
     package static let layout = unsafe Layout(cairn__drive_result__init)
@@ -2816,6 +3086,7 @@ package struct DriveResult: Message {
             ? readBytes(c.pointee.outcome, max: 65536, "DriveResult.outcome") : nil
         written = unsafe try c.pointee.written != nil ? WrittenFile(Native(c.pointee.written)) : nil
         refused = unsafe try c.pointee.refused != nil ? DriveError(Native(c.pointee.refused)) : nil
+        synced = unsafe try c.pointee.synced != nil ? SyncedItemInfo(Native(c.pointee.synced)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2860,6 +3131,108 @@ package struct DriveResult: Message {
         }
         if let refused {
             unsafe c.pointee.refused = try refused.fill(arena).bound(to: Cairn__DriveError.self)
+        }
+        if let synced {
+            unsafe c.pointee.synced = try synced.fill(arena).bound(to: Cairn__SyncedItemInfo.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// An item with the properties that a sync client keeps.
+package struct SyncedItemInfo: Message {
+    package var item: UInt64
+    package var parent: UInt64
+    /// At most 255 bytes.
+    package var name: String
+    package var kind: ItemKind
+    package var revision: UInt64
+    package var modified: UInt64
+    package var isWritable: Bool
+    package var isSymlink: Bool?
+    package var mode: UInt32?
+    package var version: UInt64?
+    package var byteCount: UInt64?
+    /// Absent for folders, and if the file's chunk list is too long for a shard to hash.
+    /// Exactly 32 bytes.
+    package var digest: FixedBytes<32>?
+    /// When the current version was saved.
+    package var saved: UInt64?
+
+    package init(
+        item: UInt64, parent: UInt64, name: String, kind: ItemKind, revision: UInt64,
+        modified: UInt64, isWritable: Bool, isSymlink: Bool? = nil, mode: UInt32? = nil,
+        version: UInt64? = nil, byteCount: UInt64? = nil, digest: FixedBytes<32>? = nil,
+        saved: UInt64? = nil
+    ) {
+        self.item = item
+        self.parent = parent
+        self.name = name
+        self.kind = kind
+        self.revision = revision
+        self.modified = modified
+        self.isWritable = isWritable
+        self.isSymlink = isSymlink
+        self.mode = mode
+        self.version = version
+        self.byteCount = byteCount
+        self.digest = digest
+        self.saved = saved
+    }
+
+    package static let layout = unsafe Layout(cairn__synced_item_info__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SyncedItemInfo.self)
+        item = unsafe c.pointee.item
+        parent = unsafe c.pointee.parent
+        name = unsafe try readText(c.pointee.name, max: 255, "SyncedItemInfo.name")
+        kind = unsafe try readValue(c.pointee.kind.rawValue, "SyncedItemInfo.kind")
+        revision = unsafe c.pointee.revision
+        modified = unsafe c.pointee.modified
+        isWritable = unsafe c.pointee.is_writable != 0
+        isSymlink = unsafe c.pointee.has_is_symlink != 0 ? c.pointee.is_symlink != 0 : nil
+        mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
+        version = unsafe c.pointee.has_version != 0 ? c.pointee.version : nil
+        byteCount = unsafe c.pointee.has_byte_count != 0 ? c.pointee.byte_count : nil
+        digest =
+            unsafe try c.pointee.has_digest != 0
+            ? readFixedBytes(c.pointee.digest, "SyncedItemInfo.digest") : nil
+        saved = unsafe c.pointee.has_saved != 0 ? c.pointee.saved : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__synced_item_info__init, for: "SyncedItemInfo")
+        unsafe c.pointee.item = item
+        unsafe c.pointee.parent = parent
+        unsafe c.pointee.name = try arena.text(name, max: 255, "SyncedItemInfo.name")
+        unsafe c.pointee.kind = Cairn__ItemKind(rawValue: kind.rawValue)
+        unsafe c.pointee.revision = revision
+        unsafe c.pointee.modified = modified
+        unsafe c.pointee.is_writable = isWritable ? 1 : 0
+        if let isSymlink {
+            unsafe c.pointee.has_is_symlink = 1
+            unsafe c.pointee.is_symlink = isSymlink ? 1 : 0
+        }
+        if let mode {
+            unsafe c.pointee.has_mode = 1
+            unsafe c.pointee.mode = mode
+        }
+        if let version {
+            unsafe c.pointee.has_version = 1
+            unsafe c.pointee.version = version
+        }
+        if let byteCount {
+            unsafe c.pointee.has_byte_count = 1
+            unsafe c.pointee.byte_count = byteCount
+        }
+        if let digest {
+            unsafe c.pointee.has_digest = 1
+            unsafe c.pointee.digest = try arena.bytes(digest, "SyncedItemInfo.digest")
+        }
+        if let saved {
+            unsafe c.pointee.has_saved = 1
+            unsafe c.pointee.saved = saved
         }
         return unsafe Native(c)
     }

@@ -1500,105 +1500,6 @@ package struct Change: Message {
     }
 }
 
-/// An item with the properties that a sync client keeps.
-package struct SyncedItemInfo: Message {
-    package var item: UInt64
-    package var parent: UInt64
-    /// At most 255 bytes.
-    package var name: String
-    package var kind: ItemKind
-    package var revision: UInt64
-    package var modified: UInt64
-    package var isWritable: Bool
-    package var isSymlink: Bool?
-    package var mode: UInt32?
-    package var version: UInt64?
-    package var byteCount: UInt64?
-    /// Absent for folders, and if the file's chunk list is too long for a shard to hash.
-    /// Exactly 32 bytes.
-    package var digest: FixedBytes<32>?
-    /// When the current version was saved.
-    package var saved: UInt64?
-
-    package init(
-        item: UInt64, parent: UInt64, name: String, kind: ItemKind, revision: UInt64,
-        modified: UInt64, isWritable: Bool, isSymlink: Bool? = nil, mode: UInt32? = nil,
-        version: UInt64? = nil, byteCount: UInt64? = nil, digest: FixedBytes<32>? = nil,
-        saved: UInt64? = nil
-    ) {
-        self.item = item
-        self.parent = parent
-        self.name = name
-        self.kind = kind
-        self.revision = revision
-        self.modified = modified
-        self.isWritable = isWritable
-        self.isSymlink = isSymlink
-        self.mode = mode
-        self.version = version
-        self.byteCount = byteCount
-        self.digest = digest
-        self.saved = saved
-    }
-
-    package static let layout = unsafe Layout(cairn__synced_item_info__init)
-
-    package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__SyncedItemInfo.self)
-        item = unsafe c.pointee.item
-        parent = unsafe c.pointee.parent
-        name = unsafe try readText(c.pointee.name, max: 255, "SyncedItemInfo.name")
-        kind = unsafe try readValue(c.pointee.kind.rawValue, "SyncedItemInfo.kind")
-        revision = unsafe c.pointee.revision
-        modified = unsafe c.pointee.modified
-        isWritable = unsafe c.pointee.is_writable != 0
-        isSymlink = unsafe c.pointee.has_is_symlink != 0 ? c.pointee.is_symlink != 0 : nil
-        mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
-        version = unsafe c.pointee.has_version != 0 ? c.pointee.version : nil
-        byteCount = unsafe c.pointee.has_byte_count != 0 ? c.pointee.byte_count : nil
-        digest =
-            unsafe try c.pointee.has_digest != 0
-            ? readFixedBytes(c.pointee.digest, "SyncedItemInfo.digest") : nil
-        saved = unsafe c.pointee.has_saved != 0 ? c.pointee.saved : nil
-    }
-
-    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__synced_item_info__init, for: "SyncedItemInfo")
-        unsafe c.pointee.item = item
-        unsafe c.pointee.parent = parent
-        unsafe c.pointee.name = try arena.text(name, max: 255, "SyncedItemInfo.name")
-        unsafe c.pointee.kind = Cairn__ItemKind(rawValue: kind.rawValue)
-        unsafe c.pointee.revision = revision
-        unsafe c.pointee.modified = modified
-        unsafe c.pointee.is_writable = isWritable ? 1 : 0
-        if let isSymlink {
-            unsafe c.pointee.has_is_symlink = 1
-            unsafe c.pointee.is_symlink = isSymlink ? 1 : 0
-        }
-        if let mode {
-            unsafe c.pointee.has_mode = 1
-            unsafe c.pointee.mode = mode
-        }
-        if let version {
-            unsafe c.pointee.has_version = 1
-            unsafe c.pointee.version = version
-        }
-        if let byteCount {
-            unsafe c.pointee.has_byte_count = 1
-            unsafe c.pointee.byte_count = byteCount
-        }
-        if let digest {
-            unsafe c.pointee.has_digest = 1
-            unsafe c.pointee.digest = try arena.bytes(digest, "SyncedItemInfo.digest")
-        }
-        if let saved {
-            unsafe c.pointee.has_saved = 1
-            unsafe c.pointee.saved = saved
-        }
-        return unsafe Native(c)
-    }
-}
-
 /// What a client knows about the changes below a folder.
 package struct FolderCursor: Message {
     /// The sequence number of the last change that the client has read.
@@ -2401,7 +2302,8 @@ package struct ChunkPlace: Message {
 }
 
 /// Asks which chunks the drive's saved files already contain, so that the owner needn't upload them
-/// again. Other actors get false for every chunk, because they may not read all files.
+/// again. Other actors may not read all files, so they learn only about the file that their upload
+/// replaces.
 package struct KnownChunksQuery: Message {
     /// 32 bytes for each id. At most 32768 bytes.
     package var chunks: [UInt8]

@@ -988,14 +988,18 @@ package struct ManifestRow: Message {
     package var byteCount: UInt64
     /// The upload's state. Set while the manifest belongs to an upload in progress.
     package var upload: UploadMark?
+    /// The user whose upload became this manifest in a commit. Their later commits may use it too.
+    package var committedBy: UInt64?
 
     package init(
-        versionCount: UInt64, pageCount: UInt32, byteCount: UInt64, upload: UploadMark? = nil
+        versionCount: UInt64, pageCount: UInt32, byteCount: UInt64, upload: UploadMark? = nil,
+        committedBy: UInt64? = nil
     ) {
         self.versionCount = versionCount
         self.pageCount = pageCount
         self.byteCount = byteCount
         self.upload = upload
+        self.committedBy = committedBy
     }
 
     package static let layout = unsafe Layout(cairn__manifest_row__init)
@@ -1006,6 +1010,7 @@ package struct ManifestRow: Message {
         pageCount = unsafe c.pointee.page_count
         byteCount = unsafe c.pointee.byte_count
         upload = unsafe try c.pointee.upload != nil ? UploadMark(Native(c.pointee.upload)) : nil
+        committedBy = unsafe c.pointee.has_committed_by != 0 ? c.pointee.committed_by : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1015,6 +1020,10 @@ package struct ManifestRow: Message {
         unsafe c.pointee.byte_count = byteCount
         if let upload {
             unsafe c.pointee.upload = try upload.fill(arena).bound(to: Cairn__UploadMark.self)
+        }
+        if let committedBy {
+            unsafe c.pointee.has_committed_by = 1
+            unsafe c.pointee.committed_by = committedBy
         }
         return unsafe Native(c)
     }
@@ -1053,13 +1062,15 @@ package struct UploadMark: Message {
     /// The share link whose upload limits apply to this upload. Exactly 32 bytes.
     package var limitingLink: FixedBytes<32>?
     package var created: UInt64?
+    /// The file that the upload will probably replace. Its chunks needn't be sent again.
+    package var replaced: UInt64?
 
     package init(
         user: UInt64, expires: UInt64, byteCountReserved: UInt64, link: FixedBytes<32>? = nil,
         item: UInt64, label: String? = nil, isOpen: Bool? = nil, missingCount: UInt32? = nil,
         draft: FileDraft? = nil, isIncremental: Bool? = nil, byteCount: UInt64? = nil,
         byteCountStored: UInt64? = nil, lapses: UInt64? = nil, actor: [UInt8]? = nil,
-        limitingLink: FixedBytes<32>? = nil, created: UInt64? = nil
+        limitingLink: FixedBytes<32>? = nil, created: UInt64? = nil, replaced: UInt64? = nil
     ) {
         self.user = user
         self.expires = expires
@@ -1077,6 +1088,7 @@ package struct UploadMark: Message {
         self.actor = actor
         self.limitingLink = limitingLink
         self.created = created
+        self.replaced = replaced
     }
 
     package static let layout = unsafe Layout(cairn__upload_mark__init)
@@ -1109,6 +1121,7 @@ package struct UploadMark: Message {
             unsafe try c.pointee.has_limiting_link != 0
             ? readFixedBytes(c.pointee.limiting_link, "UploadMark.limiting_link") : nil
         created = unsafe c.pointee.has_created != 0 ? c.pointee.created : nil
+        replaced = unsafe c.pointee.has_replaced != 0 ? c.pointee.replaced : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1163,6 +1176,10 @@ package struct UploadMark: Message {
         if let created {
             unsafe c.pointee.has_created = 1
             unsafe c.pointee.created = created
+        }
+        if let replaced {
+            unsafe c.pointee.has_replaced = 1
+            unsafe c.pointee.replaced = replaced
         }
         return unsafe Native(c)
     }

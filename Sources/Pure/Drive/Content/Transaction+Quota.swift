@@ -37,7 +37,9 @@ extension Transaction {
     }
 
     /// Refuses an operation that has added more metadata than the drive may have (invariants 2 to 4).
-    func checkMetadata(after action: DriveOperationAction, since before: DriveRow) throws(Failure) {
+    /// The changes of a commit have no `action`.
+    func checkMetadata(after action: DriveOperationAction?, since before: DriveRow) throws(Failure)
+    {
         let metadata = drive.byteCountOfMetadata
         guard limits.chargesMetadata, metadata > before.byteCountOfMetadata,
             drive.uploadCount >= before.uploadCount

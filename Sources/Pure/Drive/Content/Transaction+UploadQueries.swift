@@ -42,7 +42,13 @@ extension Transaction {
         // A gateway queries a chunk before it accepts the chunk's bytes, so such a query needs the
         // right to add to the upload.
         let manifest =
-            try query.chunk == nil ? upload(query.upload).0 : extendableUpload(query.upload).0
+            if query.chunk != nil {
+                try extendableUpload(query.upload).0
+            } else if let committed = try committedUpload(query.upload) {
+                committed
+            } else {
+                try upload(query.upload).0
+            }
         var answer = UploadAnswer(upload: manifest)
         if let page = query.page, page < manifest.pageCount {
             let row = try pageRow(page, of: query.upload)
@@ -83,7 +89,9 @@ extension Transaction {
         guard query.chunks.count % ChunkList.idByteCount == 0 else {
             throw refusal(.chunksMalformed)
         }
-        if let number = query.upload { _ = try upload(number) }
+        let mark = try query.upload.map { (number) throws(Failure) in try upload(number).1 }
+        let replaced = try latestVersions(of: editableFile(numbered: mark?.replaced))
+            .suffix(Self.replacedVersionCount)
         var known: [UInt8] = []
         var rowCountLeft = limits.searchedRowCountMax
         for start in stride(from: 0, to: query.chunks.count, by: ChunkList.idByteCount) {
@@ -92,11 +100,27 @@ extension Transaction {
                 known.append(2)
             } else if isOwner, query.includesFiles == true, try hasVersion(withChecksum: id) {
                 known.append(1)
+            } else if try isChunk(id, ofAny: replaced) {
+                known.append(1)
             } else {
                 known.append(isOwner ? try isSaved(id, &rowCountLeft) ? 1 : 0 : 0)
             }
         }
         return KnownChunksAnswer(areKnown: known)
+    }
+
+    /// An upload needn't send the chunks of this many latest versions of the file that it replaces.
+    private static let replacedVersionCount = 4
+
+    private func isChunk(
+        _ chunk: ArraySlice<UInt8>, ofAny versions: ArraySlice<VersionRow>
+    ) throws(Failure) -> Bool {
+        for version in versions.reversed() {
+            if version.chunks.flatMap({ ChunkList($0) })?.first(chunk) != nil { return true }
+            guard let manifest = version.manifest else { continue }
+            if try firstPage(with: chunk, of: manifest) != nil { return true }
+        }
+        return false
     }
 
     private func hasVersion(withChecksum checksum: ArraySlice<UInt8>) throws(Failure) -> Bool {

@@ -22,6 +22,7 @@ extension Transaction {
             link: anonymousLink, item: walk.number, label: begin.label,
             isOpen: begin.byteCount == nil ? true : nil, draft: begin.draft,
             byteCount: begin.byteCount, limitingLink: try limitingLink()?.token, created: time)
+        mark.replaced = try editableFile(numbered: begin.replaced)?.item
         if try isIncremental(begin) { mark.isIncremental = true }
         try changeLink(mark.limitingLink) { $0.uploadCount = ($0.uploadCount ?? 0) + 1 }
         try reserve(begin.byteCountStored ?? 0, for: &mark, fee: 0)
@@ -55,10 +56,22 @@ extension Transaction {
     /// Whether the upload fits into the quota only if it shares chunks with the file that it replaces.
     private func isIncremental(_ begin: BeginUpload) throws(Failure) -> Bool {
         let free = byteCountFree(below: drive.byteCountMax)
-        guard begin.declaresChunks == true, let draft = begin.draft, let size = begin.byteCount,
-            size > free, size <= Limits.fileByteCountMax
+        guard begin.declaresChunks == true, let size = begin.byteCount, size > free,
+            size <= Limits.fileByteCountMax
         else { return false }
+        guard let draft = begin.draft else {
+            return try size - free <= editableFile(numbered: begin.replaced)?.byteCount ?? 0
+        }
         return try size - free <= replacedByteCount(of: draft, at: begin.item)
+    }
+
+    /// The entry of the file that an upload will replace, if the actor may edit that file.
+    func editableFile(numbered number: UInt64?) throws(Failure) -> EntryRow? {
+        guard let number, try item(number) != nil, case let walk = try walk(from: number),
+            try role(on: walk)?.includes(.editor) == true,
+            case let entry = try entry(of: walk), entry.kind == .file
+        else { return nil }
+        return entry
     }
 
     /// Resolves an item that the actor may upload to.

@@ -62,6 +62,11 @@ extension DriveErrorCode {
         case .expiryInPast: "expiry_in_past"
         case .requestReused: "idempotency_key_reused"
         case .answerTooLarge: "answer_too_large"
+        case .commitClosed: "commit_closed"
+        case .changedBelow: "changed_below"
+        case .checksumMismatch: "checksum_mismatch"
+        case .storageFull: "storage_full"
+        case .storageUnavailable: "storage_unavailable"
         case .accessKept: "access_kept"
         case .outboxFull: "outbox_full"
         case .deliveryGap: "delivery_gap"
@@ -188,6 +193,13 @@ extension DriveError: CustomStringConvertible {
                 + "use a new key for each request"
         case .answerTooLarge:
             "the answer is too large to keep for a retry, over \(limit) bytes; change less at once"
+        case .commitClosed:
+            "the commit was closed before this change arrived; send the change with a new key"
+        case .changedBelow:
+            "something in the folder has changed since the cursor; read the changes and retry"
+        case .checksumMismatch: "the content doesn't match its declared SHA-256; send it again"
+        case .storageFull: "the cluster's disks are full; ask an administrator to add space"
+        case .storageUnavailable: "too few storage nodes have answered; try again later"
         case .outboxFull: "\(limit) shares are waiting to be delivered; try again later"
         case .deliveryGap:
             "the last delivery of series \(value) was \(limit); continue after that one"

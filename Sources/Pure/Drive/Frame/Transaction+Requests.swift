@@ -15,14 +15,21 @@ extension Transaction {
     func answer(
         to request: FixedBytes<16>, digest: FixedBytes<32>?
     ) throws(Failure) -> DriveAnswer? {
+        guard let known = try storedRequest(request) else { return nil }
+        guard known.digest == digest else { throw refusal(.requestReused) }
+        return known.answer
+    }
+
+    func storedRequest(
+        _ request: FixedBytes<16>
+    ) throws(Failure) -> (answer: DriveAnswer, digest: FixedBytes<32>?)? {
         let key = keys.request(request, by: actor.user)
         guard let known = try row(RequestRow.self, at: key), time <= known.time + limits.requestTime
         else { return nil }
-        guard known.digest == digest else { throw refusal(.requestReused) }
         guard let answer = decoded(DriveAnswer.self, known.answer) else {
             throw damaged("a request", key)
         }
-        return answer
+        return (answer, known.digest)
     }
 
     func keep(

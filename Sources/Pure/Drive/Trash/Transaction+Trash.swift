@@ -112,7 +112,7 @@ extension Transaction {
         return try moveOver(walk, item, recording: .deleted, parentBefore: nil)
     }
 
-    private func moveOver(
+    func moveOver(
         _ walk: AncestorWalk, _ item: ItemRow, recording kind: ChangeKind, parentBefore: UInt64?
     ) throws(Failure) -> DriveResult {
         let entry = try entry(of: walk)

@@ -103,7 +103,7 @@ extension Transaction {
 
     /// The grants that a copy takes over. Principals that are denied the original are denied the
     /// copy too, but the actor keeps their own grant.
-    private func inheritedDenials(on number: UInt64) throws(Failure) -> [GrantRow] {
+    func inheritedDenials(on number: UInt64) throws(Failure) -> [GrantRow] {
         guard let item = try item(number) else { return [] }
         var grants = try liveGrants(on: number, item)
         if let original = item.accessOf {

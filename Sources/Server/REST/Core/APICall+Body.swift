@@ -28,11 +28,16 @@ extension APICall {
         let expected = request.byteCountDeclared ?? limit
         let body = try await request.readAll(byteCountMax: limit, pausingAfter: Self.freeByteCount)
         {
-            let parsed = min(expected / 2, Self.valueCountMax) * Self.bytesPerValue
+            let parsed = Self.parsedByteCount(ofJSON: expected)
             bodyMemory = try await memory.acquire(2 * expected + parsed, for: ticket.client)
         }
         try await ticket.beginWork()
         return body
+    }
+
+    /// The most memory that the parsed form of this many bytes of JSON takes.
+    static func parsedByteCount(ofJSON byteCount: Int) -> Int {
+        min(byteCount / 2, valueCountMax) * bytesPerValue
     }
 
     /// Parses JSON from a request. No bytes count as an empty object.

@@ -163,7 +163,7 @@ extension RESTService {
         return API.NoContent()
     }
 
-    private static func upload(_ id: String) throws -> UploadID {
+    static func upload(_ id: String) throws -> UploadID {
         guard let upload = UploadID(id) else {
             throw HTTPError(status: 404, code: "no_upload", message: "\(id) is not an upload's id")
         }
@@ -180,13 +180,13 @@ struct BodySource: ByteSource {
 }
 
 extension DeclaredChunks {
-    fileprivate init(_ chunks: API.ChunkFields) {
+    init(_ chunks: API.ChunkFields) {
         self.init(chunks.hashes, byteCounts: chunks.sizes)
     }
 }
 
 extension API.ResumableUpload {
-    fileprivate init(_ upload: ResumableUpload, _ call: APICall) {
+    init(_ upload: ResumableUpload, _ call: APICall) {
         self.init()
         id = "\(upload.id)"
         chunkSize = DeclaredChunks.defaultByteCount

@@ -115,7 +115,7 @@ extension Files {
         return answer
     }
 
-    private func query(_ question: DriveQueryQuestion, on folder: ItemID, _ caller: Caller)
+    func query(_ question: DriveQueryQuestion, on folder: ItemID, _ caller: Caller)
         async throws -> DriveQueryAnswerAnswer
     {
         do { return try await query(question, in: folder.drive, caller) } catch let error

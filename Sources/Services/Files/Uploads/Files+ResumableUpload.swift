@@ -22,7 +22,7 @@ package struct DeclaredChunks: Sendable {
 
     /// Pairs the chunks' hashes with their lengths. The chunks must cover the remaining `rest`
     /// bytes of the file, or fill one manifest page.
-    fileprivate func list(rest: Int, hasMore: Bool?) throws -> [(id: Digest, byteCount: Int)] {
+    func list(rest: Int, hasMore: Bool?) throws -> [(id: Digest, byteCount: Int)] {
         let size = Self.defaultByteCount
         let lengths = byteCounts ?? hashes.indices.map { min(size, rest - $0 * size) }
         guard lengths.count == hashes.count,
@@ -143,7 +143,10 @@ extension Files {
                     "a file with this many chunks needs chunks of at least "
                         + "\(Self.averageChunkByteCountMin) bytes on average; use larger chunks")
             }
-            if let count = mark.missingCount, count >= Self.freePageCount * Self.chunkCountPerPage {
+            // A sync device declares all pages first. Their fees count against the quota.
+            if let count = mark.missingCount, count >= Self.freePageCount * Self.chunkCountPerPage,
+                !Self.isForCommit(mark)
+            {
                 throw DriveError(code: .chunksMissing, value: UInt64(count))
             }
         }

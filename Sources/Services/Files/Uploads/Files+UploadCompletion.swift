@@ -143,7 +143,7 @@ extension Files {
         return nil
     }
 
-    private func chunks(
+    func chunks(
         onPage page: UInt32, of id: UploadID, _ caller: Caller
     ) async throws -> [(id: Digest, byteCount: Int)] {
         let question = UploadQuery(upload: id.number, page: page)

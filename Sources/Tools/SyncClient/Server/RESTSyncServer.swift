@@ -1,49 +1,222 @@
+internal import APIModel
 package import Chunking
 package import Client
+internal import Crypto
 package import Reconcile
 package import Sync
+internal import Synchronization
 
-/// The remote folder, through the REST API.
+/// A synced folder on a cluster, reached through the REST API.
+///
+/// 1. The long poll, uploads, downloads and small requests have separate connections, so that none
+///    waits for another.
+/// 2. A call tries each gateway, and then fails. Its caller decides when to try again.
+/// 3. Only an error that a Cairn server has named says anything about the folder or its items.
+///    Every other failure is `.unavailable`, and so is an answer that can't be right.
 package final class RESTSyncServer: SyncServer {
-    package let root = SyncID(1)
-    private static let refusal = ServerError(.invalid, "this version can't sync yet")
+    package var root: SyncID { folder.root }
 
-    package init(_ login: Login, folder: String, device: String?, upLimit: Int?, downLimit: Int?)
-        throws
-    {}
+    let folder: RemoteFolderID
+    let device: String?
+    let connections: ServerConnections
+    let uploads = Mutex(UploadRecords())
+    private let polls = Mutex(Polls())
 
-    package static func resolveFolder(_ remote: String, creating: Bool, _ login: Login) throws
-        -> String
-    { throw refusal }
-    package static func registerDevice(named name: String, _ login: Login) throws -> String {
-        throw refusal
+    private struct Polls {
+        var waiting: [Interruption] = []
+        /// An interruption came while no call was waiting. It applies to the next one, which may
+        /// have been about to begin.
+        var isInterrupted = false
     }
-    package func tree(below folder: SyncID, page: String?) async throws -> TreePage {
-        throw Self.refusal
+
+    private static let waitSecondsMax = 480
+    /// These limits keep a hostile server from filling the memory with endless lists.
+    private static let chunkCountMax = 1 << 23
+    private static let versionPageCountMax = 20
+
+    /// Uses no network. The limits are in bytes per second, for all connections together.
+    package init(
+        _ login: Login, folder: String, device: String?, upLimit: Int? = nil, downLimit: Int? = nil
+    ) throws {
+        guard let folder = RemoteFolderID(folder) else {
+            throw ServerError(.invalid, "'\(folder)' is not a folder's id")
+        }
+        self.folder = folder
+        self.device = device
+        connections = try ServerConnections(
+            login, device: device, upLimit: upLimit, downLimit: downLimit)
     }
+
+    // MARK: Items
+
+    package func tree(below id: SyncID, page: String?) async throws -> TreePage {
+        let operation = API.GetSubtree { ($0.folder, $0.page) = (folder.text(id), page) }
+        let answer: API.Subtree
+        do { answer = try await connections.call(operation, .listing) } catch let error
+            as ServerError where error.kind == .folderGone && id != root
+        {
+            throw ServerError(.notFound, "the folder was deleted while it was listed")
+        }
+        try ServerError.require(answer.nextPage == nil || answer.nextPage != page, "a page repeats")
+        return TreePage(
+            items: try answer.items.map(folder.item),
+            nextPage: try answer.nextPage.map(Self.cursor),
+            cursor: try Self.cursor(answer.cursor))
+    }
+
     package func changes(since cursor: String, wait: Duration) async throws -> ChangePage {
-        throw Self.refusal
+        var operation = API.ListChanges { $0.folder = folder.text(root) }
+        (operation.selection.cursor, operation.selection.limit) = (cursor, 1_000)
+        guard wait > .zero else {
+            return try page(await connections.call(operation, .listing), after: cursor)
+        }
+        let seconds = Int(min((wait / .seconds(1)).rounded(.up), Double(Self.waitSecondsMax)))
+        operation.wait = seconds
+        let interruption = Interruption()
+        polls.withLock { polls in
+            if polls.isInterrupted { interruption.trigger() }
+            polls.isInterrupted = false
+            polls.waiting.append(interruption)
+        }
+        defer { polls.withLock { $0.waiting.removeAll { $0 === interruption } } }
+        do {
+            let answer = try await withTaskCancellationHandler {
+                try await connections.call(operation, .poll(.seconds(seconds), interruption))
+            } onCancel: {
+                interruption.trigger()
+            }
+            return try page(answer, after: cursor)
+        } catch  where interruption.isTriggered {
+            return ChangePage(items: [], gone: [], cursor: cursor, hasMore: false)
+        }
     }
-    package func commit(_: [ServerChange], key: String, cursor: String) async throws
-        -> [ChangeOutcome]
-    { throw Self.refusal }
-    package func outcomes(ofCommit key: String, cursor: String) async throws -> [ChangeOutcome]? {
-        throw Self.refusal
+
+    package func interruptWaiting() {
+        polls.withLock { polls in
+            polls.isInterrupted = polls.waiting.isEmpty
+            for interruption in polls.waiting { interruption.trigger() }
+        }
     }
-    package func fetch(_: [VersionRange]) async throws -> [Result<[UInt8], ServerError>] {
-        throw Self.refusal
+
+    package func reportSynced(cursor: String) async throws {
+        guard let device else { return }
+        let operation = API.ListChanges {
+            $0.folder = folder.text(root)
+            ($0.selection.cursor, $0.selection.device, $0.selection.limit) = (cursor, device, 1)
+        }
+        _ = try await connections.call(operation, .listing)
     }
+
+    private func page(_ answer: API.Changes, after cursor: String) throws -> ChangePage {
+        guard let items = answer.items, let gone = answer.gone else {
+            throw ServerError.invalidAnswer("the changes aren't those of a folder")
+        }
+        try ServerError.require(!answer.hasMore || answer.cursor != cursor, "a page repeats")
+        let page = ChangePage(
+            items: try items.map(folder.item), gone: try gone.map(folder.id),
+            relist: try (answer.relist ?? []).map(folder.id),
+            cursor: try Self.cursor(answer.cursor), hasMore: answer.hasMore)
+        try ServerError.require(!page.gone.contains(root), "the folder has left itself")
+        return page
+    }
+
+    private static func cursor(_ text: String) throws -> String {
+        try ServerError.require(
+            (1...8_192).contains(text.utf8.count), "a cursor has a wrong length")
+        return text
+    }
+
+    // MARK: Content
+
+    package func fetch(_ ranges: [VersionRange]) async throws -> [Result<[UInt8], ServerError>] {
+        guard !ranges.isEmpty else { return [] }
+        let operation = API.FetchFiles {
+            $0.ranges = ranges.map { wanted in
+                API.FileRange {
+                    ($0.id, $0.version) = (folder.text(wanted.id), Int(clamping: wanted.version))
+                    ($0.offset, $0.size) = (wanted.range.lowerBound, wanted.range.count)
+                }
+            }
+        }
+        let byteCount = ranges.reduce(0) { $0 + $1.range.count }
+        let purpose = ServerConnections.Purpose.download(byteCount, rangeCount: ranges.count)
+        return try await connections.run(purpose) { client, headers in
+            try Self.parts(of: client.send(operation, headers: headers).body, ranges)
+        }
+    }
+
+    private static func parts(
+        of body: [UInt8], _ ranges: [VersionRange]
+    ) throws -> [Result<[UInt8], ServerError>] {
+        var rest = body[...]
+        let parts = try ranges.map { wanted -> Result<[UInt8], ServerError> in
+            guard let header = API.FetchHeader(rest),
+                header.byteCount <= rest.count - API.FetchHeader.encodedByteCount
+            else { throw ServerError.invalidAnswer("a download ends early") }
+            let bytes = rest.dropFirst(API.FetchHeader.encodedByteCount).prefix(header.byteCount)
+            rest = rest[bytes.endIndex...]
+            guard header.status == 200 else {
+                return .failure(ServerError(status: header.status, body: Array(bytes)))
+            }
+            try ServerError.require(bytes.count <= wanted.range.count, "a range is too long")
+            return .success(Array(bytes))
+        }
+        try ServerError.require(rest.isEmpty, "a download is too long")
+        return parts
+    }
+
     package func chunks(of id: SyncID, version: UInt64) async throws -> [ChunkInfo] {
-        throw Self.refusal
+        guard version > 0 else { return [] }
+        var operation = API.ListFileChunks { $0.id = folder.text(id) }
+        (operation.version, operation.paging.limit) = (Int(clamping: version), 1_000)
+        var (chunks, offset) = ([] as [ChunkInfo], 0)
+        while true {
+            let page: API.FileChunks
+            do { page = try await connections.call(operation, .chunkList) } catch let error
+                as ServerError where error.kind == .forbidden
+            {
+                throw ServerError(.notFound, "a viewer can read only the current version")
+            }
+            for chunk in page.chunks.items {
+                try ServerError.require(
+                    chunk.offset == offset && (1...16 << 20).contains(chunk.size)
+                        && chunks.count < Self.chunkCountMax, "a chunk has a wrong place or size")
+                chunks.append(ChunkInfo(hash: chunk.hash, byteCount: chunk.size))
+                offset += chunk.size
+            }
+            operation.paging.cursor = page.chunks.cursor
+            let isLast = page.chunks.cursor == nil
+            try ServerError.require(
+                page.version == version
+                    && (isLast ? offset == page.size : !page.chunks.items.isEmpty),
+                "the chunks don't add up to the file")
+            if isLast { return chunks }
+        }
     }
-    package func versions(of id: SyncID) async throws -> [ServerVersion] { throw Self.refusal }
-    package func beginUpload(of: [ChunkInfo], replacing: SyncID?) async throws -> PendingUpload {
-        throw Self.refusal
+
+    package func versions(of id: SyncID) async throws -> [ServerVersion] {
+        var operation = API.ListVersions { ($0.file, $0.paging.limit) = (folder.text(id), 1_000) }
+        var versions: [ServerVersion] = []
+        for _ in 0..<Self.versionPageCountMax {
+            let page = try await connections.call(operation, .listing).page
+            for version in page.items {
+                guard let number = UInt64(version.id), let digest = version.digest,
+                    number < versions.last?.number ?? .max
+                else {
+                    throw ServerError.invalidAnswer("a version is out of order, or has no digest")
+                }
+                let name = version.deviceName ?? version.savedByName ?? ""
+                versions.append(
+                    ServerVersion(
+                        number: number, content: .init(digest: digest, byteCount: version.size),
+                        saved: version.saved,
+                        device: SyncDevice(
+                            id: printable(version.device ?? "", countMax: 64),
+                            name: printable(name, countMax: 64))))
+            }
+            guard let cursor = page.cursor else { break }
+            operation.paging.cursor = cursor
+        }
+        return versions
     }
-    package func uploadChunk(_: [UInt8], _: ChunkInfo, at: Int, of: String) async throws {
-        throw Self.refusal
-    }
-    package func cancelUpload(_ upload: String) async throws {}
-    package func reportSynced(cursor: String) async throws {}
-    package func interruptWaiting() {}
 }

@@ -1,0 +1,301 @@
+internal import KeyValue
+internal import Names
+internal import Schema
+
+// The changes of a commit.
+//
+// 1. A change reads and writes only below the synced folder. An item or a parent that is gone,
+//    hidden or elsewhere fails the change's condition, like a wrong revision.
+// 2. A name that is taken is refused. Nothing is replaced or renamed to make room.
+// 3. Each content becomes a version of its own.
+// 4. A folder goes to the trash only if the device knows everything in it.
+extension Transaction {
+    /// `earlier` has the results of the commit's changes before this one.
+    func apply(
+        _ change: CommitChange, of part: CommitPart, after earlier: [DriveResult]
+    ) throws(Failure) -> DriveResult {
+        if change.action == .trash {
+            let (walk, entry) = try expectedItem(of: change, in: part.folder)
+            try require(.editor, on: walk)
+            if let shape = entry.folder {
+                try requireUnchanged(below: walk.number, shape, since: part.sequence, earlier)
+            }
+            _ = try trash(TrashItem(item: ItemReference(number: walk.number)))
+            return DriveResult(item: walk.number)
+        }
+        guard let state = change.state else { throw refusal(.malformed) }
+        guard state.kind == .file || !change.hasContent else { throw refusal(.notAFile) }
+        let number =
+            try change.action == .create
+            ? create(change, state, in: part.folder) : update(change, state, in: part.folder)
+        let walk = try walk(from: number)
+        let place = VisiblePlace(walk: walk, role: try role(on: walk) ?? .viewer)
+        return DriveResult(item: number, synced: try syncedItem(at: place))
+    }
+
+    private func create(
+        _ change: CommitChange, _ state: CommitState, in folder: UInt64
+    ) throws(Failure) -> UInt64 {
+        _ = try walk(from: state.parent, within: folder)
+        let parent = try editableFolder(ItemReference(number: state.parent))
+        let name = try freeName(Names.checked(state.name), in: parent.number, .refuse)
+        try checkDepth(below: parent, height: 0)
+        if state.kind == .file, let number = change.item,
+            try restore(number, to: parent, name, deletedIn: folder)
+        {
+            try save(change, state, in: walk(from: number), isRenamed: false, folder)
+            return number
+        }
+        var entry = EntryRow(
+            item: takeNumber(), kind: state.kind, created: time, modified: time, user: actor.user,
+            revision: 0, folder: state.kind == .folder ? .empty : nil)
+        entry.setMode(state.mode)
+        if state.kind == .file {
+            entry.type = state.isSymbolicLink == true ? Self.symbolicLinkType : state.defaultType
+            guard let version = try version(of: change, state.modified, for: nil, in: folder) else {
+                throw refusal(.noVersion)
+            }
+            try setCurrent(version, in: &entry)
+        }
+        let denials = try change.version.map { (source) throws(Failure) in
+            try inheritedDenials(on: source.item)
+        }
+        _ = try add(ItemRow(parent: parent.number, name: name), entry, grants: denials ?? [])
+        return entry.item
+    }
+
+    private func update(
+        _ change: CommitChange, _ state: CommitState, in folder: UInt64
+    ) throws(Failure) -> UInt64 {
+        var (walk, entry) = try expectedItem(of: change, in: folder)
+        try require(.editor, on: walk)
+        guard entry.kind == state.kind else {
+            throw refusal(entry.kind == .file ? .notAFolder : .notAFile, item: walk.number)
+        }
+        let isMoved = state.parent != walk.item.parent
+        let isRenamed = !state.name.utf8.elementsEqual(walk.item.name.utf8)
+        if isMoved { _ = try self.walk(from: state.parent, within: folder) }
+        if isMoved || isRenamed {
+            _ = try move(
+                MoveItem(
+                    item: ItemReference(number: walk.number),
+                    parent: isMoved ? ItemReference(number: state.parent) : nil, name: state.name,
+                    onClash: .refuse))
+            walk = try self.walk(from: walk.number)
+        }
+        try save(change, state, in: walk, isRenamed: isRenamed, folder)
+        return walk.number
+    }
+
+    /// Gives an existing item the change's content, mode and modification time.
+    private func save(
+        _ change: CommitChange, _ state: CommitState, in walk: AncestorWalk, isRenamed: Bool,
+        _ folder: UInt64
+    ) throws(Failure) {
+        let entry = try entry(of: walk)
+        var type = isRenamed && entry.kind == .file && entry.type == nil ? state.defaultType : nil
+        guard let version = try version(of: change, state.modified, for: entry, in: folder) else {
+            _ = try setDetails(
+                SetDetails(
+                    item: ItemReference(number: walk.number),
+                    modified: entry.kind == .file ? state.modified : nil, type: type,
+                    mode: state.mode))
+            return
+        }
+        if state.isSymbolicLink == true {
+            type = Self.symbolicLinkType
+        } else if entry.isSymlink {
+            type = state.defaultType ?? "application/octet-stream"
+        }
+        _ = try setCurrent(version, of: walk, entry, type: type, mode: state.mode)
+    }
+
+    private static let symbolicLinkType = "inode/symlink"
+
+    // MARK: Conditions
+
+    /// Resolves the synced folder, or an item below it that the actor can see (invariant 1).
+    private func walk(from number: UInt64, within folder: UInt64) throws(Failure) -> AncestorWalk {
+        guard try item(number) != nil, case let walk = try walk(from: number),
+            walk.contains(folder), try role(on: walk) != nil
+        else { throw refusal(.changed, item: number) }
+        return walk
+    }
+
+    private func expectedItem(
+        of change: CommitChange, in folder: UInt64
+    ) throws(Failure) -> (AncestorWalk, EntryRow) {
+        guard let number = change.item, let revision = change.revision else {
+            throw refusal(.malformed)
+        }
+        guard number != folder else { throw refusal(.root, item: number) }
+        let walk = try walk(from: number, within: folder)
+        let entry = try entry(of: walk)
+        guard entry.revision == revision else {
+            throw refusal(.changed, item: number, value: entry.revision, limit: revision)
+        }
+        return (walk, entry)
+    }
+
+    /// Refuses a folder in which an item was created, changed or moved after the change `seen`, unless
+    /// this commit has set that item's state (invariant 4).
+    ///
+    /// The folder knows its latest change, so the feed is read only up to there. If that is too
+    /// far, the device has to catch up. Its next attempt reads nothing, however busy the drive is.
+    private func requireUnchanged(
+        below folder: UInt64, _ shape: FolderShape, since seen: UInt64,
+        _ earlier: [DriveResult]
+    ) throws(Failure) {
+        let latest = try changesToRaise()[folder] ?? shape.changeLast ?? 0
+        guard latest > seen else { return }
+        let changed = refusal(.changedBelow, item: folder)
+        guard latest - seen <= limits.examinedChangeCountMax,
+            seen + 1 >= drive.changeFirst
+        else { throw changed }
+        var known: [UInt64: UInt64] = [:]
+        for result in earlier {
+            if let synced = result.synced { known[synced.item] = synced.revision }
+        }
+        for sequence in (seen + 1...latest).reversed() {
+            let key = keys.change(sequence)
+            guard let change = try row(ChangeRow.self, at: key) else {
+                throw damaged("a change", key)
+            }
+            switch change.kind {
+            case .trashed, .deleted, .access, .commented: continue
+            case .created, .moved, .content, .details, .restored: break
+            }
+            guard change.item != folder, sequence > known[change.item] ?? 0,
+                try item(change.item) != nil
+            else { continue }
+            if try walk(from: change.item).contains(folder) { throw changed }
+        }
+    }
+
+    // MARK: Content
+
+    /// Makes a version of the change's content, if it has any, and charges it to the quota.
+    private func version(
+        of change: CommitChange, _ modified: UInt64, for file: EntryRow?, in folder: UInt64
+    ) throws(Failure) -> VersionRow? {
+        if let source = change.version {
+            let original = try readableVersion(source, in: folder)
+            return try reuse(original, modified: modified, for: file)
+        }
+        guard let content = change.content else { return nil }
+        guard case .upload(let upload) = content.source else {
+            return try version(of: content, modified: modified, for: file)
+        }
+        if let manifest = try committedUpload(upload.number) {
+            var original = VersionRow(
+                byteCount: manifest.byteCount, created: time, user: actor.user, modified: modified,
+                checksum: content.checksum, manifest: upload.number)
+            original.digest = try digest(of: original)
+            return try reuse(original, modified: modified, for: file)
+        }
+        let version = try version(of: content, modified: modified, for: file)
+        var manifest = try manifest(upload.number)
+        manifest.committedBy = actor.user
+        try put(manifest, at: keys.manifest(upload.number))
+        return version
+    }
+
+    /// Finds an upload of the actor that a commit has already completed. Equal files share an
+    /// upload, because its chunks identify it.
+    func committedUpload(_ number: UInt64) throws(Failure) -> ManifestRow? {
+        guard let manifest = try row(ManifestRow.self, at: keys.manifest(number)),
+            manifest.committedBy == actor.user, manifest.versionCount > 0
+        else { return nil }
+        return manifest
+    }
+
+    private func reuse(
+        _ original: VersionRow, modified: UInt64, for file: EntryRow?
+    ) throws(Failure) -> VersionRow {
+        var version = original
+        version.modified = modified
+        try compare(&version, with: latestVersions(of: file))
+        try charge(version.byteCountCharged)
+        let byteCountShared = version.byteCountShared
+        version = try shared(version)
+        version.byteCountShared = byteCountShared
+        return version
+    }
+
+    /// Loads a version of a file in the synced folder. The file may have been deleted there.
+    private func readableVersion(
+        _ source: VersionReference, in folder: UInt64
+    ) throws(Failure) -> VersionRow {
+        let gone = refusal(.noVersion, item: source.item, value: source.version)
+        guard try item(source.item) != nil else { throw gone }
+        let walk = try walk(from: source.item)
+        if walk.contains(folder) {
+            let isCurrent = try entry(of: walk).version == source.version
+            guard try role(on: walk)?.includes(isCurrent ? .viewer : .editor) == true else {
+                throw gone
+            }
+        } else if try formerWalk(of: walk, ifDeletedIn: folder) == nil {
+            throw gone
+        }
+        return try storedVersion(source.version, of: source.item)
+    }
+
+    // MARK: Deleted files
+
+    /// Takes a file out of the trash. Returns false if the actor can't, so that a new file is made.
+    private func restore(
+        _ number: UInt64, to parent: AncestorWalk, _ name: String, deletedIn folder: UInt64
+    ) throws(Failure) -> Bool {
+        guard try item(number) != nil, case let walk = try walk(from: number),
+            try entry(of: walk).kind == .file
+        else { return false }
+        // Another device has restored the file first.
+        if walk.contains(folder), try role(on: walk) != nil {
+            throw refusal(.changed, item: number)
+        }
+        guard let former = try formerWalk(of: walk, ifDeletedIn: folder) else { return false }
+        do throws(Failure) { try requireMayMove(former, to: parent) } catch {
+            guard case .refused(let reason) = error, reason.code == .accessKept else { throw error }
+            return false
+        }
+        var item = walk.item
+        (item.parent, item.name, item.trashed) = (parent.number, name, nil)
+        _ = try moveOver(walk, item, recording: .restored, parentBefore: nil)
+        // The actor's right may have come from a folder that stays in the trash.
+        try require(.editor, on: self.walk(from: number))
+        return true
+    }
+
+    /// The former ancestors of an item in the trash, if it was deleted below the synced folder and
+    /// the actor may have it back.
+    ///
+    /// An editor may have what another user deleted only if they could edit it at that time. So
+    /// their grant must be older than the deletion, and the folders below the grant unchanged.
+    private func formerWalk(
+        of walk: AncestorWalk, ifDeletedIn folder: UInt64
+    ) throws(Failure) -> AncestorWalk? {
+        guard let mark = walk.trashed else { return nil }
+        let former = try formerWalk(of: walk)
+        guard former.contains(folder) else { return nil }
+        if try role(on: walk) != nil { return former }
+        guard try grantedRight(on: former)?.role.includes(.editor) == true else { return nil }
+        let top = walk.steps[walk.steps.count - 2]
+        let deletion = try entry(of: top.number, top.item).revision
+        let principals =
+            [Principal.user(actor.user)] + actor.groups.map { .group($0.group) }
+            + (actor.domain.map { [.domain($0)] } ?? [])
+        for (depth, step) in former.steps.enumerated() {
+            for principal in principals where step.item.grantCount ?? 0 > 0 {
+                guard let grant = try liveGrant(to: principal, on: step.number) else { continue }
+                if grant.role.includes(.editor), grant.granted <= mark.time { return former }
+            }
+            let isAbove = depth >= walk.steps.count - 1
+            if isAbove, try entry(of: step.number, step.item).revision > deletion { break }
+        }
+        return nil
+    }
+}
+
+extension CommitChange {
+    fileprivate var hasContent: Bool { content != nil || version != nil }
+}
