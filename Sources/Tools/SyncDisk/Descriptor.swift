@@ -113,8 +113,8 @@ extension statx {
     }
 
     /// Whether the item is the top of another mount than `device`. So is a btrfs subvolume, whose
-    /// inode numbers repeat those outside. Files aren't judged by their device, because overlayfs
-    /// gives them that of their layer.
+    /// inode numbers repeat those outside. Only the devices of folders are compared, because on
+    /// overlayfs a file has its layer's device.
     func isMountPoint(on device: UInt64) -> Bool {
         stx_attributes & UInt64(STATX_ATTR_MOUNT_ROOT) != 0
             || kind == .folder && self.device != device

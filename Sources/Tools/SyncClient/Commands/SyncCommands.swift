@@ -76,7 +76,7 @@ package enum SyncCommands {
         ) {
             try await $0.endStop(.rejoin)
         },
-        control("forget", "Stop syncing a folder for good, and keep its files.", folder) {
+        control("forget", "Unpair a folder, and keep its files.", folder) {
             try $0.forget()
         },
         Command(
