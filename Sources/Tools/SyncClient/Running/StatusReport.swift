@@ -150,7 +150,7 @@ struct StatusReport {
     var notices: [String] {
         list("problems").map { problem in
             let field = { problem[$0]?.string ?? "" }
-            return "not synced: \(field("path")): \(field("reason")); \(field("remedy"))"
+            return "not synced: \(field("path")): \(field("reason")). \(field("remedy"))"
         }
             + list("conflicts").map { "conflicted copy: \($0["path"]?.string ?? "")" }
             + list("warnings").map { "warning: \($0.string ?? "")" }
