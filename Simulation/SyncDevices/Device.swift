@@ -80,7 +80,7 @@ package final class Device: @unchecked Sendable {
         self.process = process
         let engine = SyncEngine(
             folder: VirtualFolder(process),
-            server: ObservedServer(world.connect(self, lane), of: process),
+            server: ObservedServer(world.connect(self), of: process),
             state: VirtualStateStore(process), lane: lane, random: process, settings: settings)
         process.engine = engine
         process.run { [self] engine in

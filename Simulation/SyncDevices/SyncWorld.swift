@@ -1,12 +1,12 @@
 package import Sync
 package import VirtualWorld
-package import World
+internal import World
 
 /// Devices that sync one folder, the ledger of what their users wrote, and the history of the run.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 package final class SyncWorld: @unchecked Sendable {
-    package typealias Connect = (Device, any Lane) -> any SyncServer
+    package typealias Connect = (Device) -> any SyncServer
 
     package let simulator: Simulator
     package private(set) var devices: [Device] = []
@@ -32,7 +32,7 @@ package final class SyncWorld: @unchecked Sendable {
         self.simulator = simulator
         let model = connect == nil ? ModelServer(simulator) : nil
         self.model = model
-        self.connect = connect ?? { device, _ in ModelConnection(to: model!, from: device) }
+        self.connect = connect ?? { device in ModelConnection(to: model!, from: device) }
         devices = names.map { Device(name: $0, in: self) }
         model?.onSave = { [unowned self] in checkIsWhole(uploaded: $0) }
     }

@@ -17,8 +17,6 @@ package final class SyncHunt: @unchecked Sendable {
     package let plan: HuntPlan
     package private(set) var coverage = CoverageCounters<Landmark>()
     package private(set) var isFinished = false
-    /// Each phase lasts at least this long, so that it can span the faults of a cluster.
-    package var phaseTime = Duration.zero
     /// While this is false, a run may end offline and is repeated.
     package var isServerHealthy: () -> Bool = { true }
 
@@ -64,6 +62,7 @@ package final class SyncHunt: @unchecked Sendable {
                     heal()
                     await converge()
                 }
+                if world.model == nil, world.flaw == nil { await audit() }
                 for device in world.devices { device.kill() }
                 isFinished = true
             }
@@ -92,7 +91,7 @@ package final class SyncHunt: @unchecked Sendable {
             }
             let pause = [0, 2, 20, 300, 3000].randomElement(using: &random)!
             await lane.sleep(
-                random.duration(in: .zero ... .milliseconds(pause)) + phaseTime / plan.stepCount)
+                random.duration(in: .zero ... .milliseconds(pause)))
         }
     }
 
@@ -161,6 +160,14 @@ package final class SyncHunt: @unchecked Sendable {
             }
         }
         coverage.note(.converged)
+    }
+
+    /// Replaces a device by a new one, which shows what the server really has.
+    private func audit() async {
+        world.devices[0].own(nil)
+        world.devices[0].restore(Device.Backup(items: [:], tables: [:]), folder: true, state: true)
+        await round()
+        world.checkConverged()
     }
 
     /// Runs each device once. Watching devices only get time, because nobody prompts them.

@@ -1,6 +1,6 @@
 internal import VirtualWorld
 
-/// `cairn-sim sync --seeds 1..1000`: runs many seeds against the model server.
+/// `cairn-sim devices --seeds 1..1000`: runs many seeds against the model server.
 package enum SyncHuntCommand {
     /// Returns whether all seeds passed. It prints the history of a single seed, or of the failed
     /// seed with the shortest one.
@@ -25,7 +25,7 @@ package enum SyncHuntCommand {
         for line in failures { print(line) }
         if let (seed, history) = shown {
             for line in history { print(line) }
-            print("To replay it: cairn-sim sync --seeds \(seed)..\(seed) [--calls]")
+            print("To replay it: cairn-sim devices --seeds \(seed)..\(seed) [--calls]")
         }
         print("\(seeds.count) seeds, \(failures.count) failed")
         return failures.isEmpty

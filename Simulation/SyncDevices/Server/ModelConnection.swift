@@ -4,20 +4,7 @@ internal import Sync
 internal import VirtualWorld
 internal import World
 
-/// The network between a device and the server.
-package struct NetworkFaults {
-    package var latency = Duration.milliseconds(1)...Duration.milliseconds(5)
-    package var isOffline = false
-    package var lostRequestRate = 0.0
-    package var lostAnswerRate = 0.0
-    /// The probability that a request arrives only after its caller has given up.
-    package var lateRequestRate = 0.0
-
-    package init() {}
-}
-
-/// Carries the requests of one process to the model server. A request that was sent arrives even if
-/// the process ends.
+/// Carries the requests of one process to the model server.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class ModelConnection: SyncServer, @unchecked Sendable {
@@ -110,29 +97,12 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
     private func send<Answer: Sendable>(_ request: @escaping (ModelServer) throws -> Answer)
         async throws -> Answer
     {
-        let faults = device.network
-        let isLost = faults.isOffline || device.random.chance(faults.lostRequestRate)
-        let isLate = !isLost && device.random.chance(faults.lateRequestRate)
-        let isAnswered = !isLost && !isLate && !device.random.chance(faults.lostAnswerRate)
-        let there = device.random.duration(
-            in: isLate ? .seconds(1) ... .seconds(8) : faults.latency)
-        let back = device.random.duration(in: faults.latency)
-        return try await withCheckedThrowingContinuation { continuation in
-            if !isAnswered {
-                simulator.schedule(after: faults.latency.upperBound * 2) { [device] in
-                    if !faults.isOffline { device.note("gets no answer") }
-                    continuation.resume(throwing: ServerError(.unavailable, "no answer"))
-                }
-            }
-            guard !isLost else { return }
-            simulator.schedule(after: there) { [server] in
-                let result = Result {
+        try await device.send { [server] answer in
+            answer(
+                Result {
                     if let kind = server.refusal { throw ServerError(kind, "refused: \(kind)") }
                     return try request(server)
-                }
-                guard isAnswered else { return }
-                server.simulator.schedule(after: back) { continuation.resume(with: result) }
-            }
+                })
         }
     }
 }

@@ -12,12 +12,14 @@ extension ModelServer {
         let key: String
         let position: Int
         let device: SyncDevice
+        /// The state before the current group of joined changes, to which revisions refer.
+        var before: State?
     }
 
     func commit(_ changes: [ServerChange], key: String, cursor: String, by device: SyncDevice)
         throws -> [ChangeOutcome]
     {
-        let request = Request(key: key, position: try position(of: cursor), device: device)
+        var request = Request(key: key, position: try position(of: cursor), device: device)
         forgetOldKeys()
         if let known = state.keys[key] {
             guard let outcomes = known.outcomes else {
@@ -36,13 +38,13 @@ extension ModelServer {
                 break
             }
             let group = [rest.first!] + rest.dropFirst().prefix(while: \.isJoined)
-            let before = group.count > 1 ? state : nil
+            request.before = group.count > 1 ? state : nil
             do {
                 outcomes += try group.map { change throws(ServerError) in
                     .applied(try apply(change.action, request))
                 }
             } catch {
-                state = before ?? state
+                state = request.before ?? state
                 outcomes += group.map { _ in .refused(error) }
             }
         }
@@ -130,7 +132,7 @@ extension ModelServer {
             store(target, content, as: id, by: request.device, key: request.key)
             return item(id)
         case .update(let id, let revision, let target, let source):
-            try check(id, isAt: revision)
+            try check(id, isAt: revision, request)
             guard state.items[id]!.state.kind == target.kind,
                 target.kind != .folder || source == nil
             else { throw ServerError(.invalid, "an item keeps its kind") }
@@ -139,7 +141,7 @@ extension ModelServer {
             store(target, content, as: id, by: request.device, key: request.key)
             return item(id)
         case .trash(let id, let revision):
-            try check(id, isAt: revision)
+            try check(id, isAt: revision, request)
             let unseen = state.log[request.position...].filter { $0.key != request.key }
             guard !unseen.contains(where: { $0.folders.contains(id) }) else {
                 throw ServerError(.conflict, "something in the folder has changed")
@@ -154,8 +156,8 @@ extension ModelServer {
         kind != .folder && state.items[id]?.state.kind == kind && isInTrash(id)
     }
 
-    private func check(_ id: SyncID, isAt revision: UInt64) throws(ServerError) {
-        guard isInside(id), state.items[id]!.revision == revision else {
+    private func check(_ id: SyncID, isAt revision: UInt64, _ request: Request) throws(ServerError) {
+        guard isInside(id), (request.before ?? state).items[id]?.revision == revision else {
             throw ServerError(.conflict, "the item has changed")
         }
     }

@@ -29,6 +29,8 @@ package final class ModelServer {
         /// The folders above the item after the change. A trashed item has none.
         let folders: [SyncID]
         let key: String?
+        /// Whether devices must list the folder again.
+        var isRelisted = false
     }
 
     /// Everything that a backup of the cluster holds.
@@ -45,7 +47,7 @@ package final class ModelServer {
     /// The most bytes that the current versions may have together.
     package var quota = Int.max
     package var isWritable = true {
-        didSet { for id in ids(below: Self.root) { record(id, key: nil) } }
+        didSet { relist(Self.root) }
     }
     /// While it is set, every request fails with this error.
     package var refusal: ServerError.Kind? { didSet { wakeWaiters() } }
@@ -94,10 +96,12 @@ package final class ModelServer {
         let start = try position(of: cursor)
         guard start >= logStart else { throw ServerError(.resync, "the cursor is too old") }
         let end = min(start + pageSize, state.log.count)
-        let ids = Set(state.log[start..<end].map(\.id)).sorted()
+        let entries = state.log[start..<end]
+        let ids = Set(entries.map(\.id)).subtracting([Self.root]).sorted()
+        let relisted = Set(entries.filter(\.isRelisted).map(\.id)).sorted()
         return ChangePage(
             items: ids.filter(isInside).map(item), gone: ids.filter { !isInside($0) },
-            cursor: self.cursor(end), hasMore: end < state.log.count)
+            relist: relisted.filter { $0 == Self.root || isInside($0) }, cursor: self.cursor(end), hasMore: end < state.log.count)
     }
 
     func fetch(_ ranges: [VersionRange]) throws -> [Result<[UInt8], ServerError>] {
@@ -132,7 +136,8 @@ package final class ModelServer {
         let item = state.items[id]!
         return ServerItem(
             id: id, item: item.state, revision: item.revision,
-            version: item.versions.last?.info.number ?? 0, isWritable: isWritable)
+            version: item.versions.last?.info.number ?? 0, isWritable: isWritable,
+ saved: item.versions.last?.info.saved ?? WallTime(nanosecondsSince1970: 0))
     }
 
     func position(of cursor: String) throws -> Int {
@@ -167,6 +172,11 @@ package final class ModelServer {
 
     func record(_ id: SyncID, key: String?) {
         state.log.append(LogEntry(id: id, folders: folders(above: id), key: key))
+        wakeWaiters()
+    }
+
+    private func relist(_ folder: SyncID) {
+        state.log.append(LogEntry(id: folder, folders: [], key: nil, isRelisted: true))
         wakeWaiters()
     }
 
@@ -246,8 +256,10 @@ package final class ModelServer {
     /// Moves an item without any check, also out of the synced folder or into itself.
     package func move(_ id: SyncID, into parent: SyncID) {
         var item = state.items[id]!.state
+        let wasInside = isInside(id)
         item.place.parent = parent
         store(item, nil, as: id, by: SyncDevice(id: "", name: "web"), key: nil)
+        if !wasInside, item.kind == .folder { relist(id) }
     }
 
     private static func item(_ kind: SyncItem.Kind, named name: String, in parent: SyncID)
