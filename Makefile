@@ -122,6 +122,7 @@ sim: deps ## Hunt with new seeds in the simulator (COUNT=500; SEEDS=… repeats 
 	@echo 'To repeat this run: make sim SEEDS=$(SEEDS)'
 	.build/release/cairn-sim raft --seeds $(SEEDS)
 	.build/release/cairn-sim chunks --seeds $(SEEDS)
+	.build/release/cairn-sim devices --seeds $(SEEDS)
 	.build/release/cairn-sim run --seeds $(SEEDS)
 
 # Simulation/Mutants/hunt says how; a mutant is a patch beside it.

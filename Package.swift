@@ -216,7 +216,7 @@ let package = Package(
             "cairn-sim", at: "Simulation/cairn-sim",
             uses: [
                 "Cases", "CommandLine", "JSON", "RaftCluster", "Scenarios", "Scripts",
-                "StorageMachines",
+                "StorageMachines", "SyncDevices",
             ]),
         support(
             "Cases", at: "Simulation/Cases", uses: ["Histories", "Raft", "RaftCluster", "Scripts"]),
@@ -241,10 +241,11 @@ let package = Package(
         support(
             "Scenarios", at: "Simulation/Scenarios",
             uses: [
-                "Accounts", "Backup", "Cluster", "Control", "ControlModel", "Crypto", "Drive",
+                "Accounts", "Backup", "Chunking", "Cluster", "Control", "ControlModel", "Crypto",
+                "Drive",
                 "DriveModel", "Files", "Histories", "Identity", "Journal", "JSON", "KeyValue",
-                "Raft", "Replication", "Requests", "Schema", "Scripts", "Storage",
-                "StorageMachines", "VirtualWorld", "World",
+                "Raft", "Reconcile", "Replication", "Requests", "Schema", "Scripts", "Storage",
+                "StorageMachines", "Sync", "SyncDevices", "VirtualWorld", "World",
             ], excluding: ["Regressions"]),
         support("Scripts", at: "Simulation/Scripts"),
         support(

@@ -42,6 +42,7 @@ package struct SimulationRun {
     private let clients: [SimulatedClient]
     private let users: [any SimulatedCaller]
     private let people: [SimulatedFileUser]
+    private let devices: SimulatedSyncDevices?
     private let auditor: SimulatedClient
 
     /// How soon a caller has to be answered after healing. Nodes come back within 3 seconds, and
@@ -75,8 +76,11 @@ package struct SimulationRun {
         let workers = plan.hasMoves ? callers.dropLast() : callers[...]
         people =
             cluster.files.map { files in
-                workers.map { SimulatedFileUser($0, cluster: cluster, files) }
+                plan.hasSync ? [] : workers.map { SimulatedFileUser($0, cluster: cluster, files) }
             } ?? []
+        devices = cluster.files.flatMap {
+            plan.hasSync ? SimulatedSyncDevices(plan, cluster, $0) : nil
+        }
         let accountUsers: [any SimulatedCaller] =
             cluster.credentials.map { ledger in
                 (1...4).map { SimulatedAccountUser($0, cluster: cluster, ledger) }
@@ -93,6 +97,7 @@ package struct SimulationRun {
     private func go() -> Report {
         for caller in callers { caller.begin() }
         cluster.memberships?.begin()
+        devices?.begin()
         for fault in plan.faults {
             simulator.schedule(after: fault.at) { [simulator, cluster] in
                 simulator.note("fault: \(fault.text)")
@@ -102,6 +107,7 @@ package struct SimulationRun {
         simulator.schedule(after: plan.healAt) { [cluster] in cluster.heal() }
         simulator.run(for: plan.stopAt)
         for caller in callers { caller.isStopping = true }
+        devices?.finish()
         let restDuration = max(.zero, plan.endAt - plan.stopAt - Self.auditDuration)
         simulator.run(for: restDuration)
         let storageFlaw = storageFlaw
@@ -118,6 +124,7 @@ package struct SimulationRun {
         report.eventCount = simulator.eventCount
         report.nanoseconds = simulator.now.nanoseconds
         report.operationCount = callers.reduce(0) { $0 + $1.answeredCount }
+        report.operationCount += devices?.answeredCount ?? 0
         report.faults = cluster.network.faults
         for node in cluster.nodes {
             report.faults.merge(node.machine.disk.faults, uniquingKeysWith: +)
@@ -151,6 +158,7 @@ package struct SimulationRun {
         report.longestWait = callers.map(\.longestWait).max() ?? .zero
         report.crashes = cluster.crashes
         report.lines = simulator.trace.lines
+        devices?.end()
         cluster.end()
         return report
     }
@@ -163,6 +171,7 @@ package struct SimulationRun {
         if let told { return CheckFailure(.answers, told) }
         if let flaw = cluster.record.control.flaw { return CheckFailure(.control, flaw) }
         if let flaw = cluster.record.shards.flaw { return CheckFailure(.drives, flaw) }
+        if let flaw = devices?.flaw { return CheckFailure(.sync, flaw) }
         return linearizabilityFlaw ?? progress ?? changesFlaw ?? digestFlaw ?? drivesFlaw
             ?? sweepsFlaw ?? backupsFlaw
     }

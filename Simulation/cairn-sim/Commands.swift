@@ -9,6 +9,7 @@ enum SimulatorSubcommand: Sendable {
     case histories
     case raft
     case chunks
+    case devices
     case explore
     case run
     case scenarios
@@ -52,6 +53,9 @@ enum SimulatorFlags {
 
     static let seeds = Key(
         required: "seeds", .seeds, help: "The runs, from the first to the last.", reach: .flag)
+    static let logsCalls = Key(
+        "calls", Kind<Bool>.boolean, default: false,
+        help: "Show every call of the sync engines.", reach: .flag)
     static let members = Key(
         optional: "members", .integer(1...9), help: "Members of each cluster; 3, 5 and 7 in turn.",
         reach: .flag)
@@ -166,6 +170,17 @@ let program = Program<SimulatorSubcommand>(
             ],
             sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
             action: .chunks),
+        Command(
+            "devices",
+            summary: "Run three devices that sync a folder through a model of the server.",
+            discussion: "Each seed draws users' actions and faults. Prints the shortest history "
+                + "that fails. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
+            examples: [
+                Example("cairn-sim devices --seeds 1..10000", "Search for a few minutes."),
+                Example("cairn-sim devices --seeds 17..17 --calls", "What happens in seed 17."),
+            ],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.logsCalls])],
+            action: .devices),
         Command(
             "explore",
             summary: "Explore every state of three Raft cores, within bounds.",

@@ -4,6 +4,7 @@ internal import RaftCluster
 internal import Scenarios
 internal import Scripts
 internal import StorageMachines
+internal import SyncDevices
 
 func put(_ line: String) { Terminal.put(line + "\n") }
 
@@ -23,6 +24,10 @@ do throws(TextFileError) {
                 memberCount: settings[SimulatorFlags.members],
                 print: put)
         case .chunks: ChunksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
+        case .devices:
+            SyncHuntCommand.run(
+                seeds: settings[SimulatorFlags.seeds],
+                logsCalls: settings[SimulatorFlags.logsCalls], print: put)
         case .explore:
             ExploreCommand.run(
                 SimulatorFlags.scope(settings), stateCountMax: settings[SimulatorFlags.states],

@@ -34,6 +34,8 @@ package struct CheckFailure: Equatable, Sendable, CustomStringConvertible {
         case backup
         /// Replicas differ at an index or at rest, or their state doesn't match their digest.
         case digest
+        /// Devices that sync a folder have lost a file, changed one needlessly, or don't converge.
+        case sync
     }
 
     package let checker: Checker

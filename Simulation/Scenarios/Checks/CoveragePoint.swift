@@ -84,6 +84,13 @@ package enum CoveragePoint: Int, CaseIterable, Sendable {
     case digestCompared
     case allDownAtOnce
     case formatVersionRose
+    // Events of folder sync.
+    case syncConverged
+    case syncConflictedCopy
+    case syncMergedText
+    case syncChangeRefused
+    case syncCommitLookedUp
+    case syncFeedTooOld
 }
 
 package typealias CoverageCounters = VirtualWorld.CoverageCounters<CoveragePoint>

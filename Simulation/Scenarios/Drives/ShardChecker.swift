@@ -94,6 +94,14 @@ final class ShardChecker: @unchecked Sendable {
             limits.checkTimeMax = 3 * Self.second
             limits.clockSkewMax = Self.second
         }
+        if plan.hasSync {
+            // Devices converge only if the drive takes all their items.
+            limits.depthMax = 30
+            limits.childCountMax = 100
+            limits.itemCountMax = 1_000
+            limits.uploadCountMax = 100
+            limits.deviceCountMax = 3
+        }
         self.limits = limits
         maySetBack = plan.hasSetbacks
         homes =

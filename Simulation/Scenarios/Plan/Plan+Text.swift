@@ -12,6 +12,7 @@ internal import World
 ///     moves true                      and slots move between them
 ///     self-managed true               and the nodes manage their groups themselves
 ///     files true                      callers work on files, with storage nodes
+///     sync true                       and they are three devices that sync a folder
 ///     accounts true                   users log in, and credentials are revoked
 ///     keys 1
 ///     value-bytes 400                 the minimum size of a value
@@ -44,6 +45,7 @@ extension Plan {
         add("moves", \.hasMoves)
         add("self-managed", \.isSelfManaged)
         add("files", \.hasFiles)
+        add("sync", \.hasSync)
         add("accounts", \.hasAccounts)
         add("keys", \.keyCount)
         add("value-bytes", \.valueByteCount)
@@ -114,6 +116,7 @@ extension Plan {
         case "drives": hasDrives = try argument { Bool($0) }
         case "moves": hasMoves = try argument { Bool($0) }
         case "self-managed": isSelfManaged = try argument { Bool($0) }
+        case "sync": hasSync = try argument { Bool($0) }
         case "accounts": hasAccounts = try argument { Bool($0) }
         case "files": hasFiles = try argument { Bool($0) }
         case "keys": keyCount = try count(1...1000)

@@ -30,6 +30,7 @@ package enum Scenario: String, CaseIterable, Sendable {
     case files
     case traps
     case accounts
+    case sync
 
     package var summary: String {
         switch self {
@@ -69,6 +70,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .traps: "Entries crash the state machine, and the operator skips them; machines crash."
         case .accounts:
             "People log in while their tokens and passwords are revoked, with all other troubles."
+        case .sync: "Three devices sync a folder while their users work, with all other troubles."
         case .swarm: "Some of everything, differently with each seed."
         }
     }
@@ -77,7 +79,7 @@ package enum Scenario: String, CaseIterable, Sendable {
     private var isMixed: Bool {
         self == .swarm || self == .groups || self == .members || self == .quorum
             || self == .drives || self == .moves || self == .reconcilers || self == .backups
-            || self == .upgrades || self == .files || self == .accounts
+            || self == .upgrades || self == .files || self == .accounts || self == .sync
     }
 
     private var mayUseLeases: Bool {
@@ -85,7 +87,8 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .crashes, .network, .members, .witnesses, .snapshots, .crowd, .leases, .swarm:
             true
         case .calm, .disks, .rot, .liars, .full, .wipes, .rollbacks, .groups, .quorum, .setbacks,
-            .idle, .drives, .moves, .reconcilers, .backups, .upgrades, .files, .traps, .accounts:
+            .idle, .drives, .moves, .reconcilers, .backups, .upgrades, .files, .traps, .accounts,
+            .sync:
             false
         }
     }
@@ -117,6 +120,15 @@ package enum Scenario: String, CaseIterable, Sendable {
             if seed % 3 == 0 { plan.add([.backup], every: .seconds(4), &random) }
             // For half of the seeds, add gateways without replicas, which forward all requests.
             if !plan.hasMoves, seed % 2 == 0 { plan.spareCount = 2 }
+        }
+        if self == .sync {
+            plan.hasDrives = true
+            plan.hasFiles = true
+            plan.hasSync = true
+            plan.hasMoves = random.chance(0.3)
+            plan.groupCount = plan.hasMoves ? 2 : 1
+            plan.clients = [100]
+            plan.add([.kill], every: .seconds(4), &random)
         }
         if self == .backups {
             plan.hasDrives = random.chance(0.7)
@@ -177,7 +189,9 @@ package enum Scenario: String, CaseIterable, Sendable {
             var loss = Fault(at: .seconds(3), .lose)
             loss.amount = Int.random(in: 0...999, using: &random)
             plan.faults.append(loss)
-        } else if self != .reconcilers, self != .files, self != .accounts, draws(.members) {
+        } else if self != .reconcilers, !plan.hasSync, self != .files, self != .accounts,
+            draws(.members)
+        {
             plan.spareCount = 2
             let interval = random.duration(in: .milliseconds(300)...(.seconds(3)))
             plan.add([.reshape, .reshape, .transfer, .stop], every: interval, &random)

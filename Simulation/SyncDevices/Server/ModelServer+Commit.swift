@@ -156,7 +156,8 @@ extension ModelServer {
         kind != .folder && state.items[id]?.state.kind == kind && isInTrash(id)
     }
 
-    private func check(_ id: SyncID, isAt revision: UInt64, _ request: Request) throws(ServerError) {
+    private func check(_ id: SyncID, isAt revision: UInt64, _ request: Request) throws(ServerError)
+    {
         guard isInside(id), (request.before ?? state).items[id]?.revision == revision else {
             throw ServerError(.conflict, "the item has changed")
         }

@@ -101,7 +101,8 @@ package final class ModelServer {
         let relisted = Set(entries.filter(\.isRelisted).map(\.id)).sorted()
         return ChangePage(
             items: ids.filter(isInside).map(item), gone: ids.filter { !isInside($0) },
-            relist: relisted.filter { $0 == Self.root || isInside($0) }, cursor: self.cursor(end), hasMore: end < state.log.count)
+            relist: relisted.filter { $0 == Self.root || isInside($0) }, cursor: self.cursor(end),
+            hasMore: end < state.log.count)
     }
 
     func fetch(_ ranges: [VersionRange]) throws -> [Result<[UInt8], ServerError>] {
@@ -137,7 +138,7 @@ package final class ModelServer {
         return ServerItem(
             id: id, item: item.state, revision: item.revision,
             version: item.versions.last?.info.number ?? 0, isWritable: isWritable,
- saved: item.versions.last?.info.saved ?? WallTime(nanosecondsSince1970: 0))
+            saved: item.versions.last?.info.saved ?? WallTime(nanosecondsSince1970: 0))
     }
 
     func position(of cursor: String) throws -> Int {
