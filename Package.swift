@@ -159,7 +159,9 @@ let package = Package(
             uses: [
                 "Accounts", "Cluster", "Coding", "Control", "Crypto", "KeyValue", "Schema", "World",
             ]),
-        module("Sync", in: "Services", uses: ["Chunking", "Crypto", "Reconcile", "World"]),
+        module(
+            "Sync", in: "Services",
+            uses: ["Chunking", "Crypto", "IgnoreRules", "Names", "Reconcile", "TextMerge", "World"]),
         module("Accounts", in: "Services", uses: ["CArgon2", "Coding", "Crypto", "Schema"]),
         module(
             "Storage", in: "Services",

@@ -1,0 +1,68 @@
+internal import Crypto
+internal import Reconcile
+
+/// A local operation that may have started. The names of its files in `.cairn/` follow from it.
+struct LocalIntent: StateValue {
+    /// The key of the row that holds the intents of the current batch.
+    static let key = Array("local".utf8)
+
+    var operation: SyncOperation
+    /// The new file or folder, if the operation has one.
+    var staged: FileIdentity?
+    /// Makes the names of displaced files unique.
+    var token: UInt64
+
+    init(_ operation: SyncOperation, staged: FileIdentity? = nil, token: UInt64) {
+        self.operation = operation
+        self.staged = staged
+        self.token = token
+    }
+
+    init(from reader: inout StateReader) throws {
+        try self.init(reader.take(), staged: reader.take(), token: reader.takeNumber())
+    }
+
+    func write(to writer: inout StateWriter) {
+        writer.put(operation)
+        writer.put(staged)
+        writer.put(number: token)
+    }
+
+    var partPath: FolderPath { .part(of: operation.id, operation.target.content) }
+    /// Holds the new file just before the exchange, and the displaced file after it.
+    var swapPath: FolderPath { swapPath(token) }
+    /// Holds the displaced file on a file system that can't exchange two files.
+    var asidePath: FolderPath { swapPath(token &+ 1) }
+
+    private func swapPath(_ token: UInt64) -> FolderPath {
+        let digests = [operation.local?.item ?? operation.target, operation.target]
+        let fields =
+            [String(operation.id.rawValue), token.paddedHex] + digests.map(\.content.digest.hex)
+        return FolderPath.privateFolder.appending(SwapName.prefix + fields.joined(separator: "-"))
+    }
+}
+
+/// What the name of a displaced file says. It is enough to examine the file without any state.
+struct SwapName {
+    static let prefix = "swap-"
+
+    var id: SyncID?
+    /// The contents that the server has or had, so that a file with one of them may be removed.
+    var expendable: [Digest]
+
+    init?(_ name: [UInt8]) {
+        guard name.starts(with: Self.prefix.utf8) else { return nil }
+        let fields = String(decoding: name, as: UTF8.self).split(separator: "-").map(String.init)
+        id = fields.dropFirst().first.flatMap { UInt64($0) }.map(SyncID.init)
+        expendable = fields.dropFirst(3).compactMap(Digest.init(hex:))
+    }
+}
+
+extension FolderPath {
+    static let partPrefix = "part-"
+
+    /// Where an item is built. The name is the same in each run, so that downloads resume.
+    static func part(of id: SyncID, _ content: SyncItem.Content) -> FolderPath {
+        privateFolder.appending("\(partPrefix)\(id.rawValue)-\(content.digest.hex.prefix(16))")
+    }
+}

@@ -1,0 +1,169 @@
+internal import Chunking
+internal import Crypto
+internal import Names
+internal import Reconcile
+internal import TextMerge
+internal import World
+
+extension SyncEngine {
+    /// Decides what happens to a file whose content has changed on both sides.
+    func resolve(_ operation: SyncOperation) async throws -> NextStep {
+        guard let local = operation.local, let remote = operation.remote else { return .planAgain }
+        _ = try verifiedStatus(of: local, at: requirePath(of: operation.id))
+        if try await localFile(operation.id, equals: remote.version, remote.item.content) {
+            var equal = local
+            equal.item.content = remote.item.content
+            trees.setLocal(operation.id, equal)
+            return .planAgain
+        }
+        let versions = try await server.versions(of: remote.id)
+        let current = versions.first { $0.number == remote.version }
+        let base = trees[operation.id].synced?.content ?? .unknown
+        if base == .unknown {
+            if let current, isLostByRewind(operation.id, current) {
+                return try saveLocalContent(operation, after: nil)
+            }
+            let earlier = versions.filter {
+                $0.number < remote.version && $0.content.byteCount == local.item.content.byteCount
+            }
+            if earlier.contains(where: { $0.content == local.item.content }) {
+                return .local(operation.overwritingLocal)
+            }
+            for version in earlier.prefix(4) {
+                guard try await localFile(operation.id, equals: version.number, version.content)
+                else { continue }
+                return .local(operation.overwritingLocal)
+            }
+        } else if let version = versions.first(where: { $0.content == base }),
+            let request = try await merge(operation, local, remote, base: version)
+        {
+            return .commit(request)
+        }
+        return try keepBoth(operation, local.item, remote, savedBy: current?.device)
+    }
+
+    /// Whether the local file has a version's bytes, although the two were cut differently.
+    private func localFile(
+        _ id: SyncID, equals version: UInt64, _ content: SyncItem.Content
+    ) async throws -> Bool {
+        guard let local = trees[id].local, isLarge(local.item),
+            local.item.content.byteCount == content.byteCount
+        else { return false }
+        let remoteChunks = try await chunks(of: id, version, content)
+        guard chunkList(of: local.item.content.digest)?.offsets != remoteChunks.offsets,
+            let chunker = Chunker(byteCount: content.byteCount, cutLike: remoteChunks)
+        else { return false }
+        let file = try folder.open(requirePath(of: id))
+        let status = try file.status()
+        guard status.matches(local) else { throw ItemFailure.changedLocally }
+        guard try await hash(file, status, with: chunker, jobs.epoch) == remoteChunks else {
+            return false
+        }
+        try saveChunkList(remoteChunks)
+        return true
+    }
+
+    /// Whether the server has gone back to a version that the local file had already replaced.
+    private func isLostByRewind(_ id: SyncID, _ version: ServerVersion) -> Bool {
+        guard let rewind = saved.rewind, let path = pathText(of: id, on: .local) else {
+            return false
+        }
+        return rewind.lastSaved != .zero && version.saved <= rewind.lastSaved
+            && !rewind.outdatedPaths.contains(path)
+    }
+
+    /// The file with the later modification time keeps the name and the id.
+    private func keepBoth(
+        _ operation: SyncOperation, _ local: SyncItem, _ remote: ServerItem, savedBy: SyncDevice?
+    ) throws -> NextStep {
+        var options = planOptions
+        guard (local.modified, settings.device.id) > (remote.item.modified, savedBy?.id ?? "")
+        else {
+            let name = trees.freeCopyName(for: local.place, options)
+            return .local(operation.settingAside(as: name))
+        }
+        options.deviceName = savedBy.flatMap { $0.name.isEmpty ? nil : $0.name } ?? "server"
+        var copy = remote.item
+        copy.place.name = trees.freeCopyName(for: copy.place, options)
+        let source = ContentSource.version(of: remote.id, remote.version)
+        return try saveLocalContent(operation, after: .create(copy, source: source, restoring: nil))
+    }
+
+    private func saveLocalContent(
+        _ conflict: SyncOperation, after copy: ServerChange.Action?
+    ) throws -> NextStep {
+        let operation = conflict.overwritingRemote
+        guard let update = try change(for: operation) else { return .planAgain }
+        let changes =
+            copy.map { [ServerChange($0), ServerChange(update, isJoined: true)] }
+            ?? [ServerChange(update)]
+        return .commit(
+            CommitRequest(
+                operation: operation, changes: changes, resolution: copy == nil ? nil : .keepBoth))
+    }
+
+    // MARK: Merging
+
+    func mayMerge(_ id: SyncID) -> Bool {
+        let record = trees[id]
+        return settings.mergesText && gitLocation(of: id) == nil
+            && [record.local?.item, record.remote?.item, record.synced].allSatisfy {
+                $0?.kind == .file && $0?.content != .unknown
+                    && $0?.content.byteCount ?? 0 <= TextMerge.byteCountMax
+            }
+    }
+
+    /// Saves the local text and then the merged text in one transaction, so that both inputs are
+    /// versions. The merged text comes back like any remote change.
+    private func merge(
+        _ conflict: SyncOperation, _ local: LocalItem, _ remote: ServerItem, base: ServerVersion
+    ) async throws -> CommitRequest? {
+        let id = conflict.id
+        guard mayMerge(id) else { return nil }
+        let ours = try readSmall(id, expecting: local.item.content)
+        guard TextMerge.canMerge(ours) else { return nil }
+        let theirs = try await download(id, remote.version, remote.item.content)
+        let baseText: [UInt8]
+        do {
+            baseText = try await download(id, base.number, base.content)
+        } catch let error as ServerError where error.kind == .notFound || error.kind == .forbidden {
+            return nil
+        }
+        guard let merged = TextMerge.merge(base: baseText, ours: ours, theirs: theirs) else {
+            return nil
+        }
+        let operation = conflict.overwritingRemote
+        let ourChunks =
+            chunkList(of: local.item.content.digest)
+            ?? Chunker.chunks(of: ours, sizes: settings.chunkSizes)
+        let ourSource = try await contentSource(of: ours, ourChunks, for: id, isNewVersion: true)
+        var changes = [
+            ServerChange(
+                .update(id, revision: remote.revision, to: operation.target, source: ourSource))
+        ]
+        if merged != ours {
+            let chunks = Chunker.chunks(of: merged, base: ourChunks, sizes: settings.chunkSizes)
+            var item = operation.target
+            item.content = SyncItem.Content(
+                digest: Digest(ofChunks: chunks), byteCount: merged.count)
+            item.modified = max(lane.clock.wallTime(), local.item.modified, remote.item.modified)
+            // A second upload for the same file would cancel the first.
+            let source = try await contentSource(of: merged, chunks, for: id, isNewVersion: false)
+            changes.append(
+                ServerChange(
+                    .update(id, revision: remote.revision, to: item, source: source), isJoined: true
+                ))
+        }
+        return CommitRequest(operation: operation, changes: changes, resolution: .merge)
+    }
+
+    /// Gives a local item the name of a conflicted copy of `place`, in the folder at `parent`.
+    func renameAsCopy(_ path: FolderPath, of place: SyncItem.Place, in parent: FolderPath) throws {
+        let name = trees.freeCopyName(for: place, planOptions)
+        for number in UInt64(1)...100 {
+            let copy = parent.appending(number == 1 ? name : Names.numbered(name, number))
+            if try succeeds(unless: .exists, { try folder.rename(path, to: copy) }) { return }
+        }
+        throw ItemFailure.nameTaken
+    }
+}

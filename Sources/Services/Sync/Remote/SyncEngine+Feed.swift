@@ -1,0 +1,243 @@
+internal import Reconcile
+internal import World
+
+struct FeedState {
+    var needsRead = true
+    /// Changes with each commit and each read, after which a page that was requested earlier could
+    /// be older than the remote tree.
+    var generation = 0
+    var isPolling = false
+    var pollNotBefore = Instant(nanoseconds: 0)
+    var polled: (generation: Int, page: ChangePage)?
+    var isReportDue = true
+    var reportNotBefore = Instant(nanoseconds: 0)
+    var hasInvalidItems = false
+
+    mutating func forget() {
+        needsRead = true
+        generation += 1
+    }
+}
+
+extension SyncEngine {
+    private enum FeedStep {
+        case page(ChangePage)
+        case listing(of: SyncID, [ServerItem])
+    }
+
+    /// Brings the remote tree up to date, if it may be out of date.
+    func readFeed() async throws {
+        var first: ChangePage?
+        if let polled = feed.polled.take() {
+            if polled.generation == feed.generation, !feed.needsRead {
+                first = polled.page
+            } else if !polled.page.isEmpty {
+                feed.needsRead = true
+            }
+        }
+        guard feed.needsRead || first != nil else { return }
+        feed.needsRead = false
+        feed.generation += 1
+        do {
+            do {
+                try await readChanges(first: first)
+            } catch let error as ServerError where error.kind == .resync {
+                saved.cursor = nil
+                try await readChanges(first: nil)
+            }
+        } catch {
+            feed.needsRead = true
+            throw error
+        }
+        if schedule.outage.take() != nil, isWatching { retryFailedItems() }
+    }
+
+    /// Collects all pages first, so that a failure leaves the tree as it was.
+    private func readChanges(first: ChangePage?) async throws {
+        var lastSaved = saved.lastSaved
+        var cursor: String
+        if let known = saved.cursor {
+            cursor = known
+        } else {
+            cursor = try await listRoot(&lastSaved)
+        }
+        var steps: [FeedStep] = []
+        var relist: [SyncID] = []
+        var next = saved.cursor == nil ? nil : first
+        while true {
+            let page: ChangePage
+            if let polled = next.take() {
+                page = polled
+            } else {
+                page = try await server.changes(since: cursor, wait: .zero)
+            }
+            try checkNotStopping()
+            guard !page.hasMore || page.cursor != cursor else { throw ServerError.endlessPages }
+            steps.append(.page(page))
+            cursor = page.cursor
+            relist += page.relist
+            if page.hasMore { continue }
+            if relist.isEmpty { break }
+            // A listing isn't a snapshot, so the feed is read again after it.
+            for folder in relist.contains(trees.root) ? [trees.root] : Set(relist).sorted() {
+                var items: [ServerItem] = []
+                do {
+                    _ = try await list(folder) { items += $0 }
+                } catch let error as ServerError where error.kind == .notFound {
+                    // The folder has left again, as the next page says.
+                    guard folder != trees.root else { throw error }
+                    continue
+                }
+                steps.append(.listing(of: folder, items))
+            }
+            relist = []
+        }
+        for step in steps { apply(step, &lastSaved) }
+        trees.pruneRemoved()
+        saved.cursor = cursor
+        saved.lastSaved = lastSaved
+    }
+
+    /// Replaces the remote tree page by page. The saved cursor stays nil until that has succeeded.
+    private func listRoot(_ lastSaved: inout WallTime) async throws -> String {
+        var listed: Set<SyncID> = []
+        let needsSweep =
+            trees.fileCount(on: .remote) > 0 || trees.count > trees.fileCount(on: .local)
+        let cursor = try await list(trees.root) { items in
+            for item in items {
+                accept(item, &lastSaved)
+                if needsSweep { listed.insert(item.id) }
+            }
+        }
+        if needsSweep { trees.removeRemote(below: trees.root, except: listed) }
+        return cursor
+    }
+
+    private func list(_ folder: SyncID, _ body: ([ServerItem]) -> Void) async throws -> String {
+        var (token, cursor): (String?, String?)
+        var failureCount = 0
+        while true {
+            try checkNotStopping()
+            do {
+                let page = try await server.tree(below: folder, page: token)
+                body(page.items)
+                cursor = cursor ?? page.cursor
+                guard let next = page.nextPage else { return cursor ?? page.cursor }
+                guard next != token else { throw ServerError.endlessPages }
+                (token, failureCount) = (next, 0)
+            } catch let error as ServerError where error.kind == .unavailable {
+                // A long listing is worth a few attempts, since it would start again otherwise.
+                guard token != nil, failureCount < 4 else { throw error }
+                await lane.sleep(
+                    jittered(.milliseconds(250), doublings: failureCount, max: .seconds(4)))
+                failureCount += 1
+            }
+        }
+    }
+
+    private func apply(_ step: FeedStep, _ lastSaved: inout WallTime) {
+        switch step {
+        case .page(let page):
+            for id in page.gone where !id.isProvisional { trees.removeRemote(id) }
+            for item in page.items { accept(item, &lastSaved) }
+        case .listing(let folder, let items):
+            for item in items { accept(item, &lastSaved) }
+            // A folder that wasn't listed keeps its children for now, since it may have moved.
+            let listed = Set(items.map(\.id))
+            for parent in [folder] + items.filter({ $0.item.kind == .folder }).map(\.id) {
+                for child in trees.children(of: parent, on: .remote) where !listed.contains(child) {
+                    trees.removeRemote(child)
+                }
+            }
+        }
+    }
+
+    private func accept(_ item: ServerItem, _ lastSaved: inout WallTime) {
+        guard let item = sanitized(item) else {
+            feed.hasInvalidItems = true
+            return
+        }
+        lastSaved = max(lastSaved, item.saved)
+        if trees[item.id].remote?.revision != item.revision || item.isWritable,
+            trees[item.id].remote?.isWritable == false || trees[item.id].remote?.item != item.item
+        {
+            work.failures[item.id]?.retryAt = now
+        }
+        trees.setRemote(item)
+        noteLargeFile(item)
+    }
+
+    /// Returns nil for an item that can't be in the trees. Names are checked where they are used,
+    /// so that an invalid one is reported until it is changed.
+    func sanitized(_ received: ServerItem) -> ServerItem? {
+        var result = received
+        let record = trees[received.id]
+        let item = received.item
+        guard !received.id.isProvisional, received.id != trees.root,
+            !item.place.parent.isProvisional, item.content.byteCount >= 0,
+            (record.remote?.item ?? record.synced ?? item).kind == item.kind
+        else { return nil }
+        result.item.mode = item.kind == .symlink ? 0o777 : item.mode & 0o777
+        if item.kind == .folder {
+            result.item.content = .empty
+            result.item.modified = .zero
+        }
+        return result
+    }
+
+    func noteLargeFile(_ remote: ServerItem?) {
+        guard let remote, isLarge(remote.item) else { return }
+        let content = remote.item.content
+        let known = work.largeFiles[content.digest].map { trees[$0] }
+        guard known?.local == nil || known?.remote?.item.content != content else { return }
+        work.largeFiles[content.digest] = remote.id
+    }
+
+    // MARK: Waiting for changes
+
+    /// Starts a long poll, unless one is running. Its page is used by the next pass.
+    func startPolling() {
+        guard !feed.isPolling, !feed.needsRead, feed.polled == nil, let cursor = saved.cursor else {
+            return
+        }
+        guard feed.pollNotBefore <= now else { return wake(at: feed.pollNotBefore) }
+        feed.isPolling = true
+        let generation = feed.generation
+        Task(executorPreference: lane) { await self.poll(since: cursor, generation) }
+    }
+
+    private func poll(since cursor: String, _ generation: Int) async {
+        // A server that answers at once without news mustn't cause a busy loop.
+        let earliestNext = now + .seconds(1)
+        do {
+            let page = try await server.changes(since: cursor, wait: settings.longPollTime)
+            feed.polled = (generation, page)
+            if page.isEmpty, page.cursor == cursor { feed.pollNotBefore = earliestNext }
+        } catch {
+            feed.needsRead = true
+            feed.pollNotBefore = earliestNext
+        }
+        feed.isPolling = false
+        wake(at: now)
+    }
+
+    /// Tells the server that this device is up to date, at most once a minute.
+    func reportSynced() async throws {
+        guard feed.isReportDue, let cursor = saved.cursor else { return }
+        saved.lastSynced = lane.clock.wallTime()
+        guard feed.reportNotBefore <= now else { return wake(at: feed.reportNotBefore) }
+        feed.isReportDue = false
+        feed.reportNotBefore = now + .seconds(60)
+        try save()
+        // The report is only for the list of devices, so its failure doesn't matter.
+        try? await server.reportSynced(cursor: cursor)
+    }
+}
+
+extension ChangePage {
+    fileprivate var isEmpty: Bool { items.isEmpty && gone.isEmpty && relist.isEmpty && !hasMore }
+}
+
+extension ServerError {
+    fileprivate static let endlessPages = ServerError(.invalid, "the server repeats the same page")
+}

@@ -1,0 +1,252 @@
+internal import Chunking
+internal import Crypto
+internal import Reconcile
+internal import World
+
+extension SyncEngine {
+    /// The coarsest timestamps of any supported file system.
+    static let timestampGranularityMax = Duration.seconds(2)
+
+    /// Has a file hashed once its events have ended.
+    func requestHash(of identity: FileIdentity, lastEvent: Instant? = nil) {
+        var pending = scanner.unhashed[identity] ?? PendingHash(notBefore: now)
+        if let lastEvent {
+            let first = pending.firstEvent ?? lastEvent
+            pending.firstEvent = first
+            pending.notBefore = min(
+                lastEvent + settings.uploadDelay, first + settings.uploadDelayMax)
+            pending.backoff?.retryAt = now
+        }
+        scanner.unhashed[identity] = pending
+        scanner.racy.remove(identity)
+    }
+
+    /// Distrusts the recorded content of a file, although its status may be unchanged.
+    func distrustContent(of id: SyncID) {
+        guard var local = trees[id].local, local.item.kind != .folder else { return }
+        local.changeTime = .zero
+        trees.setLocal(id, local)
+        requestHash(of: local.identity)
+    }
+
+    /// Hashes the small files that are due, and starts jobs for the large ones.
+    func hashChangedFiles() async throws {
+        scanner.fileSystemTime = nil
+        scanner.suspects.forEach(distrustContent)
+        scanner.suspects = []
+        recheckRacyFiles()
+        let identities = scanner.unhashed.keys.filter { !scanner.hashing.contains($0) }
+        for (index, identity) in identities.sorted(by: FileIdentity.precedes).enumerated() {
+            guard let pending = scanner.unhashed[identity] else { continue }
+            guard let id = fileID(with: identity), let item = trees[id].local?.item else {
+                scanner.unhashed[identity] = nil
+                continue
+            }
+            if let backoff = pending.backoff, isWaiting(backoff) { continue }
+            if pending.notBefore > now {
+                // A file that is written without pause mustn't keep the engine from settling.
+                if pending.backoff?.isProblem == true {
+                    wake(at: pending.notBefore)
+                } else {
+                    expectWork(at: pending.notBefore)
+                }
+            } else if isLarge(item), onDemandFolder?.knownContent(of: identity) == nil {
+                startHashing(identity, byteCount: item.content.byteCount)
+            } else {
+                do { try hashSmallFile(id, identity) } catch { failHash(of: identity, error) }
+            }
+            guard index % 256 == 255 else { continue }
+            await Task.yield()
+            try checkNotStopping()
+        }
+        recheckRacyFiles()
+    }
+
+    private func fileID(with identity: FileIdentity) -> SyncID? {
+        trees.ids(with: identity).first {
+            trees[$0].local?.item.kind != .folder && trees[$0].local?.changeTime == .zero
+        }
+    }
+
+    private func hashSmallFile(_ id: SyncID, _ identity: FileIdentity) throws {
+        let path = try requirePath(of: id)
+        if trees[id].local?.item.kind == .symlink {
+            guard let status = try folder.status(of: path), status.identity == identity else {
+                throw ItemFailure.changedLocally
+            }
+            let isRacy = isRacy(status)
+            let target = try folder.readLink(path)
+            guard try folder.status(of: path) == status else { throw ItemFailure.changedLocally }
+            return recordHash(SyncItem.Content(of: target), status, isRacy: isRacy)
+        }
+        if let onDemandFolder, let status = try folder.status(of: path),
+            status.identity == identity,
+            let content = onDemandFolder.knownContent(of: identity)
+        {
+            return recordHash(content, status, isRacy: false)
+        }
+        let (file, status, hasWriter) = try openForHashing(path, identity)
+        guard status.byteCount <= settings.chunkSizes.minimum else {
+            throw ItemFailure.changedLocally
+        }
+        let isRacy = isRacy(status)
+        let bytes = try file.read(at: 0, count: status.byteCount)
+        guard try file.status() == status, bytes.count == status.byteCount else {
+            throw ItemFailure.changedLocally
+        }
+        totals.hashedFileCount += 1
+        recordHash(SyncItem.Content(of: bytes), status, isRacy: isRacy, hasWriter: hasWriter)
+    }
+
+    private func openForHashing(
+        _ path: FolderPath, _ identity: FileIdentity
+    ) throws -> (any FolderFile, LocalStatus, hasWriter: Bool) {
+        let file = try folder.open(path)
+        let status = try file.status()
+        guard status.identity == identity else { throw ItemFailure.changedLocally }
+        let hasWriter = try folder.hasWriter(path)
+        if hasWriter, onDemandFolder != nil { throw ItemFailure.openForWriting }
+        return (file, status, hasWriter)
+    }
+
+    func startHashing(_ identity: FileIdentity, byteCount: Int) {
+        guard scanner.hashing.insert(identity).inserted else { return }
+        enqueue(in: byteCount < Jobs.Queue.hugeByteCountMin ? .hash : .hugeHash) { engine, epoch in
+            do {
+                try await engine.hashLargeFile(identity, epoch)
+            } catch {
+                if epoch == engine.jobs.epoch { engine.failHash(of: identity, error) }
+            }
+            if epoch == engine.jobs.epoch { engine.scanner.hashing.remove(identity) }
+        }
+    }
+
+    private func hashLargeFile(_ identity: FileIdentity, _ epoch: Int) async throws {
+        guard let id = fileID(with: identity) else { return }
+        let base = await baseChunks(of: trees[id])
+        try checkEpoch(epoch)
+        guard let current = fileID(with: identity) else { return }
+        let (file, status, hasWriter) = try openForHashing(requirePath(of: current), identity)
+        // A write in the tick of the last change would go unnoticed, and tear the content.
+        var delay = Duration.milliseconds(5)
+        scanner.fileSystemTime = nil
+        while isRacy(status), !isReadOnly, delay < Self.timestampGranularityMax * 2 {
+            await lane.sleep(delay)
+            delay *= 2
+        }
+        let isRacy = isRacy(status)
+        let chunker = Chunker(byteCount: status.byteCount, base: base, sizes: settings.chunkSizes)
+        let chunks = try await hash(file, status, with: chunker, epoch)
+        if status.byteCount > settings.chunkSizes.minimum { try saveChunkList(chunks) }
+        totals.hashedFileCount += 1
+        let content = SyncItem.Content(
+            digest: Digest(ofChunks: chunks), byteCount: status.byteCount)
+        recordHash(content, status, isRacy: isRacy, hasWriter: hasWriter)
+    }
+
+    /// The cuts to keep, so that unchanged bytes keep their chunks and their digest.
+    private func baseChunks(of record: SyncRecord) async -> [ChunkInfo] {
+        for case let item? in [record.local?.item, record.synced] {
+            if let chunks = chunkList(of: item.content.digest) { return chunks }
+        }
+        guard let remote = record.remote, isLarge(remote.item), mode != .inspecting,
+            schedule.outage == nil
+        else { return [] }
+        return (try? await chunks(of: remote.id, remote.version, remote.item.content)) ?? []
+    }
+
+    /// Reads a file in chunks, and lets other work run in between. It fails if the file changes.
+    func hash(
+        _ file: any FolderFile, _ status: LocalStatus, with initial: Chunker, _ epoch: Int
+    ) async throws -> [ChunkInfo] {
+        var chunker = initial
+        while try chunker.next(read: { try file.read(at: $0, count: $1) }) != nil {
+            await Task.yield()
+            try checkEpoch(epoch)
+            guard try file.status() == status else { throw ItemFailure.changedLocally }
+        }
+        return chunker.chunks
+    }
+
+    private func recordHash(
+        _ content: SyncItem.Content, _ status: LocalStatus, isRacy: Bool, hasWriter: Bool = false
+    ) {
+        for id in trees.ids(with: status.identity) {
+            guard var local = trees[id].local, local.item.kind == status.kind else { continue }
+            // Not every file system can set the time of a symbolic link.
+            if status.kind == .file || local.item.content != content {
+                local.item.modified = status.modified
+            }
+            if status.kind == .file { local.item.mode = status.mode }
+            local.item.content = content
+            local.changeTime = isRacy || hasWriter ? .zero : status.changeTime
+            trees.setLocal(id, local)
+        }
+        scanner.unhashed[status.identity] = nil
+        scanner.mayMatchByContent = true
+        if isRacy, !hasWriter, !isReadOnly { scanner.racy.insert(status.identity) }
+    }
+
+    private func failHash(of identity: FileIdentity, _ error: any Error) {
+        if case Interruption.cancelled = error { return }
+        guard let id = fileID(with: identity), !isIgnoredWithParents(id) else {
+            scanner.unhashed[identity] = nil
+            return
+        }
+        let failure = ItemFailure(error)
+        let backoff = backoff(after: scanner.unhashed[identity]?.backoff, for: failure)
+        scanner.unhashed[identity] = PendingHash(notBefore: now, backoff: backoff)
+        if failure.kind == .localRace, let local = trees[id].local {
+            markDirty(local.item.place.parent)
+        }
+        if !isWaiting(backoff) { expectWork(at: now) }
+    }
+
+    // MARK: Racy change times
+
+    /// Whether a write from now on could leave the file's change time as it is.
+    private func isRacy(_ status: LocalStatus) -> Bool {
+        guard onDemandFolder == nil else { return false }
+        if let time = scanner.fileSystemTime, status.changeTime < time { return false }
+        let time = readFileSystemClock()
+        scanner.fileSystemTime = time
+        // A change time far in the future means that the clock was set back.
+        let latest = max(time, lane.clock.wallTime())
+        return status.changeTime >= time
+            && !status.changeTime.isLater(than: latest, by: Self.timestampGranularityMax)
+    }
+
+    /// Touches the marker, whose change time then has the file system's clock and granularity.
+    private func readFileSystemClock() -> WallTime {
+        let wallTime = lane.clock.wallTime()
+        if !isReadOnly, let marker = try? folder.status(of: .marker),
+            (try? folder.setAttributes(of: .marker, marker.identity, mode: nil, modified: wallTime))
+                != nil, let touched = try? folder.status(of: .marker)
+        {
+            return touched.changeTime
+        }
+        let granularity = Self.timestampGranularityMax.nanoseconds
+        return WallTime(nanosecondsSince1970: wallTime.nanosecondsSince1970 - granularity)
+    }
+
+    /// Hashes racy files again after growing delays, so that the next run needn't read them.
+    func recheckRacyFiles() {
+        guard !scanner.racy.isEmpty else {
+            if scanner.unhashed.isEmpty { scanner.recheck = (nil, 0) }
+            return
+        }
+        guard scanner.recheck.count < 6 else {
+            scanner.racy = []
+            scanner.recheck = (nil, 0)
+            return
+        }
+        let time = scanner.recheck.time ?? now + .milliseconds(5 << (2 * scanner.recheck.count))
+        scanner.recheck.time = time
+        guard time <= now else { return expectWork(at: time) }
+        scanner.recheck = (nil, scanner.recheck.count + 1)
+        let racy = scanner.racy
+        scanner.racy = []
+        for identity in racy { requestHash(of: identity) }
+        expectWork(at: now)
+    }
+}

@@ -1,0 +1,193 @@
+internal import Reconcile
+internal import World
+
+// A missing item is found again by its name, by its identity or by its content, in that order.
+extension SyncEngine {
+    /// Removes an item from the local tree. A folder's children stay until the scan has ended.
+    func depart(_ id: SyncID, _ scan: inout Scan) {
+        guard let local = trees[id].local else { return }
+        noteMissing(id, local, needsSecondLook: !hasReliableEvents)
+        trees.setLocal(id, nil)
+        if local.item.kind == .folder { scan.departedFolders.append(id) }
+    }
+
+    private func noteMissing(_ id: SyncID, _ local: LocalItem, needsSecondLook: Bool) {
+        let entry = MissingItems.Entry(
+            last: local, notBefore: now + (isWatching ? settings.deletionDelay : .zero),
+            needsSecondLook: needsSecondLook)
+        scanner.missing.insert(entry, for: id, at: local.item.place)
+        scanner.mayMatchByContent = true
+    }
+
+    /// Removes what is still below the folders that the scan didn't find again.
+    func finishDepartures(_ scan: inout Scan) {
+        for folder in scan.departedFolders where trees[folder].local == nil {
+            let top = scanner.missing.entries[folder]
+            if let last = top?.last { scanner.watched.remove(last.identity) }
+            for id in trees.descendants(of: folder, on: .local) {
+                guard let local = trees[id].local else { continue }
+                noteMissing(id, local, needsSecondLook: top?.needsSecondLook ?? false)
+                scanner.watched.remove(local.identity)
+            }
+        }
+        trees.pruneRemoved()
+        matchByIdentity(&scan, keepingUnmatched: false)
+    }
+
+    /// Restores the record of missing items after a restart.
+    func findMissingItems() {
+        for id in trees.differing {
+            let record = trees[id]
+            guard let synced = record.synced, record.local?.item.place != synced.place else {
+                continue
+            }
+            scanner.missing.vacated[synced.place] = id
+            guard record.local == nil else { continue }
+            scanner.missing.entries[id] = .init(notBefore: now, needsSecondLook: true)
+        }
+        scanner.mayMatchByContent = true
+    }
+
+    /// Forgets the missing items whose deletion or move has reached the server.
+    func forgetSettledItems() {
+        for id in scanner.missing.entries.keys.sorted()
+        where trees[id].synced == nil || trees[id].local != nil {
+            scanner.missing.remove(id)
+        }
+        scanner.missing.vacated = scanner.missing.vacated.filter { place, id in
+            scanner.missing.entries[id] != nil || trees[id].synced?.place == place
+        }
+    }
+
+    /// The item that a new entry continues, because it had the entry's name.
+    func predecessor(of entry: ScannedEntry) -> SyncID? {
+        guard let id = scanner.missing.vacated[entry.place] else { return nil }
+        let record = trees[id]
+        guard let local = record.local else {
+            let missing = scanner.missing.entries[id]
+            return missing != nil && (missing?.last?.item ?? record.synced)?.kind == entry.kind
+                ? id : nil
+        }
+        let hasMovedAway = record.synced?.place == entry.place && local.item.place != entry.place
+        guard hasMovedAway, entry.kind != .folder, local.item.kind == entry.kind else { return nil }
+        return id
+    }
+
+    /// Turns new files into moves of the missing files that had their identities.
+    func matchByIdentity(_ scan: inout Scan, keepingUnmatched: Bool) {
+        var unmatched: [SyncID] = []
+        for new in scan.createdFiles {
+            guard let local = trees[new].local else { continue }
+            // The file may have moved here from a folder that the scan had already passed.
+            for other in trees.ids(with: local.identity) where other != new {
+                if trees[other].synced != nil, hasLeft(other) { depart(other, &scan) }
+            }
+            guard let old = scanner.missing.byIdentity[local.identity], old != new,
+                trees[old].local == nil, trees[old].synced != nil,
+                let last = scanner.missing.entries[old]?.last, isSameFile(last, local)
+            else {
+                unmatched.append(new)
+                continue
+            }
+            var moved = local
+            if last.item.content.byteCount == local.item.content.byteCount {
+                moved.item.content = last.item.content
+                if moved.item.kind == .symlink { moved.item.modified = last.item.modified }
+            }
+            continueMissing(old, with: moved, of: new)
+        }
+        scan.createdFiles = keepingUnmatched ? unmatched : []
+    }
+
+    private func hasLeft(_ id: SyncID) -> Bool {
+        guard let local = trees[id].local, local.item.kind != .folder, let path = path(of: id),
+            !isIgnoredWithParents(id)
+        else { return false }
+        do {
+            return try existingStatus(of: path) == nil
+                && (try? verifiedPath(ofFolder: local.item.place.parent)) != nil
+        } catch {
+            return false
+        }
+    }
+
+    /// Without birth times, an inode may belong to another file by now.
+    private func isSameFile(_ old: LocalItem, _ new: LocalItem) -> Bool {
+        old.item.kind == new.item.kind
+            && (new.identity.birthTime != .zero
+                || (old.item.modified == new.item.modified
+                    && old.item.content.byteCount == new.item.content.byteCount))
+    }
+
+    private func continueMissing(_ old: SyncID, with local: LocalItem, of new: SyncID) {
+        scanner.missing.remove(old)
+        trees.setLocal(new, nil)
+        trees.setLocal(old, local)
+    }
+
+    /// Turns new files into moves of the missing files that had their contents.
+    func matchByContent() {
+        defer { scanner.mayMatchByContent = false }
+        guard scanner.mayMatchByContent, !scanner.missing.entries.isEmpty else { return }
+        var candidates: [SyncItem.Content: [SyncID]] = [:]
+        for id in scanner.missing.entries.keys.sorted(by: >) {
+            let record = trees[id]
+            guard record.local == nil, record.remote != nil, let synced = record.synced,
+                synced.kind == .file, synced.content.byteCount > 0,
+                scanner.missing.entries[id]?.needsSecondLook == false
+            else { continue }
+            candidates[synced.content, default: []].append(id)
+        }
+        guard !candidates.isEmpty else { return }
+        for new in trees.differing where new.isProvisional && trees[new].synced == nil {
+            guard let local = trees[new].local, local.item.kind == .file,
+                scanner.unhashed[local.identity] == nil, let ids = candidates[local.item.content],
+                !ids.isEmpty, case let place = local.item.place,
+                trees.child(named: place.name, in: place.parent, on: .remote) == nil
+            else { continue }
+            let sameName = ids.indices.suffix(64).last {
+                trees[ids[$0]].synced?.place.name == place.name
+            }
+            let index = sameName ?? ids.count - 1
+            candidates[local.item.content]?.remove(at: index)
+            continueMissing(ids[index], with: local, of: new)
+        }
+    }
+
+    /// The sizes of the new files that are about to be hashed. Each may be a missing file's copy.
+    func sizesOfUnhashedFiles() -> Set<Int> {
+        var sizes: Set<Int> = []
+        for (identity, pending) in scanner.unhashed where pending.backoff == nil {
+            for id in trees.ids(with: identity) where trees[id].synced == nil {
+                if let size = trees[id].local?.item.content.byteCount, size > 0 {
+                    sizes.insert(size)
+                }
+            }
+        }
+        return sizes
+    }
+
+    /// The missing items whose deletion must wait, together with the missing folders above them.
+    func heldDeletions() -> Set<SyncID> {
+        guard !scanner.missing.entries.isEmpty else { return [] }
+        let sizes = sizesOfUnhashedFiles()
+        let now = now
+        var held: Set<SyncID> = []
+        for (id, entry) in scanner.missing.entries {
+            guard trees[id].local == nil, let synced = trees[id].synced else { continue }
+            if entry.notBefore > now { expectWork(at: entry.notBefore) }
+            if entry.needsSecondLook { scanner.needsFullScan = true }
+            guard
+                entry.notBefore > now || entry.needsSecondLook || scanner.lostScanCount > 0
+                    || sizes.contains(synced.content.byteCount)
+            else { continue }
+            var next = id
+            while trees[next].local == nil, let item = trees[next].synced,
+                held.insert(next).inserted
+            {
+                next = item.place.parent
+            }
+        }
+        return held
+    }
+}

@@ -1,0 +1,238 @@
+internal import Crypto
+internal import IgnoreRules
+internal import Reconcile
+internal import World
+
+/// What the engine knows about the operations that it has started or tried.
+struct WorkState {
+    var localIntents: [LocalIntent] = []
+    /// The commits whose outcomes aren't in the trees yet.
+    var commits: [CommitIntent] = []
+    /// The moves and changes of attributes that an interrupted run may or may not have made.
+    var doubtfulChanges: [SyncOperation] = []
+    var failures: [SyncID: Backoff] = [:]
+    var blocked: [(id: SyncID, reason: Plan.Obstacle)] = []
+    /// The items that have a transfer running or queued.
+    var transferring: Set<SyncID> = []
+    var progress: [SyncID: TransferProgress] = [:]
+    var uploaded: [SyncID: (content: SyncItem.Content, upload: String)] = [:]
+    var downloaded: [SyncID: SyncItem.Content] = [:]
+    /// For large contents, a remote file that had it. A copy of such a file needs no transfer.
+    var largeFiles: [Digest: SyncID] = [:]
+    /// The items in a `.git` folder that wait for its objects, each with the path of that folder.
+    var waitingForObjects: [SyncID: String] = [:]
+    /// Whether `.cairn/` may hold displaced files, and partial ones.
+    var hasLeftovers = true
+    var hasPartialFiles = true
+    var leftoverProblems: [SyncProblem] = []
+    var deletedFileCount = 0
+    var lastCleanup = Instant(nanoseconds: 0)
+    var completedCount = 0
+    /// Counts the scans and operations that might go on for ever if users don't pause.
+    var attemptCount = 0
+}
+
+extension SyncEngine {
+    /// The most bytes of small files that one pass holds in memory for each side.
+    static let passByteCountMax = 32 << 20
+
+    var planOptions: PlanOptions {
+        PlanOptions(
+            deviceID: settings.device.id, deviceName: settings.device.name,
+            now: lane.clock.wallTime(), limit: 8 * settings.batchCountMax)
+    }
+
+    /// Plans one batch and carries it out. Returns false if there is a stop.
+    func planAndExecute() async throws -> Bool {
+        matchByContent()
+        let plan = makePlan()
+        if let stop = massDeletion() {
+            schedule.state = .stopped(stop)
+            return false
+        }
+        if !plan.operations.isEmpty || schedule.state != .idle || !jobs.isIdle {
+            schedule.state = .syncing
+        }
+        guard !isReadOnly, !plan.operations.isEmpty else { return true }
+        if !storage.hasBase || storage.unsavedIDs.count > plan.operations.count + 10_000 {
+            try save()
+        }
+        expectWork(at: now)
+
+        var local: [SyncOperation] = []
+        var remote: [CommitRequest] = []
+        var byteCount = 0
+        for operation in prioritized(plan.operations) {
+            try checkNotStopping()
+            do {
+                if operation.action.side == .local {
+                    local.append(operation)
+                } else if byteCount < Self.passByteCountMax {
+                    let step = try await prepare(operation)
+                    if case .local(let replacement) = step { local.append(replacement) }
+                    guard case .commit(let request) = step else { continue }
+                    byteCount += request.byteCount
+                    remote.append(request)
+                }
+            } catch {
+                fail(operation.id, error)
+            }
+        }
+        try await applyLocally(local)
+        try await commit(remote)
+        return true
+    }
+
+    private func makePlan() -> Plan {
+        followExclusions()
+        var options = planOptions
+        options.held = heldItems()
+        if isReadOnly { options.limit = .max }
+        storage.unsavedIDs += trees.takeUnsaved()
+        let (rules, exclusions) = (scanner.ignoreRules, saved.exclusions)
+        let unreadable = scanner.unreadable
+        let plan = trees.plan(options) { trees, id, side in
+            let record = trees[id]
+            guard let path = trees.path(of: id, on: side)?.joined(separator: "/"), !path.isEmpty
+            else { return .included }
+            if side == .local, let local = record.local, unreadable.contains(local.identity) {
+                return .skipped
+            }
+            if rules.skips(path, isFolder: record[side]?.kind == .folder) { return .skipped }
+            return exclusions.contains { $0.id == id || $0.path == path } ? .excluded : .included
+        }
+        let changed = trees.takeUnsaved()
+        if !changed.isEmpty { storage.advancesPass = true }
+        storage.unsavedIDs += changed
+        work.blocked = plan.blocked
+        return plan
+    }
+
+    /// Keeps each exclusion on its folder when that folder moves on the server.
+    private func followExclusions() {
+        for (index, exclusion) in saved.exclusions.enumerated() {
+            if let id = exclusion.id, let path = pathText(of: id, on: .remote) {
+                saved.exclusions[index].path = path
+            } else {
+                saved.exclusions[index].id = find(exclusion.path, on: .remote)
+            }
+            if let id = saved.exclusions[index].id, trees[id].local != nil,
+                saved.exclusions[index] != exclusion || work.attemptCount == 0
+                    || scanner.lastFullScan > work.lastCleanup
+            {
+                trees.reconsiderScope(of: id)
+            }
+        }
+    }
+
+    func find(_ path: String, on side: Side) -> SyncID? {
+        path.utf8.split(separator: UInt8(ascii: "/")).reduce(trees.root) { parent, name in
+            parent.flatMap {
+                trees.child(named: String(decoding: name, as: UTF8.self), in: $0, on: side)
+            }
+        }
+    }
+
+    private func heldItems() -> Set<SyncID> {
+        var held = work.transferring
+        held.formUnion(heldDeletions())
+        for identity in scanner.unhashed.keys { held.formUnion(trees.ids(with: identity)) }
+        work.failures = work.failures.filter { trees[$0.key].needsWork || $0.value.retryAt > now }
+        for (id, backoff) in work.failures where isWaiting(backoff) { held.insert(id) }
+        if !work.waitingForObjects.isEmpty {
+            let busy = repositoriesWithPendingObjects()
+            work.waitingForObjects = work.waitingForObjects.filter { busy.contains($0.value) }
+            held.formUnion(work.waitingForObjects.keys)
+        }
+        return held
+    }
+
+    /// Leaves out the operations that must wait for new ignore rules or for git's objects.
+    private func prioritized(_ operations: [SyncOperation]) -> [SyncOperation] {
+        let rulesPlace = SyncItem.Place(parent: trees.root, name: IgnoreRules.fileName)
+        let rules = operations.first {
+            $0.action.side == .local && $0.target.place == rulesPlace && $0.changesContent
+        }
+        if let rules { return [rules] }
+        var busy: Set<String>?
+        return operations.filter { operation in
+            guard let git = gitLocation(of: operation.id) else { return true }
+            let isDeletion = operation.action == .deleteLocal || operation.action == .deleteRemote
+            guard isDeletion || !(git.isObject || operation.target.kind == .folder) else {
+                return true
+            }
+            busy = busy ?? repositoriesWithPendingObjects()
+            guard busy?.contains(git.repository) == true else { return true }
+            work.waitingForObjects[operation.id] = git.repository
+            return false
+        }
+    }
+
+    private func repositoriesWithPendingObjects() -> Set<String> {
+        // An object that waits for a deletion mustn't keep that deletion waiting.
+        let waiting = Set(
+            work.blocked.compactMap { id, reason -> SyncID? in
+                guard case .waiting(let other) = reason else { return id }
+                return work.waitingForObjects[other] == nil ? nil : id
+            })
+        return Set(
+            trees.differing.compactMap { id in
+                let action = trees.expectedAction(for: id)
+                guard action != nil, action != .deleteLocal, action != .deleteRemote,
+                    !waiting.contains(id), let git = gitLocation(of: id), git.isObject
+                else { return nil }
+                return git.repository
+            })
+    }
+
+    /// The `.git` folder that holds an item, and whether the item belongs to its objects.
+    func gitLocation(of id: SyncID) -> (repository: String, isObject: Bool)? {
+        guard let names = trees.path(of: id, on: .local) ?? trees.path(of: id, on: .remote),
+            let index = names.dropLast().firstIndex(of: ".git")
+        else { return nil }
+        return (names[...index].joined(separator: "/"), names[index...].contains("objects"))
+    }
+
+    // MARK: Outcomes
+
+    /// Records that an item's operation failed, and has its likely cause looked at.
+    func fail(_ id: SyncID, _ error: any Error) {
+        if case Interruption.cancelled = error { return }
+        let failure = ItemFailure(error)
+        work.failures[id] = backoff(after: work.failures[id], for: failure)
+        work.hasPartialFiles = true
+        if failure.kind != .lasting { work.attemptCount += 1 }
+        if failure.kind == .remoteRace { feed.needsRead = true }
+        guard failure.kind == .localRace else { return }
+        let record = trees[id]
+        for case let item? in [record.local?.item, record.remote?.item, record.synced] {
+            markDirty(item.place.parent)
+        }
+        if record.local?.item.kind == .folder { markDirty(id) }
+    }
+
+    /// Counts and reports an operation. Call it before the operation changes the trees.
+    func noteCompletion(of operation: SyncOperation, as action: SyncChange.Action? = nil) {
+        let action = action ?? SyncChange.Action(operation.action)
+        totals.counts[action, default: 0] += 1
+        work.completedCount += 1
+        work.attemptCount += 1
+        work.failures[operation.id] = nil
+        feed.isReportDue = true
+        storage.advancesPass = true
+        settings.onChange?(change(action, of: operation.id))
+    }
+
+    func retryFailedItems() {
+        let now = now
+        work.hasLeftovers = work.hasLeftovers || !work.leftoverProblems.isEmpty
+        for id in Array(work.failures.keys) { work.failures[id]?.retryAt = now }
+        for identity in Array(scanner.unhashed.keys) {
+            scanner.unhashed[identity]?.backoff?.retryAt = now
+        }
+    }
+}
+
+extension SyncRecord {
+    var needsWork: Bool { local?.item != synced || remote?.item != synced }
+}

@@ -1,0 +1,144 @@
+internal import Reconcile
+internal import World
+
+/// Everything that outlasts a run, apart from the trees, the intents and the chunk lists.
+struct SavedState: Equatable {
+    /// A state of another format counts as damaged, which leads to a rejoin.
+    static let format: UInt64 = 1
+    static let key = Array("engine".utf8)
+
+    struct Exclusion: Equatable {
+        var path: String
+        /// Lets the exclusion follow the folder's moves. It is nil until the folder was seen.
+        var id: SyncID?
+    }
+
+    /// What the device knew when it learned that the server was restored from a backup.
+    struct Rewind: Equatable {
+        /// The device had seen every version that was saved up to this time.
+        var lastSaved: WallTime
+        /// The local files that weren't based on the newest remote version.
+        var outdatedPaths: [String]
+    }
+
+    struct Deletions: Equatable {
+        var time: WallTime
+        var fileCount: Int
+    }
+
+    /// A read-only folder that the engine may have made writable.
+    struct UnlockedFolder: Equatable {
+        var identity: FileIdentity
+        var mode: UInt16
+    }
+
+    struct Problem: Equatable {
+        var id: SyncID
+        var problem: SyncProblem
+    }
+
+    var root = SyncID(0)
+    /// A pairing of zero means that the trees are incomplete, so that the next pass rejoins.
+    var marker = Marker(pairing: 0, pass: 0)
+    /// Nil until the remote tree has been listed completely.
+    var cursor: String?
+    /// The cluster's time of the newest version that the feed has reported.
+    var lastSaved = WallTime.zero
+    var lastSynced: WallTime?
+    var isPaused = false
+    var exclusions: [Exclusion] = []
+    var rewind: Rewind?
+    var recentDeletions: [Deletions] = []
+    /// The files whose deletion the user has confirmed.
+    var confirmedDeletions: [SyncID] = []
+    var unlockedFolders: [UnlockedFolder] = []
+    /// The failures of the last run, which `inspect` can't find out by itself.
+    var problems: [Problem] = []
+}
+
+extension SavedState: StateValue {
+    init(from reader: inout StateReader) throws {
+        guard try reader.takeNumber() == Self.format else { throw StateError.malformed }
+        try self.init(
+            root: reader.take(),
+            marker: Marker(pairing: reader.takeNumber(), pass: reader.takeNumber()),
+            cursor: reader.take(), lastSaved: reader.take(), lastSynced: reader.take(),
+            isPaused: reader.takeNumber() != 0, exclusions: reader.take(), rewind: reader.take(),
+            recentDeletions: reader.take(), confirmedDeletions: reader.take(),
+            unlockedFolders: reader.take(), problems: reader.take())
+    }
+
+    func write(to writer: inout StateWriter) {
+        writer.put(number: Self.format)
+        writer.put(root)
+        writer.put(number: marker.pairing)
+        writer.put(number: marker.pass)
+        writer.put(cursor)
+        writer.put(lastSaved)
+        writer.put(lastSynced)
+        writer.put(number: isPaused ? 1 : 0)
+        writer.put(exclusions)
+        writer.put(rewind)
+        writer.put(recentDeletions)
+        writer.put(confirmedDeletions)
+        writer.put(unlockedFolders)
+        writer.put(problems)
+    }
+}
+
+extension SavedState.Exclusion: StateValue {
+    init(from reader: inout StateReader) throws {
+        try self.init(path: reader.take(), id: reader.take())
+    }
+
+    func write(to writer: inout StateWriter) {
+        writer.put(path)
+        writer.put(id)
+    }
+}
+
+extension SavedState.Rewind: StateValue {
+    init(from reader: inout StateReader) throws {
+        try self.init(lastSaved: reader.take(), outdatedPaths: reader.take())
+    }
+
+    func write(to writer: inout StateWriter) {
+        writer.put(lastSaved)
+        writer.put(outdatedPaths)
+    }
+}
+
+extension SavedState.Deletions: StateValue {
+    init(from reader: inout StateReader) throws {
+        try self.init(time: reader.take(), fileCount: Int(reader.takeNumber() as UInt32))
+    }
+
+    func write(to writer: inout StateWriter) {
+        writer.put(time)
+        writer.put(number: UInt64(fileCount))
+    }
+}
+
+extension SavedState.UnlockedFolder: StateValue {
+    init(from reader: inout StateReader) throws {
+        try self.init(identity: reader.take(), mode: reader.takeNumber())
+    }
+
+    func write(to writer: inout StateWriter) {
+        writer.put(identity)
+        writer.put(number: UInt64(mode))
+    }
+}
+
+extension SavedState.Problem: StateValue {
+    init(from reader: inout StateReader) throws {
+        try self.init(
+            id: reader.take(),
+            problem: SyncProblem(path: reader.take(), reason: reader.take(), remedy: reader.take()))
+    }
+
+    func write(to writer: inout StateWriter) {
+        writer.put(id)
+        for text in [problem.path, problem.reason, problem.remedy] { writer.put(text) }
+    }
+}

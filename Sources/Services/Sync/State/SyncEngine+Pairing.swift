@@ -1,0 +1,111 @@
+internal import Reconcile
+internal import World
+
+extension SyncEngine {
+    /// Makes sure that the folder is the one that the state describes, and rejoins if it isn't.
+    /// Returns false if the folder or its marker is missing.
+    func checkPairing() throws -> Bool {
+        guard let top = try topIdentity() else { return false }
+        if saved.marker.pairing == 0 {
+            try rejoin()
+        } else {
+            guard let bytes = try readMarker() else { return false }
+            let marker = Marker.parse(bytes)
+            if marker == saved.marker.next {
+                // The last run ended between writing the marker and committing the state.
+                if !isReadOnly { try flushMarker() }
+                saved.marker = saved.marker.next
+                try save(isDurable: true)
+            } else if marker != saved.marker {
+                try rejoin()
+            }
+        }
+        if scanner.top != top {
+            scanner.top = top
+            scanner.watched = []
+            scanner.needsFullScan = true
+        }
+        return true
+    }
+
+    /// Throws if the folder was unmounted or restored since `checkPairing`.
+    func verifyMarker() throws {
+        guard !isReadOnly else { return }
+        guard try readMarker().flatMap(Marker.parse) == saved.marker else {
+            throw Interruption.restart
+        }
+    }
+
+    func advanceMarker() throws {
+        try verifyMarker()
+        let next = saved.marker.next
+        try folder.openForWriting(.marker).write(next.line, at: next.offset)
+        try flushMarker()
+        saved.marker = next
+    }
+
+    /// Forgets the trees, so that the planner pairs both sides by path and deletes nothing.
+    func rejoin() throws {
+        guard let top = try topIdentity() else { throw Interruption.stop(.folderMissing) }
+        let (old, stored) = (saved, storage.stored)
+        unload()
+        storage.isLoaded = true
+        storage.stored = stored
+        scanner.top = top
+        saved = SavedState(
+            root: server.root, isPaused: old.isPaused,
+            exclusions: old.exclusions.map { SavedState.Exclusion(path: $0.path) },
+            rewind: old.marker.pairing == 0 ? old.rewind : nil,
+            unlockedFolders: old.unlockedFolders)
+        guard !isReadOnly else {
+            saved.marker.pairing = 1
+            return
+        }
+        for table in [StateTable.items, .intents] {
+            storage.writes += try keys(in: table).map { StateWrite(table, key: $0, value: nil) }
+        }
+        try save(isDurable: true)
+
+        if try folder.status(of: .privateFolder) == nil {
+            try folder.createFolder(.privateFolder, mode: 0o700)
+        }
+        let marker = Marker(pairing: random.next() | 1, pass: 0)
+        try folder.openForWriting(.marker).write(marker.line + marker.line, at: 0)
+        try flushMarker()
+        try folder.sync(.privateFolder)
+        try folder.sync(.top)
+        saved.marker = marker
+        try save(isDurable: true)
+    }
+
+    /// Rejoins with a server that was restored from a backup, and notes which files are newer here.
+    func rejoinAfterRewind() throws {
+        let outdated = (trees.differing + trees.outOfScope).filter {
+            let record = trees[$0]
+            return record.local != nil && record.synced != nil
+                && record.synced?.content != record.remote?.item.content
+        }
+        let unpaired = (trees.differing + trees.outOfScope).compactMap { id -> String? in
+            trees[id].synced == nil ? pathText(of: id, on: .remote) : nil
+        }
+        saved.rewind = SavedState.Rewind(
+            lastSaved: saved.lastSaved,
+            outdatedPaths: outdated.compactMap { pathText(of: $0, on: .local) } + unpaired)
+        saved.marker.pairing = 0
+        try rejoin()
+    }
+
+    private func flushMarker() throws { try folder.sync(.marker) }
+
+    private func topIdentity() throws -> FileIdentity? {
+        try existingStatus(of: .top).flatMap { $0.kind == .folder ? $0.identity : nil }
+    }
+
+    private func readMarker() throws -> [UInt8]? {
+        do {
+            return try folder.open(.marker).read(at: 0, count: 2 * Marker.lineByteCount)
+        } catch  where error.isAbsence {
+            return nil
+        }
+    }
+}

@@ -1,0 +1,129 @@
+internal import Names
+internal import Reconcile
+internal import World
+
+/// The reason why `SyncEngine.perform` refused a command, in words for the user.
+package struct SyncCommandError: Error, Sendable, CustomStringConvertible {
+    package var description: String
+
+    init(_ description: String) { self.description = description }
+
+    init(_ error: any Error) {
+        switch error {
+        case Interruption.stop(.folderMissing), Interruption.restart:
+            self.init(
+                "the folder or its marker is missing: mount its disk, or use `cairn sync rejoin`")
+        case Interruption.stop(.cannotWrite(let reason)): self.init(reason)
+        default: self.init("\(error)")
+        }
+    }
+}
+
+extension SyncEngine {
+    func carryOut(_ command: SyncCommand) async throws {
+        guard !isReadOnly else { throw SyncCommandError("a dry run takes no commands") }
+        try loadIfNeeded()
+        switch command {
+        case .pause:
+            saved.isPaused = true
+            cancelJobs()
+            schedule.state = .paused
+        case .resume:
+            saved.isPaused = false
+            if schedule.state == .paused { schedule.state = .syncing }
+            retryEverything()
+        case .rejoin:
+            try rejoin()
+            schedule.state = .scanning
+        case .confirm: try await confirmDeletions()
+        case .exclude(let path): try exclude(normalized(path))
+        case .include(let path): try include(normalized(path))
+        case .resolveConflict(let copy, let keepsCopy):
+            try await scanForCommand()
+            try resolveConflict(normalized(copy), keepsCopy: keepsCopy)
+        }
+        try save(isDurable: true)
+    }
+
+    private func normalized(_ path: String) -> String {
+        let names = path.utf8.split(separator: UInt8(ascii: "/"))
+        return names.map { Names.normalized(String(decoding: $0, as: UTF8.self)) }
+            .joined(separator: "/")
+    }
+
+    /// Brings the local tree up to date, unless that has to wait for the outcome of a commit.
+    private func scanForCommand() async throws {
+        guard try checkPairing() else { throw Interruption.stop(.folderMissing) }
+        try await recoverLocalChanges()
+        if work.commits.isEmpty { try await scan() }
+    }
+
+    private func confirmDeletions() async throws {
+        // The user has seen the deletions that the state knows. Later ones need a confirmation too.
+        if scanner.missing.entries.isEmpty { try await scanForCommand() }
+        saved.confirmedDeletions = scanner.missing.entries.keys.sorted()
+        saved.recentDeletions = []
+        work.deletedFileCount = 0
+        if case .stopped(.massDeletion) = schedule.state { schedule.state = .syncing }
+    }
+
+    private func exclude(_ path: String) throws {
+        guard !path.isEmpty else {
+            throw SyncCommandError("the whole folder can't be excluded: use `cairn sync forget`")
+        }
+        guard !saved.exclusions.contains(where: { $0.path == path }) else { return }
+        let local = find(path, on: .local)
+        let id = local.flatMap { trees[$0].remote?.id } ?? find(path, on: .remote)
+        if let found = id ?? local,
+            (trees[found].remote?.item ?? trees[found].local?.item)?.kind != .folder
+        {
+            throw SyncCommandError("\"\(path)\" is not a folder: use .cairnignore for files")
+        }
+        saved.exclusions.append(SavedState.Exclusion(path: path, id: id))
+        trees.reconsiderScope()
+        if let id { trees.reconsiderScope(of: id) }
+    }
+
+    private func include(_ path: String) throws {
+        if let above = saved.exclusions.first(where: { path.hasPrefix($0.path + "/") }) {
+            throw SyncCommandError("\"\(path)\" is inside \"\(above.path)\": include that folder")
+        }
+        saved.exclusions.removeAll {
+            path.isEmpty || $0.path == path || $0.path.hasPrefix(path + "/")
+        }
+        trees.reconsiderScope()
+    }
+
+    /// Changes the folder as a user would. The result then syncs like any change.
+    private func resolveConflict(_ copy: String, keepsCopy: Bool) throws {
+        guard let id = find(copy, on: .local), let item = trees[id].local?.item,
+            let name = Names.original(ofConflictedCopy: item.place.name), let path = path(of: id),
+            FolderPath.isValid(name: name.utf8)
+        else { throw SyncCommandError("\"\(copy)\" is not a conflicted copy") }
+        let original =
+            trees.child(named: name, in: item.place.parent, on: .local).flatMap(self.path)
+            ?? path.parent.appending(name)
+        do {
+            let kind = try folder.status(of: original)?.kind
+            guard item.kind != .folder, kind != .folder || !keepsCopy else {
+                throw SyncCommandError("a folder is involved: move or delete the items by hand")
+            }
+            guard kind != nil || keepsCopy else {
+                throw SyncCommandError(
+                    "the original no longer exists, so the copy is the only file")
+            }
+            markDirty(item.place.parent)
+            if !keepsCopy {
+                try folder.removeFile(path)
+            } else if kind != nil, try exchangeIfSupported(path, original) {
+                try folder.removeFile(path)
+            } else {
+                if kind != nil { try folder.removeFile(original) }
+                try folder.rename(path, to: original)
+            }
+            try folder.sync(path.parent)
+        } catch let error as FolderError {
+            throw SyncCommandError("cannot resolve \"\(copy)\": \(error)")
+        }
+    }
+}

@@ -1,0 +1,128 @@
+internal import Names
+internal import Reconcile
+internal import World
+
+extension SyncStatus {
+    static let listCountMax = 1000
+}
+
+extension SyncEngine {
+    func makeStatus() -> SyncStatus {
+        var status = SyncStatus()
+        status.state = schedule.state
+        status.itemCount = trees.count
+        status.totals = totals
+        status.lastSynced = saved.lastSynced
+        status.excluded = saved.exclusions.map(\.path).sorted()
+        status.transfers = work.progress.sorted { $0.key < $1.key }.map(\.value)
+        status.pendingCount = trees.differingCount
+        if status.pendingCount > 0 {
+            status.pending = Array(
+                trees.differing.lazy.compactMap(pendingChange).prefix(SyncStatus.listCountMax))
+        }
+        status.conflicts = trees.conflictedCopies.compactMap(conflict).sorted { $0.copy < $1.copy }
+        status.problems = problems().sorted { ($0.path, $0.reason) < ($1.path, $1.reason) }
+        if scanner.isPolling {
+            status.warnings.append(
+                "Not every folder can be watched, so changes are found by scanning. "
+                    + "Raise the limit with `sysctl fs.inotify.max_user_watches`.")
+        }
+        return status
+    }
+
+    private func pendingChange(of id: SyncID) -> SyncChange? {
+        trees.expectedAction(for: id).map {
+            change($0 == .resolve && mayMerge(id) ? .merge : SyncChange.Action($0), of: id)
+        }
+    }
+
+    func change(_ action: SyncChange.Action, of id: SyncID) -> SyncChange {
+        let (local, remote) = (pathText(of: id, on: .local), pathText(of: id, on: .remote))
+        let path = local ?? remote ?? displayPath(of: id)
+        return switch action {
+        case .moveLocal: SyncChange(action: action, path: remote ?? path, oldPath: local)
+        case .moveRemote: SyncChange(action: action, path: path, oldPath: remote)
+        default: SyncChange(action: action, path: path)
+        }
+    }
+
+    private func conflict(of id: SyncID) -> SyncConflict? {
+        guard let place = trees[id].local?.item.place,
+            let name = Names.original(ofConflictedCopy: place.name)
+        else { return nil }
+        let original = SyncItem.Place(parent: place.parent, name: name)
+        return SyncConflict(copy: pathText(of: place), original: pathText(of: original))
+    }
+
+    /// The items whose operations have failed, and that a retry isn't likely to help soon.
+    var failedItems: [SavedState.Problem] {
+        work.failures.filter { $0.value.isProblem && trees[$0.key].needsWork }
+            .sorted { $0.key < $1.key }
+            .map {
+                .init(id: $0.key, problem: $0.value.failure.problem(at: displayPath(of: $0.key)))
+            }
+    }
+
+    private func problems() -> [SyncProblem] {
+        let failed = isReadOnly ? saved.problems.filter { trees[$0.id].needsWork } : failedItems
+        var problems = failed.map(\.problem) + work.leftoverProblems + scanProblems()
+        for (id, reason) in work.blocked where trees[id].needsWork {
+            let path = displayPath(of: id)
+            if reason == .inconsistent {
+                problems.append(ItemFailure.invalidRemoteItem.problem(at: path))
+            }
+            guard reason == .nameTaken else { continue }
+            problems.append(
+                SyncProblem(
+                    path: path, reason: "an ignored or excluded item has its name",
+                    remedy: "Rename one of the two."))
+        }
+        if trees.child(named: FolderPath.privateName, in: trees.root, on: .remote) != nil {
+            problems.append(
+                SyncProblem(
+                    path: FolderPath.privateName,
+                    reason: "the server has an item with this name, which sync uses for itself",
+                    remedy: "Rename or delete it on the server."))
+        }
+        if feed.hasInvalidItems { problems.append(ItemFailure.malformedAnswer.problem(at: ".")) }
+        if problems.isEmpty, schedule.state == .idle, !isWatching,
+            schedule.stalledPassCount > Schedule.stalledPassCountMax
+        {
+            problems.append(ItemFailure.changedLocally.problem(at: "."))
+        }
+        return problems
+    }
+
+    private func scanProblems() -> [SyncProblem] {
+        var problems: [SyncProblem] = []
+        for (identity, failures) in scanner.problems {
+            guard let path = folderID(with: identity).flatMap(path) else { continue }
+            for (name, failure) in failures {
+                let text = (name.isEmpty ? path : path.appending(name)).description
+                problems.append(failure.problem(at: text.isEmpty ? "." : text))
+            }
+        }
+        for (identity, pending) in scanner.unhashed {
+            guard let backoff = pending.backoff, backoff.isProblem else { continue }
+            problems += trees.ids(with: identity).map {
+                backoff.failure.problem(at: displayPath(of: $0))
+            }
+        }
+        return problems
+    }
+}
+
+extension SyncChange.Action {
+    init(_ action: SyncOperation.Action) {
+        self =
+            switch action {
+            case .createLocal, .updateLocal: .download
+            case .createRemote, .updateRemote: .upload
+            case .moveLocal: .moveLocal
+            case .moveRemote: .moveRemote
+            case .deleteLocal: .deleteLocal
+            case .deleteRemote: .deleteRemote
+            case .resolve, .setAsideLocal: .keepBoth
+            }
+    }
+}
