@@ -68,8 +68,8 @@ let package = Package(
             "cairn", at: "Sources/Program/cairn",
             uses: [
                 "Accounts", "Admin", "Backup", "CommandLine", "Commands", "Gateway", "HTTP",
-                "Identity", "JSON", "NativeClient", "Node", "Platform", "Replication", "Schema",
-                "SyncClient", "Telemetry", "World",
+                "Identity", "JSON", "Mount", "NativeClient", "Node", "Platform", "Replication",
+                "Schema", "SyncClient", "Telemetry", "World",
             ]),
         program("schema-generator", at: "Sources/Program/SchemaGenerator"),
         .plugin(
@@ -93,6 +93,18 @@ let package = Package(
             uses: [
                 "Accounts", "APIModel", "Client", "CommandLine", "Crypto", "JSON", "Platform",
                 "World",
+            ]),
+        module(
+            "Mount", in: "Tools",
+            uses: [
+                "CFUSE", "CommandLine", "Commands", "JSON", "MountStore", "Platform", "Sync",
+                "SyncClient", "World",
+            ]),
+        module(
+            "MountStore", in: "Tools",
+            uses: [
+                "Chunking", "CLinux", "CLinuxFiles", "Crypto", "Names", "Reconcile", "SQLite",
+                "Sync", "World",
             ]),
         module(
             "NativeClient", in: "Tools",
@@ -203,6 +215,7 @@ let package = Package(
         library("CArgon2"),
         library("CCurl"),
         library("CEvent"),
+        library("CFUSE"),
         library("CISAL"),
         library("CLinux"),
         library("CLinuxFiles"),
@@ -349,6 +362,9 @@ let package = Package(
         tests(of: "JSON"),
         tests(of: "KeyValue", uses: ["RocksDB"]),
         tests(of: "CommandLine", uses: ["JSON", "World"], resources: [.copy("Snapshots")]),
+        tests(
+            of: "MountStore",
+            uses: ["Chunking", "Crypto", "Platform", "Reconcile", "Sync", "World"]),
         tests(of: "Names"),
         tests(of: "Placement"),
         tests(of: "Reconcile", uses: ["Crypto", "Names", "World"]),

@@ -1,6 +1,7 @@
 internal import Admin
 internal import CommandLine
 internal import Commands
+internal import Mount
 internal import SyncClient
 
 /// The action that a `cairn` command performs.
@@ -33,7 +34,8 @@ let program = Program<Subcommand>(
         + "folder, and elsewhere --address and --admin-token. Exit codes: 0 success; 1 failure, with the reason on standard error; "
         + "64 wrong usage or configuration, in which case nothing was changed.",
     variablePrefix: "CAIRN_",
-    commands: (clientCommands + [SyncCommands.command]).map { $0.map(Subcommand.client) }
+    commands: (clientCommands + [SyncCommands.command, MountCommand.command, KeepCommand.command])
+        .map { $0.map(Subcommand.client) }
         + clusterCommands
         + [CompletionCommands.command, ManualCommand.command].map {
             $0.listed(under: "Other commands")

@@ -41,7 +41,8 @@ extension SyncSession {
         return status
     }
 
-    func onLane<Result: Sendable>(
+    /// Runs `work` on the lane of the engine.
+    package func onLane<Result: Sendable>(
         _ work: @escaping @Sendable () async throws -> Result
     ) async throws -> Result {
         try await Task(executorPreference: lane) { try await work() }.value

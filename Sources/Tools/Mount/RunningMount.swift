@@ -1,0 +1,97 @@
+internal import CommandLine
+internal import Glibc
+internal import MountStore
+internal import Platform
+internal import Sync
+internal import SyncClient
+internal import World
+
+/// One run of `cairn mount`: a store, the engine that syncs it, and the kernel's connection to it.
+struct RunningMount {
+    /// How long the command keeps uploading after the unmount.
+    private static let finalSyncTime = Duration.seconds(10)
+
+    private let session: SyncSession
+    private let store: MountStore
+
+    init(_ session: SyncSession, cacheByteCountMax: Int) throws {
+        // Every open file of every program takes a descriptor here.
+        FileDescriptorLimit.raiseLimit()
+        var settings = MountStore.Settings(cacheByteCountMax: cacheByteCountMax)
+        settings.log = Self.warn
+        self.session = session
+        let folder = session.state.path
+        do {
+            store = try MountStore(
+                folder: folder, server: session.server, clock: SystemClock.shared,
+                settings: settings)
+        } catch {
+            throw SyncClientError(
+                "cannot open the mount's state in \(folder): \(error). If it is damaged, move that "
+                    + "folder away and mount again. Its subfolder `cache` has the content of files "
+                    + "that weren't uploaded.")
+        }
+    }
+
+    /// Serves the mount until a signal or an unmount.
+    func run() async throws {
+        let engine = try session.makeEngine(folder: MountFolder(store))
+        // On the first run, programs must not see an empty or partial drive.
+        if store.isEmpty { _ = try await session.onLane { await engine.runOnce() } }
+        let mountPoint = MountPoint(path: session.path)
+        try mountPoint.checkEmpty()
+        let kernel = try FUSESession(store, at: mountPoint) {
+            Task { try await session.onLane { await engine.stop() } }
+        }
+        defer { kernel.stopNotifying() }
+        do {
+            try startMaintenance()
+            try await session.watch(engine)
+        } catch {
+            try? kernel.unmount()
+            throw error
+        }
+        try kernel.unmount()
+        try await finishUploads()
+        try store.close()
+    }
+
+    private func startMaintenance() throws {
+        try EventLoop(name: "cache", mayBlock: true).run {
+            var lastCode: Int32 = 0
+            while lastCode != ENOTCONN {
+                do {
+                    try store.maintain()
+                    lastCode = 0
+                } catch {
+                    let error = Errno(error)
+                    if ![lastCode, ENOTCONN].contains(error.code) {
+                        Self.warn("cannot write to \(session.state.path): \(error)")
+                    }
+                    lastCode = error.code
+                }
+                sleep(1)
+            }
+        }
+    }
+
+    /// Uploads the last changes, and says so if some remain.
+    private func finishUploads() async throws {
+        let engine = try session.makeEngine(folder: MountFolder(store))
+        let (results, queue) = AsyncStream.makeStream(of: Bool.self)
+        Task {
+            let status = try await session.onLane { await engine.runOnce() }
+            queue.yield(status.pendingCount == 0)
+        }
+        Task {
+            try await Task.sleep(for: Self.finalSyncTime)
+            queue.yield(false)
+        }
+        guard await results.first(where: { _ in true }) != true else { return }
+        Self.warn("some changes may not be uploaded yet; they are kept until the next mount")
+    }
+
+    private static func warn(_ message: String) {
+        Terminal.say("cairn mount: \(Terminal.escaped(message))\n")
+    }
+}

@@ -1,0 +1,71 @@
+internal import CLinux
+internal import CLinuxFiles
+internal import Glibc
+
+/// The folder on the local disk that holds content, in sparse files that are named by number.
+final class CacheFolder: Sendable {
+    /// Beyond this many files, syncing the whole file system is faster than syncing each.
+    private static let separateSyncCountMax = 16
+
+    let path: String
+    private let folder: Descriptor
+
+    init(path: String) throws {
+        if unsafe mkdir(path, 0o700) != 0, errno != EEXIST { throw Errno(errno) }
+        self.path = path
+        folder = try Descriptor(path, flags: O_RDONLY | O_DIRECTORY)
+    }
+
+    func open(_ number: Int64, creating: Bool) throws -> Descriptor {
+        try Descriptor("\(path)/\(number)", flags: O_RDWR | (creating ? O_CREAT : 0))
+    }
+
+    func remove(_ number: Int64) { unsafe unlinkat(folder.number, "\(number)", 0) }
+
+    /// The size of each file, by its number.
+    func sizes() throws -> [Int64: Int] {
+        guard let stream = unsafe opendir(path) else { throw Errno(errno) }
+        defer { unsafe closedir(stream) }
+        var sizes: [Int64: Int] = [:]
+        while true {
+            errno = 0
+            guard let entry = unsafe readdir(stream) else { break }
+            let start = unsafe UnsafeRawPointer(entry.pointer(to: \.d_name)!)
+            let name = unsafe String(cString: start.assumingMemoryBound(to: CChar.self))
+            guard let number = Int64(name) else { continue }
+            var status = stat()
+            try Errno.check(unsafe fstatat(folder.number, name, &status, 0))
+            sizes[number] = status.st_size
+        }
+        guard errno == 0 else { throw Errno(errno) }
+        return sizes
+    }
+
+    /// Makes the content and the names of files durable. Missing files are skipped.
+    func sync(_ numbers: [Int64]) throws {
+        guard !numbers.isEmpty else { return }
+        guard numbers.count <= Self.separateSyncCountMax else {
+            try Errno.check(sync_file_system(folder.number))
+            return
+        }
+        for number in numbers {
+            do {
+                try open(number, creating: false).sync()
+            } catch let error as Errno where error.code == ENOENT {}
+        }
+        try Errno.check(fsync(folder.number))
+    }
+
+    func space() throws -> DiskSpace {
+        var status = statvfs()
+        try Errno.check(unsafe fstatvfs(folder.number, &status))
+        return DiskSpace(
+            byteCount: Int(status.f_blocks * status.f_frsize),
+            freeByteCount: Int(status.f_bavail * status.f_frsize))
+    }
+}
+
+package struct DiskSpace: Sendable {
+    package var byteCount: Int
+    package var freeByteCount: Int
+}

@@ -1,0 +1,114 @@
+internal import Crypto
+internal import Glibc
+internal import Reconcile
+internal import SQLite
+internal import World
+
+/// The saved form of all inodes: a SQLite table with one row for each.
+final class InodeTable {
+    /// SQLite's write-ahead log. Syncing it makes all earlier commits durable. Unlike a durable
+    /// commit, that doesn't need the connection, so the mount can keep serving meanwhile.
+    let log: Descriptor
+    private let database: SQLiteDatabase
+
+    init(path: String) throws {
+        let database = try SQLiteDatabase(path: path)
+        self.database = database
+        // The durable commit creates the log and syncs its name.
+        try database.transaction(isDurable: true) { () throws(SQLiteError) in
+            try database.execute(
+                """
+                CREATE TABLE IF NOT EXISTS inodes (
+                    number INTEGER PRIMARY KEY, parent INTEGER, name BLOB, mode INTEGER,
+                    birth INTEGER, modified INTEGER, changed INTEGER, keep INTEGER, target BLOB,
+                    data INTEGER, size INTEGER, dirty INTEGER, cached TEXT,
+                    source_id INTEGER, source_version INTEGER, source_size INTEGER,
+                    source_digest BLOB)
+                """)
+        }
+        log = try Descriptor(path + "-wal", flags: O_RDONLY)
+    }
+
+    /// Returns all inodes by number, with their folders' entries filled in.
+    func load() throws -> [UInt64: Inode] {
+        var rows: [(inode: Inode, parent: UInt64)] = []
+        try database.run("SELECT * FROM inodes") { row in
+            rows.append((Self.inode(row), UInt64(bitPattern: row.integer(1))))
+        }
+        let inodes = Dictionary(uniqueKeysWithValues: rows.map { ($0.inode.number, $0.inode) })
+        for (inode, parent) in rows where !inode.isRoot {
+            let lacksContent = inode.data.map { !$0.isDirty && $0.source == nil } ?? false
+            guard let entries = inodes[parent]?.entries, entries[inode.name] == nil, !lacksContent
+            else { throw Errno(EUCLEAN) }
+            inode.parent = inodes[parent]
+            entries.insert(inode)
+        }
+        return inodes
+    }
+
+    /// Saves the inodes in one transaction, and deletes the rows of those that were removed.
+    func save(_ inodes: some Sequence<Inode>) throws {
+        do {
+            try database.transaction(isDurable: false) { () throws(SQLiteError) in
+                for inode in inodes {
+                    if inode.isLinked {
+                        try database.run(
+                            "REPLACE INTO inodes VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
+                            Self.values(inode))
+                    } else {
+                        try database.run(
+                            "DELETE FROM inodes WHERE number = ?", [Self.value(inode.number)])
+                    }
+                }
+            }
+        } catch {
+            throw Errno(error.kind == .noSpace ? ENOSPC : EIO)
+        }
+    }
+
+    private static func value(_ number: (some BinaryInteger)?) -> SQLiteValue {
+        number.map { .integer(Int64(truncatingIfNeeded: $0)) } ?? .null
+    }
+
+    private static func values(_ inode: Inode) -> [SQLiteValue] {
+        let (data, source) = (inode.data, inode.data?.source)
+        return [
+            value(inode.number), value(inode.parent?.number), .blob(inode.name), value(inode.mode),
+            .integer(inode.birthTime.nanosecondsSince1970),
+            .integer(inode.modified.nanosecondsSince1970),
+            .integer(inode.changed.nanosecondsSince1970),
+            value(inode.ownKeepMode?.rawValue), .blob(inode.target),
+            value(data?.number), value(data?.byteCount), .integer(data?.isDirty == true ? 1 : 0),
+            .text(data?.durable.text ?? ""),
+            value(source?.id.rawValue), value(source?.number), value(source?.content.byteCount),
+            .blob(source?.content.digest.array ?? []),
+        ]
+    }
+
+    private static func inode(_ row: borrowing SQLiteRow) -> Inode {
+        let inode = Inode(
+            number: UInt64(bitPattern: row.integer(0)),
+            mode: mode_t(truncatingIfNeeded: row.integer(3)),
+            birthTime: WallTime(nanosecondsSince1970: row.integer(4)))
+        inode.name = row.blob(2)
+        inode.modified = WallTime(nanosecondsSince1970: row.integer(5))
+        inode.changed = WallTime(nanosecondsSince1970: row.integer(6))
+        inode.ownKeepMode = KeepMode(rawValue: Int32(truncatingIfNeeded: row.integer(7)))
+        inode.target = row.blob(8)
+        guard !row.isNull(9) else { return inode }
+
+        let data = FileData(number: row.integer(9), replacing: nil)
+        data.byteCount = Int(row.integer(10))
+        data.isDirty = row.integer(11) != 0
+        data.durable = ByteRanges(text: row.text(12))
+        data.cached = data.durable
+        if let digest = row.withBytes(16, { Digest(copying: $0) }) {
+            data.source = FileVersion(
+                id: SyncID(UInt64(bitPattern: row.integer(13))),
+                number: UInt64(bitPattern: row.integer(14)),
+                content: SyncItem.Content(digest: digest, byteCount: Int(row.integer(15))))
+        }
+        inode.data = data
+        return inode
+    }
+}

@@ -1,0 +1,173 @@
+import Foundation
+import MountStore
+import Reconcile
+import Sync
+import Testing
+
+@Suite struct WritingTests {
+    @Test func aWriteToAPartlyFetchedFileLeavesNoHoles() async throws {
+        try await withMount { mount in
+            var bytes = pattern(2 * mebibyte)
+            try mount.place(bytes, at: "a")
+            let file = try mount.open("a", O_RDWR)
+            _ = try mount.read(file, at: 5000, count: 10)
+            try mount.write(file, [2, 4], at: mebibyte)
+            bytes[mebibyte..<mebibyte + 2] = [2, 4]
+            try mount.killAndRestart()
+            #expect(try !mount.isSynced("a"))
+            #expect(try mount.hasCached("a", bytes))
+        }
+    }
+
+    @Test func offlineAPlaceholderCanBeOverwrittenButNotEdited() async throws {
+        try await withMount(timeout: .milliseconds(100)) { mount in
+            try mount.place(pattern(1000), at: "a")
+            mount.server[\.behavior] = .refuses
+            #expect(throws: Errno(EIO)) { try mount.write(mount.open("a", O_WRONLY), [1]) }
+            #expect(try mount.isSynced("a"))
+            try mount.write(mount.open("a", O_WRONLY | O_TRUNC), [1, 2])
+            #expect(try mount.read("a") == Data([1, 2]))
+        }
+    }
+
+    @Test func truncatingKeepsTheStartOfAPlaceholder() async throws {
+        try await withMount { mount in
+            try mount.place(pattern(1000), at: "a")
+            _ = try mount.store.setAttributes(of: mount.number("a"), byteCount: 10)
+            _ = try mount.store.setAttributes(of: mount.number("a"), byteCount: 12)
+            #expect(try mount.read("a") == Data(pattern(10) + [0, 0]))
+        }
+    }
+
+    @Test func theEngineHearsOfAWriteWhenTheLastWriterCloses() async throws {
+        try await withMount { mount in
+            try mount.create("a", [1])
+            _ = mount.folder.takeEvents()
+            let files = [try mount.open("a", O_WRONLY), try mount.open("a", O_RDWR)]
+            try mount.write(files[0], [2])
+            mount.store.close(files[0])
+            #expect(try mount.folder.hasWriter(path("a")))
+            #expect(mount.folder.takeEvents().changes.isEmpty)
+            mount.store.close(files[1])
+            #expect(mount.folder.takeEvents().changes.map(\.name) == [name("a")])
+        }
+    }
+
+    @Test func aWriteDuringTheUploadKeepsTheFileUnsynced() async throws {
+        try await withMount { mount in
+            try mount.create("a", [1])
+            let status = try mount.status("a")
+            try mount.write(mount.open("a", O_WRONLY), [2])
+            mount.folder.markSynced(
+                status.identity, changeTime: status.changeTime, as: mount.server.add([1]))
+            #expect(try !mount.isSynced("a"))
+            try mount.upload("a")
+            #expect(try mount.isSynced("a"))
+        }
+    }
+
+    @Test func namesAndUnsyncedDataSurviveAKill() async throws {
+        try await withMount { mount in
+            let folder = try mount.store.create(name("d"), in: root, mode: S_IFDIR | 0o750).number
+            _ = try mount.store.create(name("l"), in: root, mode: S_IFLNK | 0o777, target: [65])
+            try mount.create("a", pattern(100))
+            try mount.store.rename(name("a"), in: root, to: name("b"), in: folder, mode: .replace)
+            try mount.write(mount.open("d/b", O_WRONLY), [2], at: 100)
+            let before = try mount.status("d/b")
+            try mount.killAndRestart()
+            #expect(try mount.read("d/b") == Data(pattern(100) + [2]))
+            #expect(try mount.status("d/b").identity == before.identity)
+            #expect(try mount.status("d").mode == 0o750)
+            #expect(try mount.folder.readLink(path("l")) == [65])
+        }
+    }
+
+    @Test func aPowerCutThatLosesARewriteRestoresTheSyncedVersion() async throws {
+        try await withMount { mount in
+            try mount.place(pattern(1000), at: "a")
+            let file = try mount.open("a", O_WRONLY | O_TRUNC)
+            try mount.write(file, [1, 2])
+            mount.store.close(file)
+            try mount.killAndRestart { folder in
+                for file in try files(in: folder + "/cache") { unsafe truncate(file, 0) }
+            }
+            #expect(try mount.read("a") == Data(pattern(1000)))
+        }
+    }
+
+    @Test func cacheFilesAreNotDeletedWhenTheirTableIsLost() async throws {
+        try await withMount { mount in
+            try mount.create("a", [1])
+            #expect(throws: Errno(EUCLEAN)) {
+                try mount.killAndRestart { folder in
+                    for file in try files(in: folder) { unsafe unlink(file) }
+                }
+            }
+        }
+    }
+
+    @Test func aRemovedFileWorksUntilItIsClosed() async throws {
+        try await withMount { mount in
+            try mount.create("a", pattern(100_000))
+            let (number, file) = (try mount.number("a"), try mount.open("a", O_RDWR))
+            try mount.store.remove(name("a"), in: root, isFolder: false)
+            try mount.store.maintain()
+            try mount.write(file, [2])
+            #expect(try mount.read(file).dropFirst() == pattern(100_000).dropFirst())
+            mount.store.close(file)
+            mount.store.forget(number, count: 3)
+            try mount.store.maintain()
+            #expect(try mount.diskByteCount() == 0)
+        }
+    }
+
+    @Test func renamesFollowPOSIX() async throws {
+        try await withMount { mount in
+            func rename(_ old: String, _ new: String, _ mode: RenameMode, in folder: UInt64 = root)
+                throws
+            {
+                try mount.store.rename(name(old), in: root, to: name(new), in: folder, mode: mode)
+            }
+            try mount.create("a", [1])
+            try mount.create("b", [2])
+            for folder in ["d", "d/e", "f"] { try mount.folder.createFolder(path(folder), mode: 7) }
+            #expect(throws: Errno(EEXIST)) { try rename("a", "b", .noReplace) }
+            #expect(throws: Errno(ENOENT)) { try rename("a", "c", .exchange) }
+            #expect(throws: Errno(EISDIR)) { try rename("a", "f", .replace) }
+            #expect(throws: Errno(ENOTDIR)) { try rename("f", "a", .replace) }
+            #expect(throws: Errno(ENOTEMPTY)) { try rename("f", "d", .replace) }
+            #expect(throws: Errno(EINVAL)) {
+                try rename("d", "x", .replace, in: mount.number("d/e"))
+            }
+            try rename("a", "b", .exchange)
+            #expect(try mount.read("a") == Data([2]))
+            #expect(try mount.read("b") == Data([1]))
+            try rename("a", "b", .replace)
+            #expect(try mount.names().map(\.0) == ["b", "d", "f"])
+            #expect(try mount.read("b") == Data([2]))
+        }
+    }
+
+    @Test func namesThatCannotSyncAreRefused() async throws {
+        try await withMount { mount in
+            let long = [UInt8](repeating: 65, count: 256)
+            for (name, code) in [(name(".cairn"), EPERM), ([0xff], EILSEQ), (long, ENAMETOOLONG)] {
+                #expect(throws: Errno(code)) {
+                    try mount.store.create(name, in: root, mode: S_IFDIR)
+                }
+            }
+            let found = try mount.store.lookUp(name(".cairn"), in: root)
+            #expect(found == nil)
+        }
+    }
+
+    @Test func aListingResumesAfterRemovalsAndNewVersions() async throws {
+        try await withMount { mount in
+            for index in 0..<9 { try mount.place([1], at: "\(index)") }
+            let position = try #require(try mount.names(limit: 6).last).position
+            for index in 1..<6 { try mount.folder.removeFile(path("\(index)")) }
+            for name in ["0", "7"] { try mount.place([2], at: name) }
+            #expect(try mount.names(after: position).map(\.0) == ["6", "7", "8"])
+        }
+    }
+}
