@@ -21,8 +21,11 @@ final class LoginFollowingServer: SyncServer {
         self.pairing = pairing
         readLogin = login
         lane = try EventLoop(name: "login", mayBlock: true)
-        // An item's id ends in its number.
-        root = SyncID(pairing.remoteID.split(separator: "-").last.flatMap { UInt64($0) } ?? 0)
+        guard let folder = RemoteFolderID(pairing.remoteID) else {
+            throw SyncClientError(
+                "the state of \(pairing.path) is damaged; run `cairn sync forget` and sync it again")
+        }
+        root = folder.root
     }
 
     private func use<Result>(_ body: (RESTSyncServer) async throws -> Result) async throws -> Result
