@@ -255,10 +255,12 @@ extension SyncEngine {
     }
 
     func takeTurn() async {
-        if schedule.isTurnTaken {
-            await withCheckedContinuation { schedule.turnWaiters.append($0) }
+        // Other jobs may run before the closure does, so the closure must make the decision.
+        await withCheckedContinuation { continuation in
+            guard !schedule.isTurnTaken else { return schedule.turnWaiters.append(continuation) }
+            schedule.isTurnTaken = true
+            continuation.resume()
         }
-        schedule.isTurnTaken = true
     }
 
     func endTurn() {

@@ -8,7 +8,7 @@ extension SyncEngine {
         guard let top = try topIdentity() else { return false }
         if saved.marker.pairing == 0 {
             try rejoin()
-        } else {
+        } else if !storage.isMarkerUnwritten {
             guard let bytes = try readMarker() else { return false }
             let marker = Marker.parse(bytes)
             if marker == saved.marker.next {
@@ -59,6 +59,7 @@ extension SyncEngine {
             unlockedFolders: old.unlockedFolders)
         guard !isReadOnly else {
             saved.marker.pairing = 1
+            storage.isMarkerUnwritten = true
             return
         }
         for table in [StateTable.items, .intents] {

@@ -6,6 +6,8 @@ internal import World
 /// How the engine's memory relates to the store.
 struct StorageState {
     var isLoaded = false
+    /// Whether a run that changes nothing has rejoined, so that the folder's marker doesn't match.
+    var isMarkerUnwritten = false
     /// The copy of `SyncEngine.saved` that the store has.
     var stored = SavedState()
     /// The changed records that were already taken from the trees.
