@@ -78,6 +78,9 @@ import Testing
             cairn sync resume a >&2
             cairn sync status a --wait >&2
             cairn cat /watched/f
+            mkdir a/d; cairn sync status a --wait >&2
+            timeout 30 cairn sync exclude a/d >&2; test ! -e a/d
+            timeout 30 cairn sync include a/d >&2; test -d a/d
             trap - EXIT
             kill $watcher; wait $watcher
             cairn sync pause a >&2

@@ -61,7 +61,9 @@ final class SyncOutput: Sendable {
     func show(_ status: SyncStatus) {
         state.withLock { state in
             guard state.isRunning else { return }
-            let isBusy = status.state == .scanning || status.state == .syncing
+            // An idle engine may hold a change back for a moment, such as a deletion.
+            let isWaiting = status.state == .idle && status.problems.isEmpty && !status.isUpToDate
+            let isBusy = status.state == .scanning || status.state == .syncing || isWaiting
             if state.isWatching { showNews(of: status, isBusy: isBusy, &state) }
             guard showsProgress else { return }
             guard isBusy else {
@@ -91,7 +93,7 @@ final class SyncOutput: Sendable {
         let rate =
             Double(max(0, moved - start.byteCount)) / max(0.25, (.now - start.time) / .seconds(1))
         var line = "Scanning: \(counted(status.itemCount, "item"))"
-        if status.state == .syncing { line = "\(counted(status.pendingCount, "item")) left" }
+        if status.state != .scanning { line = "\(counted(status.pendingCount, "item")) left" }
         if let largest = status.transfers.max(by: { $0.byteCount < $1.byteCount }) {
             let done = status.transfers.reduce(0) { $0 + $1.doneByteCount }
             let total = status.transfers.reduce(0) { $0 + $1.byteCount }

@@ -32,7 +32,8 @@ extension SyncSession {
             }
             // A client that waits is released by the end of this process.
             while request["wait"]?.boolean == true { try await Task.sleep(for: .seconds(3600)) }
-            return await StatusReport(engine.status, of: self.pairing, isRunning: true).json
+            let status = try await self.onLane { await engine.status }
+            return StatusReport(status, of: self.pairing, isRunning: true).json
         }
         guard let status = try await run(engine, isWatching: false, { await engine.runOnce() })
         else {
@@ -75,7 +76,7 @@ extension SyncSession {
         output.start(isWatching: isWatching)
         let tasks = [
             Task(executorPreference: lane) { _ = queue.yield(.finished(await work())) },
-            Task {
+            Task(executorPreference: lane) { [output] in
                 while !Task.isCancelled {
                     await output.show(engine.status)
                     try? await Task.sleep(for: output.refreshInterval)

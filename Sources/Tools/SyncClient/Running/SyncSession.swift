@@ -48,7 +48,7 @@ package final class SyncSession: Sendable {
             pairing.remoteID.isEmpty
             ? EmptyServer() : try LoginFollowingServer(pairing) { try FileCommands.login(settings) }
         store = SQLiteStateStore(path: state.databasePath)
-        lane = try EventLoop(name: "sync", mayBlock: true)
+        lane = try EventLoop(name: "sync", mayBlock: true, isPreferred: true)
         let output = SyncOutput(
             pairing, isJSON: settings[Terminal.json],
             isQuiet: hasTimers && settings[FileCommands.quiet])
