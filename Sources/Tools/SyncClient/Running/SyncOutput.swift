@@ -134,6 +134,7 @@ extension SyncChange {
     /// The line for the change, such as `uploaded notes.txt`.
     func text(isDone: Bool) -> String {
         let subject = oldPath.map { "\($0) -> \(path)" } ?? path
+        if action == .keepBoth { return "\(isDone ? "kept" : "keep") both versions of \(subject)" }
         let (planned, done, place) = action.words
         return "\(isDone ? done : planned)\(place) \(subject)"
     }

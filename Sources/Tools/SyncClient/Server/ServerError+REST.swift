@@ -10,7 +10,15 @@ extension ServerError {
         case let error as ServerError: self = error
         case let error as APIClient.Refused:
             self.init(status: error.status, code: error.code, error.description)
-        default: self.init(.unavailable, printable("\(error)"))
+        default:
+            // The request's path would make each message about one outage long and different.
+            var text = "\(error)"
+            if let start = text.firstRange(of: "/api/v1/")?.lowerBound,
+                let end = text[start...].firstRange(of: ": ")?.lowerBound
+            {
+                text.removeSubrange(start..<end)
+            }
+            self.init(.unavailable, printable(text))
         }
     }
 
