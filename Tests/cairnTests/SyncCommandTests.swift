@@ -67,7 +67,8 @@ import Testing
         let output = try shell.output(
             """
             cairn sync a --remote /watched --once
-            timeout 120 cairn sync a >log 2>&1 & watcher=$!
+            # The test runner blocks signals, and `timeout` would inherit that.
+            env --default-signal timeout 120 cairn sync a >log 2>&1 & watcher=$!
             trap 'kill $watcher; cat log >&2' EXIT
             for _ in $(seq 600); do grep -q Syncing log && break; sleep 0.1; done
             cairn sync a --once 2>&1 | grep -c 'already syncing'
