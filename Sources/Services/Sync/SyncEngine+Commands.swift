@@ -1,3 +1,4 @@
+internal import Crypto
 internal import Names
 internal import Reconcile
 internal import World
@@ -40,7 +41,7 @@ extension SyncEngine {
         case .include(let path): try include(normalized(path))
         case .resolveConflict(let copy, let keepsCopy):
             try await scanForCommand()
-            try resolveConflict(normalized(copy), keepsCopy: keepsCopy)
+            try await resolveConflict(normalized(copy), keepsCopy: keepsCopy)
         }
         try save(isDurable: true)
     }
@@ -95,35 +96,35 @@ extension SyncEngine {
     }
 
     /// Changes the folder as a user would. The result then syncs like any change.
-    private func resolveConflict(_ copy: String, keepsCopy: Bool) throws {
-        guard let id = find(copy, on: .local), let item = trees[id].local?.item,
-            let name = Names.original(ofConflictedCopy: item.place.name), let path = path(of: id),
-            FolderPath.isValid(name: name.utf8)
+    private func resolveConflict(_ copy: String, keepsCopy: Bool) async throws {
+        guard let id = find(copy, on: .local), let place = trees[id].local?.item.place,
+            let name = Names.original(ofConflictedCopy: place.name)
         else { throw SyncCommandError("\"\(copy)\" is not a conflicted copy") }
-        let original =
-            trees.child(named: name, in: item.place.parent, on: .local).flatMap(self.path)
-            ?? path.parent.appending(name)
-        do {
-            let kind = try folder.status(of: original)?.kind
-            guard item.kind != .folder, kind != .folder || !keepsCopy else {
-                throw SyncCommandError("a folder is involved: move or delete the items by hand")
-            }
-            guard kind != nil || keepsCopy else {
-                throw SyncCommandError(
-                    "the original no longer exists, so the copy is the only file")
-            }
-            markDirty(item.place.parent)
-            if !keepsCopy {
-                try folder.removeFile(path)
-            } else if kind != nil, try exchangeIfSupported(path, original) {
-                try folder.removeFile(path)
-            } else {
-                if kind != nil { try folder.removeFile(original) }
-                try folder.rename(path, to: original)
-            }
-            try folder.sync(path.parent)
-        } catch let error as FolderError {
-            throw SyncCommandError("cannot resolve \"\(copy)\": \(error)")
+        guard let original = trees.child(named: name, in: place.parent, on: .local) else {
+            throw SyncCommandError("the original no longer exists: rename or delete the copy")
         }
+        guard trees[id].local?.item.kind != .folder,
+            let discarded = trees[keepsCopy ? original : id].local?.item, discarded.kind != .folder
+        else { throw SyncCommandError("a folder is involved: move or delete the items by hand") }
+        let (copyPath, originalPath) = try (requirePath(of: id), requirePath(of: original))
+        let digests = [discarded.content.digest]
+        guard try await digest(at: keepsCopy ? originalPath : copyPath, among: digests) != nil
+        else {
+            throw SyncCommandError(
+                "the file to discard is open or has just changed: close it, sync, and try again")
+        }
+        let aside = SwapName.path(of: id, token: random.next(), expendable: digests)
+        markDirty(place.parent)
+        work.hasLeftovers = true
+        if !keepsCopy {
+            try folder.rename(copyPath, to: aside)
+        } else if try exchangeIfSupported(copyPath, originalPath) {
+            try folder.rename(copyPath, to: aside)
+        } else {
+            try folder.rename(originalPath, to: aside)
+            try folder.rename(copyPath, to: originalPath)
+        }
+        try flush([place.parent], includingPrivateFolder: true)
+        try await examineLeftovers(mayRename: false)
     }
 }

@@ -56,7 +56,7 @@ extension SyncEngine {
 
     /// The items whose operations have failed, and that a retry isn't likely to help soon.
     var failedItems: [SavedState.Problem] {
-        work.failures.filter { $0.value.isProblem && trees[$0.key].needsWork }
+        work.failures.filter { $0.value.isProblem && trees[$0.key].differs }
             .sorted { $0.key < $1.key }
             .map {
                 .init(id: $0.key, problem: $0.value.failure.problem(at: displayPath(of: $0.key)))
@@ -64,9 +64,9 @@ extension SyncEngine {
     }
 
     private func problems() -> [SyncProblem] {
-        let failed = isReadOnly ? saved.problems.filter { trees[$0.id].needsWork } : failedItems
+        let failed = isReadOnly ? saved.problems.filter { trees[$0.id].differs } : failedItems
         var problems = failed.map(\.problem) + work.leftoverProblems + scanProblems()
-        for (id, reason) in work.blocked where trees[id].needsWork {
+        for (id, reason) in work.blocked where trees[id].differs {
             let path = displayPath(of: id)
             if reason == .inconsistent {
                 problems.append(ItemFailure.invalidRemoteItem.problem(at: path))

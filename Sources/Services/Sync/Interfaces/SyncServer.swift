@@ -34,6 +34,10 @@ package protocol SyncServer: AnyObject, Sendable {
     func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload
     func uploadChunk(_ bytes: [UInt8], _ chunk: ChunkInfo, at index: Int, of upload: String)
         async throws
+    /// Sends consecutive chunks, which is faster than sending each. They are within one of the
+    /// aligned groups of `SyncLimits.chunkRunCountMax` chunks.
+    func uploadChunks(_ bytes: [UInt8], _ chunks: [ChunkInfo], at index: Int, of upload: String)
+        async throws
     func cancelUpload(_ upload: String) async throws
 
     /// Records that this device is up to date as of `cursor`, for the list of devices.
@@ -42,7 +46,21 @@ package protocol SyncServer: AnyObject, Sendable {
     func interruptWaiting()
 }
 
+extension SyncServer {
+    package func uploadChunks(
+        _ bytes: [UInt8], _ chunks: [ChunkInfo], at index: Int, of upload: String
+    ) async throws {
+        for (position, (chunk, offset)) in zip(chunks, chunks.offsets).enumerated() {
+            let part = Array(bytes[offset..<offset + chunk.byteCount])
+            try await uploadChunk(part, chunk, at: index + position, of: upload)
+        }
+    }
+}
+
 package enum SyncLimits {
+    /// The most chunks, and the most bytes, in one call of `uploadChunks`.
+    package static let chunkRunCountMax = 16
+    package static let chunkRunByteCountMax = 8 << 20
     /// The most changes in a commit, and the most ranges in a fetch.
     package static let batchCountMax = 256
     /// The most bytes of content in a commit, and in a fetch.

@@ -35,10 +35,9 @@ struct LocalIntent: StateValue {
     var asidePath: FolderPath { swapPath(token &+ 1) }
 
     private func swapPath(_ token: UInt64) -> FolderPath {
-        let digests = [operation.local?.item ?? operation.target, operation.target]
-        let fields =
-            [String(operation.id.rawValue), token.paddedHex] + digests.map(\.content.digest.hex)
-        return FolderPath.privateFolder.appending(SwapName.prefix + fields.joined(separator: "-"))
+        let items = [operation.local?.item ?? operation.target, operation.target]
+        return SwapName.path(
+            of: operation.id, token: token, expendable: items.map(\.content.digest))
     }
 }
 
@@ -49,6 +48,11 @@ struct SwapName {
     var id: SyncID?
     /// The contents that the server has or had, so that a file with one of them may be removed.
     var expendable: [Digest]
+
+    static func path(of id: SyncID, token: UInt64, expendable: [Digest]) -> FolderPath {
+        let fields = [String(id.rawValue), token.paddedHex] + expendable.map(\.hex)
+        return FolderPath.privateFolder.appending(prefix + fields.joined(separator: "-"))
+    }
 
     init?(_ name: [UInt8]) {
         guard name.starts(with: Self.prefix.utf8) else { return nil }

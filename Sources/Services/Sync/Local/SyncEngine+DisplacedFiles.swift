@@ -83,7 +83,7 @@ extension SyncEngine {
         return (try? await digest(at: path, among: [local.item.content.digest])) != nil
     }
 
-    /// The first of `digests` that a file in `.cairn/` has. Nil if it has none, or has a writer.
+    /// The first of `digests` that a file has. Nil if it has none, or has a writer.
     func digest(at path: FolderPath, among digests: [Digest]) async throws -> Digest? {
         func match(_ digest: Digest) -> Digest? { digests.contains(digest) ? digest : nil }
 

@@ -199,9 +199,9 @@ extension SyncEngine {
     private func verify(
         _ bytes: [UInt8], _ id: SyncID, _ version: UInt64, _ content: SyncItem.Content
     ) async throws {
-        guard bytes.has(try await chunks(of: id, version, content)) else {
-            throw ItemFailure.damagedDownload
-        }
+        let chunks = try await chunks(of: id, version, content)
+        guard bytes.has(chunks) else { throw ItemFailure.damagedDownload }
+        try saveChunkList(chunks)
     }
 
     // MARK: Large files

@@ -46,11 +46,13 @@ extension SyncEngine {
     private func localFile(
         _ id: SyncID, equals version: UInt64, _ content: SyncItem.Content
     ) async throws -> Bool {
-        guard let local = trees[id].local, isLarge(local.item),
+        guard let local = trees[id].local, local.item.kind == .file, content.byteCount > 0,
             local.item.content.byteCount == content.byteCount
         else { return false }
         let remoteChunks = try await chunks(of: id, version, content)
-        guard chunkList(of: local.item.content.digest)?.offsets != remoteChunks.offsets,
+        let localOffsets =
+            chunkList(of: local.item.content.digest)?.offsets ?? [0, content.byteCount]
+        guard localOffsets != remoteChunks.offsets,
             let chunker = Chunker(byteCount: content.byteCount, cutLike: remoteChunks)
         else { return false }
         let file = try folder.open(requirePath(of: id))

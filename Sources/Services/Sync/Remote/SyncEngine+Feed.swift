@@ -158,8 +158,8 @@ extension SyncEngine {
             return
         }
         lastSaved = max(lastSaved, item.saved)
-        if trees[item.id].remote?.revision != item.revision || item.isWritable,
-            trees[item.id].remote?.isWritable == false || trees[item.id].remote?.item != item.item
+        if let known = trees[item.id].remote,
+            known.item != item.item || known.isWritable != item.isWritable
         {
             work.failures[item.id]?.retryAt = now
         }
@@ -175,7 +175,8 @@ extension SyncEngine {
         let item = received.item
         guard !received.id.isProvisional, received.id != trees.root,
             !item.place.parent.isProvisional, item.content.byteCount >= 0,
-            (record.remote?.item ?? record.synced ?? item).kind == item.kind
+            ((record.remote?.item ?? record.synced ?? item).kind == .folder)
+                == (item.kind == .folder)
         else { return nil }
         result.item.mode = item.kind == .symlink ? 0o777 : item.mode & 0o777
         if item.kind == .folder {

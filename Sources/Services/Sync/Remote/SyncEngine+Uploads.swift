@@ -123,13 +123,14 @@ extension SyncEngine {
         let file = try folder.open(requirePath(of: id))
         let upload = try await beginUpload(of: chunks, for: id, isNewVersion: true)
         do {
-            try await send(chunks, to: upload, for: id, epoch) { chunk, offset in
+            try await send(chunks, to: upload, for: id, epoch) { run, range in
                 guard trees[id].local?.item.content == content else {
                     throw ItemFailure.changedLocally
                 }
-                let bytes = try file.read(at: offset, count: chunk.byteCount)
-                guard try file.status().vouches(for: local) || bytes.has([chunk]) else {
-                    throw ServerError(.invalid, "")
+                let bytes = try file.read(at: range.lowerBound, count: range.count)
+                let isVouched = try file.status().vouches(for: local)
+                guard (isVouched && bytes.count == range.count) || bytes.has(run) else {
+                    throw ServerError(.invalid, "a chunk doesn't match its hash")
                 }
                 return bytes
             }
@@ -153,9 +154,7 @@ extension SyncEngine {
     ) async throws -> ContentSource {
         guard bytes.count > settings.chunkSizes.minimum else { return .bytes(bytes) }
         let upload = try await beginUpload(of: chunks, for: id, isNewVersion: isNewVersion)
-        try await send(chunks, to: upload, for: id, jobs.epoch) { chunk, offset in
-            Array(bytes[offset..<offset + chunk.byteCount])
-        }
+        try await send(chunks, to: upload, for: id, jobs.epoch) { Array(bytes[$1]) }
         return .upload(upload.id)
     }
 
@@ -177,7 +176,7 @@ extension SyncEngine {
 
     private func send(
         _ chunks: [ChunkInfo], to upload: PendingUpload, for id: SyncID, _ epoch: Int,
-        read: (ChunkInfo, _ offset: Int) throws -> [UInt8]
+        read: ([ChunkInfo], Range<Int>) throws -> [UInt8]
     ) async throws {
         guard upload.missing.allSatisfy(chunks.indices.contains) else {
             throw ItemFailure.malformedAnswer
@@ -185,17 +184,35 @@ extension SyncEngine {
         let offsets = chunks.offsets
         let missingByteCount = upload.missing.reduce(0) { $0 + chunks[$1].byteCount }
         work.progress[id]?.doneByteCount = max(0, offsets[chunks.count] - missingByteCount)
-        try await runRequests(for: upload.missing) { [server] index in
+        try await runRequests(for: runs(of: upload.missing, offsets)) { [server] run in
             try checkEpoch(epoch)
-            let bytes = try read(chunks[index], offsets[index])
+            let part = Array(chunks[run])
+            let bytes = try read(part, offsets[run.lowerBound]..<offsets[run.upperBound])
             return { @Sendable in
-                try await server.uploadChunk(bytes, chunks[index], at: index, of: upload.id)
+                try await server.uploadChunks(bytes, part, at: run.lowerBound, of: upload.id)
             }
-        } finish: { index, result in
+        } finish: { run, result in
             try result.get()
-            totals.uploadedByteCount += chunks[index].byteCount
-            work.progress[id]?.doneByteCount += chunks[index].byteCount
+            let byteCount = offsets[run.upperBound] - offsets[run.lowerBound]
+            totals.uploadedByteCount += byteCount
+            work.progress[id]?.doneByteCount += byteCount
         }
+    }
+
+    /// Joins the indices of consecutive chunks into ranges that fit one request each.
+    private func runs(of indices: [Int], _ offsets: [Int]) -> [Range<Int>] {
+        var runs: [Range<Int>] = []
+        for index in indices {
+            if let last = runs.last, last.upperBound == index,
+                !index.isMultiple(of: SyncLimits.chunkRunCountMax),
+                offsets[index + 1] - offsets[last.lowerBound] <= SyncLimits.chunkRunByteCountMax
+            {
+                runs[runs.count - 1] = last.lowerBound..<index + 1
+            } else {
+                runs.append(index..<index + 1)
+            }
+        }
+        return runs
     }
 }
 

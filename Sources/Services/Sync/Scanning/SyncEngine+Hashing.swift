@@ -95,7 +95,14 @@ extension SyncEngine {
             throw ItemFailure.changedLocally
         }
         totals.hashedFileCount += 1
-        recordHash(SyncItem.Content(of: bytes), status, isRacy: isRacy, hasWriter: hasWriter)
+        var content = SyncItem.Content(of: bytes)
+        // Another client may have cut even a small file into several chunks.
+        if let old = trees[id].local?.item.content, old != content, old.byteCount == bytes.count,
+            old != .unhashed(byteCount: bytes.count), bytes.has(chunkList(of: old.digest))
+        {
+            content = old
+        }
+        recordHash(content, status, isRacy: isRacy, hasWriter: hasWriter)
     }
 
     private func openForHashing(

@@ -137,7 +137,7 @@ extension SyncEngine {
         var held = work.transferring
         held.formUnion(heldDeletions())
         for identity in scanner.unhashed.keys { held.formUnion(trees.ids(with: identity)) }
-        work.failures = work.failures.filter { trees[$0.key].needsWork || $0.value.retryAt > now }
+        work.failures = work.failures.filter { trees[$0.key].differs || $0.value.retryAt > now }
         for (id, backoff) in work.failures where isWaiting(backoff) { held.insert(id) }
         if !work.waitingForObjects.isEmpty {
             let busy = repositoriesWithPendingObjects()
@@ -231,8 +231,4 @@ extension SyncEngine {
             scanner.unhashed[identity]?.backoff?.retryAt = now
         }
     }
-}
-
-extension SyncRecord {
-    var needsWork: Bool { local?.item != synced || remote?.item != synced }
 }

@@ -166,17 +166,15 @@ extension SyncEngine {
 
     func removeUnusedChunkLists() throws {
         guard storage.hasNewChunkLists else { return }
-        var used: Set<[UInt8]> = []
+        var unused = Set(
+            try keys(in: .chunks).filter { $0.count == Digest.byteCount }.map(Digest.init(array:)))
         for id in trees.allIDs {
             let record = trees[id]
-            for case let item? in [record.local?.item, record.synced, record.remote?.item]
-            where isLarge(item) {
-                used.insert(item.content.digest.array)
+            for case let item? in [record.local?.item, record.synced, record.remote?.item] {
+                unused.remove(item.content.digest)
             }
         }
-        storage.writes += try keys(in: .chunks).filter { !used.contains($0) }.map {
-            StateWrite(.chunks, key: $0, value: nil)
-        }
+        storage.writes += unused.sorted().map { StateWrite(.chunks, key: $0.array, value: nil) }
         storage.hasNewChunkLists = false
     }
 

@@ -104,6 +104,12 @@ final class LoginFollowingServer: SyncServer {
         try await use { try await $0.uploadChunk(bytes, chunk, at: index, of: upload) }
     }
 
+    func uploadChunks(_ bytes: [UInt8], _ chunks: [ChunkInfo], at index: Int, of upload: String)
+        async throws
+    {
+        try await use { try await $0.uploadChunks(bytes, chunks, at: index, of: upload) }
+    }
+
     func cancelUpload(_ upload: String) async throws {
         try await use { try await $0.cancelUpload(upload) }
     }

@@ -170,7 +170,16 @@ extension RESTSyncServer {
     package func uploadChunk(
         _ bytes: [UInt8], _ chunk: ChunkInfo, at index: Int, of upload: String
     ) async throws {
-        let operation = API.UploadChunk { ($0.upload, $0.hash) = (upload, chunk.hash) }
+        try await uploadChunks(bytes, [chunk], at: index, of: upload)
+    }
+
+    package func uploadChunks(
+        _ bytes: [UInt8], _ chunks: [ChunkInfo], at index: Int, of upload: String
+    ) async throws {
+        let operation = API.UploadChunks {
+            ($0.upload, $0.count) = (upload, chunks.count)
+            ($0.page, $0.first) = index.quotientAndRemainder(dividingBy: Self.chunkCountPerPage)
+        }
         do {
             _ = try await connections.run(.write(bytes.count)) { client, headers in
                 try client.call(operation, body: .bytes(bytes), headers: headers)
