@@ -138,7 +138,9 @@ extension SyncEngine {
         }
         guard hasRescued else { return }
         try folder.syncAll()
-        if mayRename { try await scan() }
+        guard mayRename else { return }
+        try await scan()
+        expectWork(at: now)
     }
 
     private func isExpendable(_ path: FolderPath, _ swap: SwapName) async throws -> Bool {

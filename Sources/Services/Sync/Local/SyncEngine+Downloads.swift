@@ -251,7 +251,7 @@ extension SyncEngine {
                     let bytes = try received(result.get(), at: position)
                     guard bytes.has([chunks[index]]) else { throw ItemFailure.damagedDownload }
                     try file.write(bytes, at: offsets[index])
-                    work.progress[id]?.doneByteCount += bytes.count
+                    noteProgress(of: id, byteCount: bytes.count)
                 }
             }
         } catch let error as FolderError where error.kind == .noSpace {

@@ -173,6 +173,7 @@ extension SyncEngine {
             let listing = try folder.list(path)
             guard listing.identity == local.identity else { throw ItemFailure.changedLocally }
             guard try hasOnlyLitter(listing, operation.id) else {
+                work.attemptCount += 1
                 return trees.keepFolder(operation.id)
             }
             for (name, _) in listing.entries { try folder.removeFile(path.appending(name)) }

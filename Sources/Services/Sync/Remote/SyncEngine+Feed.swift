@@ -63,6 +63,7 @@ extension SyncEngine {
         }
         var steps: [FeedStep] = []
         var relist: [SyncID] = []
+        var relistCount = 0
         var next = saved.cursor == nil ? nil : first
         while true {
             let page: ChangePage
@@ -79,18 +80,9 @@ extension SyncEngine {
             if page.hasMore { continue }
             if relist.isEmpty { break }
             // A listing isn't a snapshot, so the feed is read again after it.
-            for folder in relist.contains(trees.root) ? [trees.root] : Set(relist).sorted() {
-                var items: [ServerItem] = []
-                do {
-                    _ = try await list(folder) { items += $0 }
-                } catch let error as ServerError where error.kind == .notFound {
-                    // The folder has left again, as the next page says.
-                    guard folder != trees.root else { throw error }
-                    continue
-                }
-                steps.append(.listing(of: folder, items))
-            }
-            relist = []
+            guard relistCount < 100 else { throw ServerError.endlessPages }
+            steps += try await listings(of: relist)
+            (relist, relistCount) = ([], relistCount + 1)
         }
         for step in steps { apply(step, &lastSaved) }
         trees.pruneRemoved()
@@ -98,18 +90,31 @@ extension SyncEngine {
         saved.lastSaved = lastSaved
     }
 
+    private func listings(of folders: [SyncID]) async throws -> [FeedStep] {
+        var steps: [FeedStep] = []
+        for folder in folders.contains(trees.root) ? [trees.root] : Set(folders).sorted() {
+            var items: [ServerItem] = []
+            do {
+                _ = try await list(folder) { items += $0 }
+                steps.append(.listing(of: folder, items))
+            } catch let error as ServerError where error.kind == .notFound {
+                // The folder has left again, as the next page says.
+                guard folder != trees.root else { throw error }
+            }
+        }
+        return steps
+    }
+
     /// Replaces the remote tree page by page. The saved cursor stays nil until that has succeeded.
     private func listRoot(_ lastSaved: inout WallTime) async throws -> String {
         var listed: Set<SyncID> = []
-        let needsSweep =
-            trees.fileCount(on: .remote) > 0 || trees.count > trees.fileCount(on: .local)
         let cursor = try await list(trees.root) { items in
             for item in items {
                 accept(item, &lastSaved)
-                if needsSweep { listed.insert(item.id) }
+                listed.insert(item.id)
             }
         }
-        if needsSweep { trees.removeRemote(below: trees.root, except: listed) }
+        trees.removeRemote(below: trees.root, except: listed)
         return cursor
     }
 

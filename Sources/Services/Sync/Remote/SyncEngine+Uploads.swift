@@ -116,6 +116,12 @@ extension SyncEngine {
         }
     }
 
+    /// A transfer that makes progress is resumed however often the network interrupts it.
+    func noteProgress(of id: SyncID, byteCount: Int) {
+        work.progress[id]?.doneByteCount += byteCount
+        if work.failures[id]?.failure.kind == .remoteRace { work.failures[id]?.count = 1 }
+    }
+
     private func uploadFile(
         _ id: SyncID, _ content: SyncItem.Content, _ chunks: [ChunkInfo], _ epoch: Int
     ) async throws {
@@ -195,7 +201,7 @@ extension SyncEngine {
             try result.get()
             let byteCount = offsets[run.upperBound] - offsets[run.lowerBound]
             totals.uploadedByteCount += byteCount
-            work.progress[id]?.doneByteCount += byteCount
+            noteProgress(of: id, byteCount: byteCount)
         }
     }
 

@@ -8,7 +8,6 @@ internal import World
 struct ScannerState {
     var top: FileIdentity?
     var needsFullScan = true
-    var lastFullScan = Instant(nanoseconds: 0)
     var nextFullScan: Instant?
     var dirty: [FileIdentity: DirtyFolder] = [:]
     /// The number of scans in a row that couldn't find a dirty folder at its path.

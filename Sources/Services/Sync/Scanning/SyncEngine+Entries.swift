@@ -60,8 +60,7 @@ extension SyncEngine {
         }
     }
 
-    /// Returns the entries that can sync in the order of their names, and the known items whose
-    /// entries can't be read.
+    /// Returns the entries that can sync, and the known items whose entries can't be read.
     private func syncableEntries(
         of listing: FolderListing, in parent: SyncID
     ) -> ([ScannedEntry], unknown: [SyncID]) {

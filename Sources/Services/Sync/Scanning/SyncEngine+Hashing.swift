@@ -59,6 +59,10 @@ extension SyncEngine {
             await Task.yield()
             try checkNotStopping()
         }
+        // A dictionary keeps its capacity, which is large after the first scan.
+        if scanner.unhashed.count < identities.count / 2 {
+            scanner.unhashed = scanner.unhashed.filter { _ in true }
+        }
         recheckRacyFiles()
     }
 

@@ -71,7 +71,11 @@ extension SyncEngine {
         if lost.isEmpty {
             for id in doubted { scanner.missing.entries[id]?.needsSecondLook = false }
         }
-        scanner.lastFullScan = now
+        work.isCleanupDue = true
+        work.mustRevisitExclusions = true
+        if lost.isEmpty, scanner.unreadable.isEmpty {
+            saved.unlockedFolders.removeAll { folderID(with: $0.identity) == nil }
+        }
         if isWatching {
             let isOften = scanner.isPolling || !scanner.unreadable.isEmpty
             let often = max(.seconds(scanner.isPolling ? 10 : 60), (now - start) * 10)

@@ -44,11 +44,11 @@ extension SyncEngine {
         while let job = jobs.waiting[queue.rawValue].popFirst() {
             await job(self, jobs.epoch)
             // The results of a long queue are collected, so that they share a commit.
-            wake(at: now + .milliseconds(250))
+            expectWork(at: now + .milliseconds(250))
         }
         jobs.waiting[queue.rawValue] = []
         jobs.workerCounts[queue.rawValue] -= 1
-        wake(at: now)
+        expectWork(at: now)
     }
 
     func cancelJobs() {

@@ -128,6 +128,7 @@ extension SyncEngine {
         }
         if let outage = schedule.outage, !mayUseServer {
             try save()
+            schedule.state = outage.state
             wake(at: outage.retryAt)
             return false
         }
@@ -151,8 +152,8 @@ extension SyncEngine {
         schedule.state = .idle
         guard !isReadOnly else { return }
         removePartialFiles()
-        if !isWatching || scanner.lastFullScan > work.lastCleanup {
-            work.lastCleanup = now
+        if work.isCleanupDue {
+            work.isCleanupDue = false
             try removeUnusedChunkLists()
         }
         saved.problems = Array(failedItems.prefix(SyncStatus.listCountMax))

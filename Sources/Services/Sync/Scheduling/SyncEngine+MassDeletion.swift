@@ -28,7 +28,8 @@ extension SyncEngine {
                 return false
             }
             return synced.kind != .folder && !sizes.contains(synced.content.byteCount)
-                && !outOfScope.contains(id) && gitLocation(of: id) == nil
+                && scanner.missing.entries[id]?.needsSecondLook == false && !outOfScope.contains(id)
+                && gitLocation(of: id) == nil
         }
     }
 

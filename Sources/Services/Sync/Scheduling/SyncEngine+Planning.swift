@@ -25,8 +25,11 @@ struct WorkState {
     var hasLeftovers = true
     var hasPartialFiles = true
     var leftoverProblems: [SyncProblem] = []
+    /// Whether the excluded folders may still have local files to remove.
+    var mustRevisitExclusions = true
+    /// Whether a full scan has run since the unused chunk lists were last removed.
+    var isCleanupDue = false
     var deletedFileCount = 0
-    var lastCleanup = Instant(nanoseconds: 0)
     var completedCount = 0
     /// Counts the scans and operations that might go on for ever if users don't pause.
     var attemptCount = 0
@@ -117,12 +120,12 @@ extension SyncEngine {
                 saved.exclusions[index].id = find(exclusion.path, on: .remote)
             }
             if let id = saved.exclusions[index].id, trees[id].local != nil,
-                saved.exclusions[index] != exclusion || work.attemptCount == 0
-                    || scanner.lastFullScan > work.lastCleanup
+                saved.exclusions[index] != exclusion || work.mustRevisitExclusions
             {
                 trees.reconsiderScope(of: id)
             }
         }
+        work.mustRevisitExclusions = false
     }
 
     func find(_ path: String, on side: Side) -> SyncID? {
