@@ -23,8 +23,8 @@ package import World
 ///    also those of users, are flushed before they are recorded as synced.
 /// 4. A user's file is never overwritten or unlinked. It is moved into `.cairn/`, and is removed
 ///    only if it then has no writer and still has the expected content.
-/// 5. A file in `.cairn/` whose name starts with "part-" never holds a user's data. One that starts
-///    with "swap-" may, and its name says which contents are safe to remove.
+/// 5. A file in `.cairn/` whose name starts with "part-" never holds a user's data. A "swap-"
+///    file may hold such data, and its name says which contents are safe to remove.
 /// 6. An item counts as deleted only if its folder was listed without it, and a second look didn't
 ///    find it elsewhere. An error is never a deletion.
 /// 7. A file's change time vouches for its content only if the file system's clock had passed that

@@ -82,8 +82,8 @@ package struct FolderPath: Hashable, Sendable, CustomStringConvertible {
 
     /// Whether `name` is a single name, which can't lead out of its folder.
     package static func isValid(name: some Collection<UInt8>) -> Bool {
-        !name.isEmpty && !name.contains { $0 == UInt8(ascii: "/") || $0 == 0 }
-            && !name.elementsEqual(".".utf8) && !name.elementsEqual("..".utf8)
+        !name.contains { $0 == UInt8(ascii: "/") || $0 == 0 }
+            && (name.count > 2 || !name.allSatisfy { $0 == UInt8(ascii: ".") })
     }
 
     package func appending(_ name: some Collection<UInt8>) -> FolderPath {

@@ -46,7 +46,7 @@ struct SwapName {
     static let prefix = "swap-"
 
     var id: SyncID?
-    /// The contents that the server has or had, so that a file with one of them may be removed.
+    /// The file may be removed if it has one of these digests, since the server had that content.
     var expendable: [Digest]
 
     static func path(of id: SyncID, token: UInt64, expendable: [Digest]) -> FolderPath {

@@ -103,7 +103,7 @@ extension SyncEngine {
         var intents = operations.filter { $0.target.content == .empty }.compactMap {
             stage([], for: $0)
         }
-        // A file that keeps failing is fetched alone, since it may be what fails its batch.
+        // A file that keeps failing is fetched alone, because it may fail its whole batch.
         let groups = batches(of: operations.filter { $0.target.content != .empty }) {
             let isSuspect = work.failures[$0.id]?.count ?? 0 >= 3
             return (isSuspect ? settings.batchCountMax : 1, $0.target.content.byteCount)

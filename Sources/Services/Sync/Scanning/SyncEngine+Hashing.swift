@@ -68,7 +68,8 @@ extension SyncEngine {
 
     private func fileID(with identity: FileIdentity) -> SyncID? {
         trees.ids(with: identity).first {
-            trees[$0].local?.item.kind != .folder && trees[$0].local?.changeTime == .zero
+            let local = trees[$0].local
+            return local?.item.kind != .folder && local?.changeTime == .zero
         }
     }
 
@@ -155,7 +156,7 @@ extension SyncEngine {
         recordHash(content, status, isRacy: isRacy, hasWriter: hasWriter)
     }
 
-    /// The cuts to keep, so that unchanged bytes keep their chunks and their digest.
+    /// The chunks of the previous version. Keeping its cuts gives unchanged bytes the same digest.
     private func baseChunks(of record: SyncRecord) async -> [ChunkInfo] {
         for case let item? in [record.local?.item, record.synced] {
             if let chunks = chunkList(of: item.content.digest) { return chunks }
