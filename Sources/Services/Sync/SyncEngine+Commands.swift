@@ -15,6 +15,7 @@ package struct SyncCommandError: Error, Sendable, CustomStringConvertible {
             self.init(
                 "the folder or its marker is missing: mount its disk, or use `cairn sync rejoin`")
         case Interruption.stop(.cannotWrite(let reason)): self.init(reason)
+        case let failure as ItemFailure: self.init("\(failure.reason). \(failure.remedy)")
         default: self.init("\(error)")
         }
     }

@@ -37,7 +37,7 @@ extension SyncEngine {
             : .update(operation.id, revision: revision, to: operation.target, source: source)
     }
 
-    /// Fails if something new has the item's old name, as when an editor is in the middle of a save.
+    /// Fails if a new item has the old name, as when an editor is in the middle of a save.
     private func checkStillVacated(_ id: SyncID) throws {
         guard let synced = trees[id].synced, path(of: synced.place.parent) != nil,
             trees[id].local == nil || synced.kind != .folder,
