@@ -22,7 +22,9 @@ extension SyncEngine {
         unlock(locked)
         var touched: [SyncID] = []
         var expendable: [FolderPath] = []
-        for intent in intents {
+        // A folder's new mode comes last, because it may forbid the changes inside it.
+        let modes = intents.filter(\.operation.setsFolderMode)
+        for intent in intents.filter({ !$0.operation.setsFolderMode }) + modes {
             let operation = intent.operation
             touched += [operation.local?.item, operation.target].compactMap { $0?.place.parent }
             if operation.action == .updateLocal, !operation.stagesItem,
@@ -255,6 +257,8 @@ extension SyncEngine {
 }
 
 extension SyncOperation {
+    fileprivate var setsFolderMode: Bool { action == .updateLocal && target.kind == .folder }
+
     /// The name on disk after a local operation. A name that doesn't change keeps its bytes.
     var targetName: [UInt8] {
         (local?.item.place.name == target.place.name ? local?.rawName : nil)

@@ -17,9 +17,12 @@ extension SyncEngine {
                 try await intent.staged == nil ? recoverDeletion(intent) : recoverPlacement(intent)
             }
             work.doubtfulChanges = doubtful
+            let doubtfulIDs = Set(doubtful.map(\.id))
+            let undecided = work.localIntents.filter { doubtfulIDs.contains($0.operation.id) }
             work.localIntents = []
             try folder.syncAll()
-            setIntent(nil, for: LocalIntent.key)
+            // These intents stay until the scan has decided them, in case this run ends early too.
+            setIntent(undecided.isEmpty ? nil : undecided.encoded, for: LocalIntent.key)
             try save()
         }
         try await examineLeftovers(mayRename: false)
@@ -55,6 +58,8 @@ extension SyncEngine {
 
     /// Completes the interrupted operations that show only now that the scan has found their items.
     func confirmDoubtfulChanges() {
+        guard !work.doubtfulChanges.isEmpty else { return }
+        setIntent(nil, for: LocalIntent.key)
         for operation in work.doubtfulChanges where operation.action != .deleteLocal {
             guard let local = trees[operation.id].local else { continue }
             let isDone =
@@ -62,7 +67,6 @@ extension SyncEngine {
                 ? operation.hasAttributes(mode: local.item.mode, modified: local.item.modified)
                 : local.item.place == operation.target.place
             guard isDone else { continue }
-            storage.advancesPass = true
             trees.complete(operation, local: local)
         }
         work.doubtfulChanges = []
