@@ -170,6 +170,29 @@ import World
         story.expect(story.b.snapshot["d"]?.mode, 0o555)
     }
 
+    @Test func anEditArrivesTogetherWithAModeThatWouldForbidIt() {
+        let story = Story(["d/f": "old"])
+        story.a.user.write("d/f", "new")
+        story.a.user.setMode("d", 0o555)
+        story.sync(story.a, story.b)
+        story.expect(story.b.snapshot, story.a.snapshot)
+    }
+
+    @Test func aMoveThatTwoCrashesHaveLeftInDoubtDoesNotUndoADeletion() {
+        let story = Story(["d/f": "f"])
+        story.a.user.move("d/f", to: "d/g")
+        story.sync(story.a)
+        story.before("rename d/f", on: story.b) {
+            story.before("sync", on: story.b) { story.b.kill() }
+        }
+        story.sync(story.b)
+        story.b.user.move("d", to: "e")
+        story.before("list e", on: story.b) { story.b.kill() }
+        story.sync(story.b)
+        story.a.user.delete("d/g")
+        story.converge(to: ["e/": ""])
+    }
+
     @Test func excludingRemovesOnlySyncedFilesAndOnlyHere() {
         let story = Story(["d/synced": "s", "d/edited": "old", "d/e/f": "f"])
         story.world.isExempt = { $0.hasPrefix("d") }

@@ -6,6 +6,9 @@ extension SyncWorld {
     /// Checks the state after two rounds of runs without faults or changes.
     package func checkConverged() {
         if simulator.escapeCount > 0 { fail(9, "the engine used a real clock or thread") }
+        for device in devices where !device.isRunning && device.status?.isUpToDate != true {
+            device.fail(2, "the last run ended as \(device.status?.summary ?? "killed")")
+        }
         let reference = synced(model?.snapshot ?? devices[0].snapshot)
         for device in devices {
             device.checkOwnItems()

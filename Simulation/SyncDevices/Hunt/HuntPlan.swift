@@ -24,11 +24,15 @@ package struct HuntPlan: CustomStringConvertible {
         case silentWrites, overflows, fewWatches
         case diskErrors, unreadableItems, fullDisk, unmounts
         case lostState, restoredDevices
+        case pauses, exclusions, ignoreRules, massDeletions, rejoinCommands, leavingFolders, git
         case offline, lostMessages, slowNetwork, smallPages, smallBatches, smallChunks
         case fullQuota, lostRights, truncatedFeed, droppedVersions, rewinds
 
         /// After these faults, deleted items may return and conflicted copies may appear.
-        static let rejoins: [Fault] = [.lostState, .restoredDevices, .rewinds]
+        static let rejoins: [Fault] = [
+            .lostState, .restoredDevices, .rewinds, .rejoinCommands, .exclusions, .ignoreRules,
+            .leavingFolders,
+        ]
     }
 
     package var sharing: Sharing
@@ -39,7 +43,7 @@ package struct HuntPlan: CustomStringConvertible {
     package var phaseCount: Int
     package var stepCount: Int
     /// How long watching devices get to catch up without being asked. With nil, they are restarted.
-    package var quietTime: Duration? = .seconds(400)
+    package var quietTime: Duration? = .seconds(100)
 
     package init(seed: UInt64) {
         var random = SeededGenerator(seed: seed, for: "sync plan")
@@ -53,6 +57,13 @@ package struct HuntPlan: CustomStringConvertible {
         if sharing != .together {
             faults.removeAll { Fault.rejoins.contains($0) || $0 == .unicodeNames }
         }
+        // A rejoin could bring the rules back, and a rewind could strand a folder outside.
+        if [.lostState, .restoredDevices, .rewinds, .rejoinCommands].contains(
+            where: faults.contains)
+        {
+            faults.removeAll { $0 == .ignoreRules || $0 == .leavingFolders }
+        }
+        if faults.contains(.massDeletions) { quietTime = nil }
         let watchRate = [0, 0, 0.5, 1].randomElement(using: &random)!
         watches = (0..<3).map { _ in random.chance(watchRate) }
         phaseCount = Int.random(in: 1...3, using: &random)
@@ -64,7 +75,8 @@ package struct HuntPlan: CustomStringConvertible {
     var mayRejoin: Bool { Fault.rejoins.contains(where: has) }
 
     var names: [String] {
-        ["a", "b", "c.txt"] + (has(.unicodeNames) ? ["\u{e9}", "e\u{301}"] : [])
+        ["a", "b", "c.txt"] + (has(.git) ? [".git", "objects"] : [])
+            + (has(.unicodeNames) ? ["\u{e9}", "e\u{301}"] : [])
     }
 
     package var description: String {
@@ -82,7 +94,8 @@ package struct HuntPlan: CustomStringConvertible {
         if draw(.fewWatches) { device.disk.traits.watchCountMax = 2 }
         if draw(.smallBatches) { device.settings.batchCountMax = 2 }
         if draw(.slowNetwork) { device.network.latency = .milliseconds(1) ... .milliseconds(700) }
-        if has(.silentWrites) { device.settings.fullScanInterval = .seconds(150) }
+        if has(.silentWrites) { device.settings.fullScanInterval = .seconds(50) }
+        if has(.massDeletions) { device.settings.massDeletionCountMin = 2 }
         if has(.smallChunks) { device.useSmallChunks() }
     }
 }

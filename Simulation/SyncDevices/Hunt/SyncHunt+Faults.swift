@@ -1,3 +1,4 @@
+internal import Reconcile
 internal import Sync
 internal import VirtualWorld
 
@@ -59,8 +60,36 @@ extension SyncHunt {
             } else {
                 device.database.isDamaged = true
             }
+        case .pauses:
+            command(random.chance(0.6) ? .pause : .resume, on: device)
+        case .exclusions:
+            let folders = device.disk.top.descendants.filter { $0.isVisible && $0.kind == .folder }
+            guard let path = folders.randomElement(using: &random)?.path else { return }
+            command(random.chance(0.7) ? .exclude(path: path) : .include(path: path), on: device)
+        case .ignoreRules:
+            let user = world.devices[0].user
+            guard world.devices[0].disk.isMounted else { return }
+            let rule = ["a", "b/", "/b", "*.txt", "a/*"].randomElement(using: &random)!
+            hold("\(rule) is ignored") {
+                if $0 {
+                    user.write(".cairnignore", rule + "\n")
+                } else {
+                    user.delete(".cairnignore")
+                }
+            }
+        case .massDeletions: command(.confirm, on: device)
+        case .rejoinCommands: if device.disk.isMounted { command(.rejoin, on: device) }
         case .restoredDevices: backUpOrRestore(device)
         default: if let server = world.model { injectFault(fault, on: server) }
+        }
+    }
+
+    private func command(_ command: SyncCommand, on device: Device) {
+        if !device.isRunning {
+            device.start(.once, after: [command])
+        } else if device.process?.job == .watch {
+            device.note("is told to \(command)")
+            device.settle(after: [command])
         }
     }
 
@@ -86,6 +115,15 @@ extension SyncHunt {
         case .droppedVersions:
             world.note("old versions are dropped")
             server.dropOldVersions()
+        case .leavingFolders:
+            guard let id = server.ids(below: ModelServer.root).randomElement(using: &random) else {
+                return
+            }
+            hold("\(server.path(of: id)) is outside the synced folder") {
+                server.move(
+                    id, into: $0 ? ModelServer.outside : ModelServer.root, as: "back \(id.rawValue)"
+                )
+            }
         case .rewinds:
             guard let backup = serverBackup.take() else {
                 world.note("the server is backed up")

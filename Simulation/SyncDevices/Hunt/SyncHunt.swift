@@ -135,12 +135,13 @@ package final class SyncHunt: @unchecked Sendable {
         while !isServerHealthy() { await lane.sleep(.seconds(1)) }
         // Late requests arrive, and runs that began during the faults end.
         if world.model != nil { await lane.sleep(.seconds(10)) }
-        let staysWatching = plan.quietTime != nil && random.chance(0.7)
+        let staysWatching = plan.quietTime != nil && !needsUndoing && random.chance(0.7)
         for device in world.devices where device.isRunning {
             guard device.process?.job != .watch || !staysWatching else { continue }
             if device.process?.job == .watch { device.stop() }
             await wait(for: device) { !device.isRunning }
         }
+        if needsUndoing { await undoCommands() }
         await round()
         await round()
         guard world.flaw == nil else { return }
@@ -162,6 +163,19 @@ package final class SyncHunt: @unchecked Sendable {
         coverage.note(.converged)
     }
 
+    private var needsUndoing: Bool { plan.has(.pauses) || plan.has(.exclusions) }
+
+    /// Resumes each device, and includes all that it has excluded.
+    private func undoCommands() async {
+        for device in world.devices {
+            device.start(.inspect)
+            await wait(for: device) { !device.isRunning }
+            guard let excluded = device.status?.excluded else { return }
+            device.start(.once, after: [.resume] + excluded.map { .include(path: $0) })
+            await wait(for: device) { !device.isRunning }
+        }
+    }
+
     /// Replaces a device by a new one, which shows what the server really has.
     private func audit() async {
         world.devices[0].own(nil)
@@ -179,11 +193,16 @@ package final class SyncHunt: @unchecked Sendable {
                 await lane.sleep(plan.quietTime ?? .zero)
                 continue
             }
-            // A cluster may be unavailable for a moment even without faults.
-            for _ in 0..<(world.model == nil ? 5 : 1) {
-                device.start(.once)
+            var commands: [SyncCommand] = []
+            for _ in 0..<5 {
+                device.start(.once, after: commands)
                 await wait(for: device) { !device.isRunning }
-                guard case .offline = device.status?.state else { break }
+                if case .stopped(.massDeletion) = device.status?.state {
+                    commands = [.confirm]
+                    continue
+                }
+                // A cluster may be unavailable for a moment even without faults.
+                guard world.model == nil, case .offline = device.status?.state else { break }
                 await lane.sleep(.seconds(2))
             }
         }

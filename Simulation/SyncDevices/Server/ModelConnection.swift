@@ -31,9 +31,10 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
             return page
         }
         if try server.position(of: cursor) == server.state.log.count {
-            await withCheckedContinuation { (continuation: CheckedContinuation<Void, Never>) in
-                var waiting = Optional(continuation)
-                let wake: () -> Void = { waiting.take()?.resume() }
+            // A checked continuation would complain when a run ends before the wait does.
+            unsafe await withUnsafeContinuation { (continuation: UnsafeContinuation<Void, Never>) in
+                var waiting = unsafe Optional(continuation)
+                let wake: () -> Void = { unsafe waiting.take()?.resume() }
                 server.waiters.append(wake)
                 simulator.schedule(after: wait, wake)
             }

@@ -255,10 +255,10 @@ package final class ModelServer {
     }
 
     /// Moves an item without any check, also out of the synced folder or into itself.
-    package func move(_ id: SyncID, into parent: SyncID) {
+    package func move(_ id: SyncID, into parent: SyncID, as name: String? = nil) {
         var item = state.items[id]!.state
         let wasInside = isInside(id)
-        item.place.parent = parent
+        item.place = SyncItem.Place(parent: parent, name: name ?? item.place.name)
         store(item, nil, as: id, by: SyncDevice(id: "", name: "web"), key: nil)
         if !wasInside, item.kind == .folder { relist(id) }
     }

@@ -81,8 +81,10 @@ final class RandomUser {
 
     private func setMode() {
         guard let item = pick() else { return }
+        // In a read-only folder, the engine only reports two names that are equal in NFC.
+        let folderModes: [UInt16] = [0o755, 0o700] + (plan.has(.unicodeNames) ? [] : [0o555])
         let modes: [UInt16] =
-            item.kind == .folder ? [0o755, 0o700, 0o555] : [0o644, 0o755, 0o600, 0o444]
+            item.kind == .folder ? folderModes : [0o644, 0o755, 0o600, 0o444]
         user.setMode(item.path, modes.randomElement(using: &random)!)
     }
 
@@ -90,6 +92,7 @@ final class RandomUser {
         let other = device.world.devices.randomElement(using: &random)!
         let files = other.disk.top.descendants.filter {
             $0.kind == .file && $0.isVisible && $0.path.hasPrefix(home!)
+                && $0.path != ".cairnignore"
         }
         guard let file = files.randomElement(using: &random) else { return }
         user.write(file.path, bytes: file.bytes)
@@ -97,7 +100,9 @@ final class RandomUser {
 
     private func pick(_ kind: SyncItem.Kind? = nil) -> Inode? {
         device.disk.inode(at: home!)?.descendants
-            .filter { $0.isVisible && (kind == nil || $0.kind == kind) }
+            .filter {
+                $0.isVisible && $0.path != ".cairnignore" && (kind == nil || $0.kind == kind)
+            }
             .randomElement(using: &random)
     }
 
