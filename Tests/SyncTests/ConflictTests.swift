@@ -130,6 +130,19 @@ import VirtualWorld
         story.converge(to: ["f": "longer", "g": "new"])
     }
 
+    @Test func aRefusalThatAKilledRunNeverHeardDoesNotFailTheNextRun() {
+        let story = Story()
+        story.server.quota = 0
+        story.a.user.write("f", "new")
+        story.before("commit", on: story.a) {
+            story.world.simulator.schedule(after: .microseconds(500)) { story.a.kill() }
+        }
+        story.sync(story.a)
+        story.wait(1)
+        story.server.quota = .max
+        story.expect(story.run(story.a)?.isUpToDate, true)
+    }
+
     @Test func aWrongClockLosesNoEdit() {
         let story = Story(["f": "old"])
         story.a.clock.wallOffset = .seconds(-365 * 86400)

@@ -181,6 +181,8 @@ extension SyncEngine {
                     ofCommit: intent.key, cursor: intent.cursor)
                 if let outcomes, outcomes.count == intent.changeCount {
                     record(outcomes, of: intent)
+                    // The reason for an old refusal may be gone, so its items get a new attempt.
+                    for entry in intent.entries { work.failures[entry.operation.id] = nil }
                 }
             } catch let error as ServerError where !error.affectsAllItems {
                 continue
