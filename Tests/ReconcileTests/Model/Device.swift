@@ -44,7 +44,9 @@ struct Device {
         }
         for id in gone { trees.removeRemote(id) }
         for id in server.items.keys.sorted() where server.revisions[id] ?? 0 > cursor {
-            if let item = server.serverItem(id) { trees.setRemote(item) }
+            // A folder that enters the tree is listed.
+            let listed = trees[id].remote == nil ? server.descendants(of: id) : []
+            for item in ([id] + listed).compactMap(server.serverItem) { trees.setRemote(item) }
         }
         cursor = server.clock
     }

@@ -25,6 +25,8 @@ struct Planner {
     private(set) var pinned: Set<SyncID> = []
     /// The folders below which another folder is moving. Moving them too could form a cycle.
     private(set) var aboveMoves: Set<SyncID> = []
+    /// The items that the server is about to give an id.
+    private var creating: Set<SyncID> = []
     /// The places that an operation will fill.
     private(set) var reserved: [Place: SyncID] = [:]
     private var folderScopes: [Side: [SyncID: Scope?]] = [:]
@@ -214,6 +216,9 @@ struct Planner {
         let operation = SyncOperation(
             action: action, id: id, local: record.local, remote: record.remote, target: target,
             advances: advances)
+        if let parent = operation.parents.first(where: creating.contains) {
+            return block(id, .waiting(for: parent))
+        }
         operations.append(operation)
         lock(operation)
     }
@@ -222,9 +227,17 @@ struct Planner {
         let (side, place) = (operation.action.side, operation.target.place)
         busy.insert(operation.id)
         reserved[place] = operation.id
-        pinned.insert(place.parent)
+        pinned.formUnion(operation.parents)
+        if operation.action == .createRemote { creating.insert(operation.id) }
         if operation.action == .move(on: side), operation.target.kind == .folder {
             aboveMoves.formUnion(trees.lineage(of: place.parent, on: side)?.map(\.id) ?? [])
         }
+    }
+}
+
+extension SyncOperation {
+    /// The folders whose ids the operation contains, and which may get another id.
+    fileprivate var parents: [SyncID] {
+        [target.place.parent, (local?.item ?? target).place.parent]
     }
 }
