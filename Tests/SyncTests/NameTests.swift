@@ -95,6 +95,13 @@ import Testing
         story.expect(story.server.snapshot.tree, [".cairnignore": "*.o\n"])
     }
 
+    @Test func aGitObjectThatWaitsForADeletionDoesNotBlockIt() {
+        let story = Story([".git/objects/ab": "file"])
+        story.a.user.delete(".git/objects/ab")
+        story.a.user.write(".git/objects/ab/cd", "object")
+        story.converge(to: [".git/objects/ab/cd": "object"])
+    }
+
     @Test func gitObjectsTravelBeforeTheReferencesToThem() {
         let story = Story([".git/objects/": "", ".git/HEAD": "old"]) {
             $0.settings.batchCountMax = 2

@@ -159,11 +159,9 @@ extension SyncEngine {
         if let rules { return [rules] }
         var busy: Set<String>?
         return operations.filter { operation in
-            guard let git = gitLocation(of: operation.id) else { return true }
-            let isDeletion = operation.action == .deleteLocal || operation.action == .deleteRemote
-            guard isDeletion || !(git.isObject || operation.target.kind == .folder) else {
-                return true
-            }
+            guard waitsForObjects(operation.id, operation.action),
+                let git = gitLocation(of: operation.id)
+            else { return true }
             busy = busy ?? repositoriesWithPendingObjects()
             guard busy?.contains(git.repository) == true else { return true }
             work.waitingForObjects[operation.id] = git.repository
@@ -171,18 +169,32 @@ extension SyncEngine {
         }
     }
 
+    /// In a repository, deletions and all files that aren't objects follow the objects.
+    private func waitsForObjects(_ id: SyncID, _ action: SyncOperation.Action?) -> Bool {
+        guard let git = gitLocation(of: id) else { return false }
+        let kind = (trees[id].local?.item ?? trees[id].remote?.item)?.kind
+        return action == .deleteLocal || action == .deleteRemote
+            || !(git.isObject || kind == .folder)
+    }
+
     private func repositoriesWithPendingObjects() -> Set<String> {
-        // An object that waits for a deletion mustn't keep that deletion waiting.
-        let waiting = Set(
-            work.blocked.compactMap { id, reason -> SyncID? in
-                guard case .waiting(let other) = reason else { return id }
-                return work.waitingForObjects[other] == nil ? nil : id
-            })
+        let obstacles = Dictionary(work.blocked.map { ($0.id, $0.reason) }) { first, _ in first }
+        // An object that waits for an item mustn't keep that item waiting, not even indirectly.
+        func isStuck(_ object: SyncID) -> Bool {
+            var id = object
+            for _ in 0...obstacles.count {
+                guard let obstacle = obstacles[id] else { return false }
+                guard case .waiting(let other) = obstacle else { return true }
+                if waitsForObjects(other, trees.expectedAction(for: other)) { return true }
+                id = other
+            }
+            return true
+        }
         return Set(
             trees.differing.compactMap { id in
                 let action = trees.expectedAction(for: id)
                 guard action != nil, action != .deleteLocal, action != .deleteRemote,
-                    !waiting.contains(id), let git = gitLocation(of: id), git.isObject
+                    let git = gitLocation(of: id), git.isObject, !isStuck(id)
                 else { return nil }
                 return git.repository
             })
