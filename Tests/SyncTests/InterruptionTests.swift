@@ -3,8 +3,21 @@ import SyncDevices
 import Testing
 
 /// Each test plays a story once for every call that B's engine makes, and interferes at that call.
+/// It leaves out the calls at which interfering is the same as at the next call.
 @Suite struct InterruptionTests {
     static let stories = Conflict.all.filter(\.isKey)
+
+    /// A crash can't tell these calls from the next one, because they change nothing.
+    static let reads = [
+        "status", "fstat", "list", "open ", "read", "hasWriter", "load", "takeEvents",
+    ]
+
+    /// Whether a call neither sees nor changes a user's item.
+    static func isPrivate(_ call: String) -> Bool {
+        call.hasSuffix(".cairn/marker") || call.hasSuffix(".cairn") || call == "status "
+            || ["store", "load", "read .cairn/marker", "write .cairn/", "sync"].contains(
+                where: call.hasPrefix)
+    }
 
     @Test(arguments: stories)
     func aKillChangesNoOutcome(_ conflict: Conflict) {
@@ -37,7 +50,9 @@ import Testing
 
     @Test(arguments: stories, [true, false])
     func editsDuringARunSurvive(_ conflict: Conflict, canExchange: Bool) {
-        atEveryCall(of: conflict, canExchange: canExchange, { editEveryFile(on: $0.b) }) {
+        atEveryCall(
+            of: conflict, canExchange: canExchange, isCrash: false, { editEveryFile(on: $0.b) }
+        ) {
             $0.converge()
         }
     }
@@ -45,7 +60,7 @@ import Testing
     @Test(arguments: stories)
     func writesThroughFilesThatWereOpenedDuringARunSurvive(_ conflict: Conflict) {
         var files: [User.OpenFile] = []
-        atEveryCall(of: conflict) { story in
+        atEveryCall(of: conflict, isCrash: false) { story in
             files = story.b.snapshot.keys.sorted().compactMap(story.b.user.open)
         } then: { story in
             for (number, file) in files.enumerated() {
@@ -79,13 +94,17 @@ import Testing
     }
 
     private func atEveryCall(
-        of conflict: Conflict, canExchange: Bool = true, _ interfere: @escaping (Story) -> Void,
+        of conflict: Conflict, canExchange: Bool = true, isCrash: Bool = true,
+        _ interfere: @escaping (Story) -> Void,
         then finish: (Story) -> Void
     ) {
         for number in 1...2000 {
             let story = conflict.begin { $0.disk.traits.canExchange = canExchange }
             var count = 0
             story.b.beforeCall = { [unowned story] call in
+                if isCrash ? Self.reads.contains(where: call.hasPrefix) : Self.isPrivate(call) {
+                    return
+                }
                 count += 1
                 guard count == number else { return }
                 story.variant = "At call \(number), \(call):"
@@ -94,7 +113,7 @@ import Testing
             }
             story.sync(story.b)
             story.b.beforeCall = nil
-            guard count >= number else { return #expect(number > 10) }
+            guard count >= number else { return #expect(number > 5) }
             finish(story)
             if story.hasFailed { return }
         }

@@ -210,7 +210,8 @@ import World
         for number in 1...1000 {
             let story = Story(["d/f": "f", "d/e/g": "g"])
             var count = 0
-            story.b.beforeCall = { [unowned story] _ in
+            story.b.beforeCall = { [unowned story] call in
+                guard !InterruptionTests.reads.contains(where: call.hasPrefix) else { return }
                 count += 1
                 if count == number { story.b.cutPower() }
             }

@@ -121,7 +121,8 @@ extension SyncHunt {
             }
             hold("\(server.path(of: id)) is outside the synced folder") {
                 server.move(
-                    id, into: $0 ? ModelServer.outside : ModelServer.root, as: "back \(id.rawValue)"
+                    id, into: $0 ? ModelServer.outside : ModelServer.root,
+                    as: "back \(server.state.log.count)"
                 )
             }
         case .rewinds:
