@@ -28,7 +28,7 @@ extension Model {
             && left.domain?.lowercased() == right.domain?.lowercased()
     }
 
-    private func isActors(_ principal: Principal) -> Bool {
+    func isActors(_ principal: Principal) -> Bool {
         switch principal.kind {
         case .user: principal.number == actor.user
         case .group: actor.groups.contains { $0.group == principal.number }

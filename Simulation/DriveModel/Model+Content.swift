@@ -146,7 +146,7 @@ extension Model {
         return try set(number, item, version)
     }
 
-    private mutating func set(
+    mutating func set(
         _ number: UInt64, _ item: Item, _ version: ModelFileVersion
     ) throws(Refusal) -> DriveResult {
         var item = item

@@ -41,6 +41,8 @@ extension Model {
                     .map(\.number)
         case (.versions(let query), _): try isRight(answer, to: query)
         case (.manifest(let query), _): try isRight(answer, to: query)
+        case (.upload(let query), .upload(let told)) where committedUpload(query.upload) != nil:
+            told.upload.upload == nil
         case (.upload(let query), .upload(let told)):
             try isRight(told, upload(query.upload), page: query.page.map { Int($0) })
         case (.upload(let query), _): try upload(query.upload).expires == 0

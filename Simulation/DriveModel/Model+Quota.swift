@@ -127,7 +127,7 @@ extension Model {
         if byteCount > byteCountFree { throw Refusal(code: .quotaExceeded) }
     }
 
-    func checkMetadata(after action: DriveOperationAction, since before: Model) throws(Refusal) {
+    func checkMetadata(after action: DriveOperationAction?, since before: Model) throws(Refusal) {
         let metadata = byteCountOfMetadata
         guard limits.chargesMetadata, metadata > before.byteCountOfMetadata,
             uploads.count >= before.uploads.count

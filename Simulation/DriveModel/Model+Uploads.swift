@@ -29,6 +29,11 @@ extension Model {
         {
             isIncremental = size - byteCountFree <= items[found]?.byteCount ?? 0
         }
+        if begin.declaresChunks == true, begin.draft == nil, let size = begin.byteCount,
+            size > byteCountFree, let file = begin.replaced, isEditor(role(at: file))
+        {
+            isIncremental = size - byteCountFree <= items[file]?.byteCount ?? 0
+        }
         if !isIncremental { try requireRoom(begin.byteCount ?? 0) }
         try requireFewAbandoned()
         let number = takeNumber()

@@ -50,6 +50,8 @@ package struct Model {
         var lengths: [UInt64] = []
         var isByOwner = false
         var hasManifest = false
+        /// The upload's number and its user, if a commit made the content from an upload.
+        var committedUpload: [UInt64] = []
     }
 
     /// The messages that a drive received from other drives before it was created.
@@ -170,14 +172,20 @@ package struct Model {
         actor = transaction.actor
         checked = transaction.checked
         let request = transaction.request.map { Request(user: actor.user, id: $0) }
+        made = []
+        self.answered = answered.results
+        if let part = transaction.commit, let request {
+            do throws(Refusal) { return try commit(part, request, transaction.requestDigest) } catch {
+                self = before
+                return DriveAnswer(refused: DriveError(code: error.code))
+            }
+        }
         if let known = requests.last(where: { $0.request == request }),
             time <= known.time + limits.requestTime
         {
             return known.digest == transaction.requestDigest
                 ? known.answer : DriveAnswer(refused: DriveError(code: .requestReused))
         }
-        made = []
-        self.answered = answered.results
         var results: [DriveResult] = []
         for (place, operation) in transaction.operations.enumerated() {
             let previous = self
@@ -216,7 +224,7 @@ package struct Model {
         return answer
     }
 
-    private mutating func keep(
+    mutating func keep(
         _ answer: DriveAnswer, to request: Request, _ digest: FixedBytes<32>?
     ) {
         requests.removeAll { $0.request == request }
@@ -476,7 +484,7 @@ package struct Model {
         return try add(item, as: number)
     }
 
-    private mutating func move(_ move: MoveItem) throws(Refusal) -> DriveResult {
+    mutating func move(_ move: MoveItem) throws(Refusal) -> DriveResult {
         let number = try inTree(move.item)
         var parent: UInt64?
         if let reference = move.parent { parent = try folder(reference) }
@@ -526,18 +534,7 @@ package struct Model {
                 append(version, to: &copy)
                 copy.blurHash = item.blurHash
             }
-            var grants = live(item.grants)
-            for grant in item.accessOf.map({ live($0) }) ?? []
-            where !grants.contains(where: { Self.isSame($0.principal, grant.principal) }) {
-                grants.append(grant)
-            }
-            if grants.contains(where: { $0.role == .denied }) {
-                copy.grants = grants.filter {
-                    $0.role == .denied
-                        || $0.principal.kind == .user && $0.principal.number == actor.user
-                }
-            }
-            for place in copy.grants.indices { copy.grants[place].told = nil }
+            copy.grants = inheritedDenials(of: item)
             return copy
         }
         let first = try add(try plain(original, in: parent, name))
@@ -554,9 +551,23 @@ package struct Model {
         return first
     }
 
+    /// The grants that a copy of the item gets.
+    func inheritedDenials(of item: Item) -> [GrantRow] {
+        var grants = live(item.grants)
+        for grant in item.accessOf.map({ live($0) }) ?? []
+        where !grants.contains(where: { Self.isSame($0.principal, grant.principal) }) {
+            grants.append(grant)
+        }
+        guard grants.contains(where: { $0.role == .denied }) else { return [] }
+        for place in grants.indices { grants[place].told = nil }
+        return grants.filter {
+            $0.role == .denied || $0.principal.kind == .user && $0.principal.number == actor.user
+        }
+    }
+
     // MARK: Details
 
-    private mutating func setDetails(_ set: SetDetails) throws(Refusal) -> DriveResult {
+    mutating func setDetails(_ set: SetDetails) throws(Refusal) -> DriveResult {
         let number = try inTree(set.item)
         guard var item = items[number] else { throw Refusal(code: .noItem) }
         var properties: [String: String] = [:]

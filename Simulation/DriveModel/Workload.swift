@@ -37,6 +37,8 @@ package struct Workload {
     /// Generates a random transaction. Some repeat a request ID, and some come long after their
     /// chunks were checked.
     package mutating func transaction(_ model: Model, on drive: UInt64) -> DriveTransaction {
+        made = 0
+        if draws.chance(12) { return commit(model, on: drive) }
         var transaction = operations(model, on: drive)
         let age = draws.chance(95) ? draws.below(60) : 2_000
         transaction.checked = model.time &- UInt64(age) * 1_000_000_000
@@ -55,7 +57,6 @@ package struct Workload {
     }
 
     private mutating func operations(_ model: Model, on drive: UInt64) -> DriveTransaction {
-        made = 0
         var actor = draws.chance(60) ? Actor(user: model.owner) : draws.pick(Self.others)
         if draws.chance(50) {
             let device = UInt64(draws.below(3))
@@ -315,7 +316,8 @@ package struct Workload {
                     byteCount: draws.chance(70) ? uploadSize() : nil,
                     item: reference(model), label: draws.chance(30) ? "photo" : nil,
                     draft: draws.chance(30) ? draft(model) : nil, declaresChunks: true,
-                    byteCountStored: draws.chance(30) ? uploadSize() : nil))
+                    byteCountStored: draws.chance(30) ? uploadSize() : nil,
+                    replaced: draws.chance(30) ? item(model) : nil))
         case 7..<14:
             let upload = upload(model)
             let page = model.uploads[upload]?.pages.count ?? 0
@@ -393,7 +395,7 @@ package struct Workload {
         }
     }
 
-    private mutating func content(_ model: Model) -> Content {
+    mutating func content(_ model: Model) -> Content {
         var content = bytes(model)
         let byte = UInt8(draws.below(4))
         if byte > 0 { content.checksum = FixedBytes { _ in byte } }
@@ -410,7 +412,7 @@ package struct Workload {
             : Content(source: .upload(UploadReference(number: upload(model))))
     }
 
-    private mutating func upload(_ model: Model) -> UInt64 {
+    mutating func upload(_ model: Model) -> UInt64 {
         let uploads = model.uploads.keys.sorted()
         return uploads.isEmpty || draws.chance(5) ? UInt64(draws.below(40)) : draws.pick(uploads)
     }
@@ -438,7 +440,7 @@ package struct Workload {
 
     private mutating func onClash() -> OnClash { draws.chance(60) ? .refuse : .rename }
 
-    private mutating func name() -> String {
+    mutating func name() -> String {
         switch draws.below(100) {
         case 0..<83: draws.pick(Self.names)
         case 83..<95: draws.pick(Self.generatedNames)
@@ -448,7 +450,7 @@ package struct Workload {
 
     /// Picks one of a few modification times, so that times repeat. Some are at the limits of
     /// integer types.
-    private mutating func modified() -> UInt64 {
+    mutating func modified() -> UInt64 {
         draws.pick([0, 1, 2, 3, 4, 1 << 32, 1 << 63 - 1, 1 << 63, .max])
     }
 
@@ -458,7 +460,7 @@ package struct Workload {
         return size < 870 ? size : huge[Int(size) % huge.count]
     }
 
-    private mutating func item(_ model: Model) -> UInt64 {
+    mutating func item(_ model: Model) -> UInt64 {
         if draws.chance(95) { return draws.pick(model.items.keys.sorted()) }
         // Pick a reserved or unallocated number, or that of a deleted item or an upload.
         let others = Array(model.deleted.keys) + model.uploads.keys + model.changes.map(\.item)
@@ -470,7 +472,7 @@ package struct Workload {
             ? .made(UInt32(draws.below(made + 1))) : .item(item(model))
     }
 
-    private mutating func folder(_ model: Model) -> ItemReference {
+    mutating func folder(_ model: Model) -> ItemReference {
         let folders = model.items.filter { $0.value.kind == .folder && $0.key != 2 }.keys.sorted()
         return draws.chance(85) ? .item(draws.pick(folders)) : reference(model)
     }

@@ -1,0 +1,269 @@
+internal import Drive
+internal import Schema
+
+// The model's commits. It takes from the real drive's answer only where a part has ended.
+extension Model {
+    mutating func commit(
+        _ part: CommitPart, _ request: Request, _ digest: FixedBytes<32>?
+    ) throws(Refusal) -> DriveAnswer {
+        if actor.user == 0 || actor.link != nil { throw Refusal(code: .forbidden) }
+        if part.head.sequence > changes.count { throw Refusal(code: .rewound) }
+        guard isInside(part.folder, 1) else { throw Refusal(code: .folderGone) }
+        if items[part.folder]?.kind != .folder { throw Refusal(code: .notAFolder) }
+        let known = requests.last { $0.request == request && time <= $0.time + limits.requestTime }
+        var whole = known?.answer ?? DriveAnswer(commitChangeCount: part.changeCount)
+        if part.changeCount == 0 {
+            guard let count = whole.commitChangeCount else { throw Refusal(code: .requestReused) }
+            let left = Int(count) - whole.results.count
+            let closed = DriveResult(refused: DriveError(code: .commitClosed))
+            whole.results += Array(repeating: closed, count: left)
+            if known == nil || left > 0 { keep(whole, to: request, known?.digest) }
+            return whole
+        }
+        if whole.commitChangeCount == 0 { throw Refusal(code: .commitClosed) }
+        if whole.commitChangeCount != part.changeCount || known != nil && known?.digest != digest {
+            throw Refusal(code: .requestReused)
+        }
+        if part.first > whole.results.count { throw Refusal(code: .commitClosed) }
+        let isNew = part.first == whole.results.count
+        if let number = part.reservation, (try? upload(number)) != nil {
+            endUpload(number, isSaved: isNew)
+        }
+        if isNew {
+            apply(part, appendingTo: &whole.results)
+            keep(whole, to: request, digest)
+        }
+        return DriveAnswer(results: Array(whole.results[Int(part.first)...]))
+    }
+
+    private mutating func apply(_ part: CommitPart, appendingTo results: inout [DriveResult]) {
+        let trimmedCount = changes.count - min(changes.count, Int(limits.changeCountMax))
+        var groups: [[CommitChange]] = []
+        for change in part.changes {
+            if change.isJoined != true || groups.isEmpty { groups.append([]) }
+            groups[groups.count - 1].append(change)
+        }
+        for group in groups {
+            let done = results.count - Int(part.first)
+            if done > 0, done >= answered.count { break }
+            let previous = self
+            var added: [DriveResult] = []
+            do throws(Refusal) {
+                if let reason = group.compactMap(\.refused).first {
+                    throw Refusal(code: reason.code)
+                }
+                for var change in group {
+                    let own = added.last { $0.item == change.item }?.synced
+                    change.revision = own?.revision ?? change.revision
+                    let before = self
+                    added.append(try apply(change, of: part, results + added, trimmedCount))
+                    try checkMetadata(after: nil, since: before)
+                }
+                results += added
+            } catch {
+                self = previous
+                let told = answered.dropFirst(done).first?.refused
+                let refused = told?.code == error.code ? told : DriveError(code: error.code)
+                results += group.map { _ in DriveResult(refused: refused) }
+                for case .inlineChunks(let short) in group.compactMap(\.content?.source) {
+                    abandon(Self.byteCount(of: short.chunks), byOwner: actor.user == owner)
+                }
+            }
+        }
+    }
+
+    private func isInside(_ number: UInt64, _ folder: UInt64) -> Bool {
+        way(up: number).contains(folder) && role(at: number) != nil
+    }
+
+    private mutating func apply(
+        _ change: CommitChange, of part: CommitPart, _ earlier: [DriveResult], _ trimmedCount: Int
+    ) throws(Refusal) -> DriveResult {
+        if change.action != .trash, change.state?.kind == .folder,
+            change.content != nil || change.version != nil
+        {
+            throw Refusal(code: .notAFile)
+        }
+        var number = change.item ?? 0
+        if change.action != .create {
+            if number == part.folder { throw Refusal(code: .root) }
+            guard isInside(number, part.folder), items[number]?.revision == change.revision else {
+                throw Refusal(code: .changed)
+            }
+            try require(.editor, at: number)
+        }
+        guard change.action != .trash, let state = change.state else {
+            if hasNews(below: number, since: part.sequence, earlier, trimmedCount) {
+                throw Refusal(code: .changedBelow)
+            }
+            return DriveResult(item: try trash(TrashItem(item: .item(number))).item)
+        }
+        if change.action == .create {
+            number = try create(change, state, in: part.folder)
+        } else {
+            try update(number, change, state, in: part.folder)
+        }
+        return DriveResult(item: number, synced: items[number].map { synced(number, $0) })
+    }
+
+    private func hasNews(
+        below folder: UInt64, since seen: UInt64, _ earlier: [DriveResult], _ trimmedCount: Int
+    ) -> Bool {
+        if let latest = items[folder]?.changeLast, latest > seen,
+            latest - seen > limits.examinedChangeCountMax || seen < trimmedCount
+        {
+            return true
+        }
+        return zip((1 as UInt64)..., changes).contains { sequence, change in
+            sequence > seen && way(up: change.item).dropFirst().contains(folder)
+                && ![.trashed, .deleted, .access, .commented].contains(change.kind)
+                && !earlier.contains { $0.item == change.item && $0.synced?.revision ?? 0 >= sequence }
+        }
+    }
+
+    private func synced(_ number: UInt64, _ item: Item) -> SyncedItemInfo {
+        let empty = ModelFileVersion(number: 0, byteCount: 0, chunks: [], created: 0, modified: 0)
+        return SyncedItemInfo(
+            item: number, parent: item.parent, name: item.name, kind: item.kind,
+            revision: item.revision, modified: item.modified, isWritable: isEditor(role(at: number)),
+            isSymlink: item.type == "inode/symlink" ? true : nil, mode: item.mode,
+            version: item.versions.last?.number,
+            byteCount: item.byteCount == 0 ? nil : item.byteCount,
+            digest: item.kind == .file ? (item.versions.last ?? empty).digest : nil,
+            saved: item.versions.last?.created)
+    }
+
+    func isEditor(_ role: AccessRole?) -> Bool { role == .editor || role == .owner }
+
+    // MARK: Creating and updating
+
+    private mutating func create(
+        _ change: CommitChange, _ state: CommitState, in root: UInt64
+    ) throws(Refusal) -> UInt64 {
+        guard isInside(state.parent, root) else { throw Refusal(code: .changed) }
+        let parent = try folder(.item(state.parent))
+        let name = try free(checked(state.name), in: parent, .refuse)
+        try checkDepth(parent, 0)
+        if state.kind == .file, let number = change.item, var item = items[number],
+            item.kind == .file
+        {
+            if isInside(number, root) { throw Refusal(code: .changed) }
+            if wasDeleted(number, in: root),
+                (try? requireMayMove(from: formerWay(up: number), to: parent)) != nil
+            {
+                (item.parent, item.name, item.trashed, item.user) = (parent, name, nil, actor.user)
+                item.revision = record(.restored, number, item)
+                try place(number, item)
+                _ = try inTree(.item(number))
+                try save(number, change, state, isRenamed: false, root)
+                return number
+            }
+        }
+        let number = takeNumber()
+        var item = Item(
+            parent: parent, name: name, kind: state.kind, created: time, modified: time,
+            user: actor.user, mode: state.mode % 512)
+        if state.kind == .file {
+            guard let version = try version(of: change, state.modified, after: [], root) else {
+                throw Refusal(code: .noVersion)
+            }
+            item.type = state.isSymbolicLink == true ? "inode/symlink" : state.defaultType
+            item.modified = state.modified
+            append(version, to: &item)
+        }
+        if let source = change.version.flatMap({ items[$0.item] }) {
+            item.grants = inheritedDenials(of: source)
+        }
+        _ = try add(item, as: number)
+        return number
+    }
+
+    private mutating func update(
+        _ number: UInt64, _ change: CommitChange, _ state: CommitState, in root: UInt64
+    ) throws(Refusal) {
+        guard let item = items[number], item.kind == state.kind else {
+            throw Refusal(code: state.kind == .file ? .notAFile : .notAFolder)
+        }
+        let isMoved = state.parent != item.parent
+        if isMoved, !isInside(state.parent, root) { throw Refusal(code: .changed) }
+        _ = try move(
+            MoveItem(
+                item: .item(number), parent: isMoved ? .item(state.parent) : nil, name: state.name,
+                onClash: .refuse))
+        try save(number, change, state, isRenamed: Array(state.name.utf8) != Array(item.name.utf8), root)
+    }
+
+    private mutating func save(
+        _ number: UInt64, _ change: CommitChange, _ state: CommitState, isRenamed: Bool,
+        _ root: UInt64
+    ) throws(Refusal) {
+        guard var item = items[number] else { return }
+        let isFile = item.kind == .file
+        let type = isRenamed && isFile && item.type == nil ? state.defaultType : nil
+        guard let version = try version(of: change, state.modified, after: item.versions, root)
+        else {
+            _ = try setDetails(
+                SetDetails(
+                    item: .item(number), modified: isFile ? state.modified : nil, type: type,
+                    mode: state.mode))
+            return
+        }
+        if state.isSymbolicLink == true {
+            item.type = "inode/symlink"
+        } else if item.type == "inode/symlink" {
+            item.type = state.defaultType ?? "application/octet-stream"
+        }
+        (item.type, item.mode, item.modified) = (item.type ?? type, state.mode % 512, state.modified)
+        _ = try set(number, item, version)
+    }
+
+    private mutating func version(
+        of change: CommitChange, _ modified: UInt64, after earlier: [ModelFileVersion],
+        _ root: UInt64
+    ) throws(Refusal) -> ModelFileVersion? {
+        var existing: ModelFileVersion?
+        if let source = change.version {
+            let isCurrent = items[source.item]?.versionLast == source.version
+            existing = items[source.item]?.versions.first { $0.number == source.version }
+            guard existing != nil,
+                isInside(source.item, root) && (isCurrent || isEditor(role(at: source.item)))
+                    || wasDeleted(source.item, in: root)
+            else { throw Refusal(code: .noVersion) }
+        } else if let content = change.content {
+            guard case .upload(let upload) = content.source else {
+                return try take(content, modified: modified, after: earlier)
+            }
+            existing = committedUpload(upload.number)
+            existing?.checksum = content.checksum
+            if existing == nil {
+                var version = try take(content, modified: modified, after: earlier)
+                version.committedUpload = [upload.number, actor.user]
+                return version
+            }
+        }
+        guard var version = existing else { return nil }
+        try requireRoom(charge(of: version, after: earlier[...]))
+        (version.isKept, version.modified) = (false, modified)
+        return version
+    }
+
+    func committedUpload(_ number: UInt64) -> ModelFileVersion? {
+        (Array(items.values) + deleted.values).flatMap(\.versions)
+            .first { $0.committedUpload == [number, actor.user] }
+    }
+
+    /// Whether the item is in the trash, was deleted below `root`, and may be taken by the actor.
+    private func wasDeleted(_ number: UInt64, in root: UInt64) -> Bool {
+        let (way, former) = (way(up: number), formerWay(up: number))
+        guard way.count > 1, way.last == 2, let top = items[way[way.count - 2]],
+            former.contains(root)
+        else { return false }
+        if role(at: number) != nil { return true }
+        let above = former.dropFirst(way.count - 1)
+        let changed = above.firstIndex { items[$0]?.revision ?? 0 > top.revision }
+        return isEditor(right(along: former)?.role)
+            && former[...(changed ?? former.count - 1)].flatMap(live).contains {
+                isActors($0.principal) && isEditor($0.role) && $0.granted <= top.trashed?.time ?? 0
+            }
+    }
+}
