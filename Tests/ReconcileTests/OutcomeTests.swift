@@ -103,6 +103,17 @@ import Testing
         #expect(Set(home.devices[2].completed.dropFirst(count)) == [.updateLocal, .deleteLocal])
     }
 
+    @Test func `a folder that moves out just before its parent is trashed keeps its files`() throws
+    {
+        var home = try Household("mkdir d; mkdir d/s; write d/s/f 1")
+        try home.edit(1, "rm d")
+        home.devices[1].scan()
+        home.devices[1].plan()
+        try home.edit(0, "mv d/s s")
+        try home.converge()
+        #expect(home.devices[1].disk.listing == "s/ s/f=1")
+    }
+
     @Test func `rejoining pairs by path and deletes nothing`() throws {
         var home = try Household(Self.start)
         try home.edit(0, "write n 5")

@@ -39,7 +39,8 @@ import Testing
         loadSynced(2, SyncItem(.file, "file"))
         let items = [
             SyncItem(.file, "orphan", in: SyncID(99)), SyncItem(.folder, "a", in: SyncID(12)),
-            SyncItem(.folder, "b", in: SyncID(11)), SyncItem(.file, "file"), SyncItem(.folder, ".."),
+            SyncItem(.folder, "b", in: SyncID(11)), SyncItem(.file, "file"),
+            SyncItem(.folder, ".."),
             SyncItem(.file, "below", in: SyncID(14)), SyncItem(.file, "in a file", in: SyncID(2)),
             SyncItem(.file, "a/b"), SyncItem(.file, "valid"),
         ]
@@ -66,7 +67,8 @@ import Testing
                 let parent = SyncID(random.chance(50) ? 1 : UInt64(1 + random.below(10)))
                 let kind = random.pick([SyncItem.Kind.folder, .folder, .file])
                 let name = random.pick(["a", "b", "c", "d", "e"])
-                return random.chance(30) ? nil : SyncItem(kind, name, in: parent, content: random.below(2))
+                return random.chance(30)
+                    ? nil : SyncItem(kind, name, in: parent, content: random.below(2))
             }
             for id in (0..<30 as Range<UInt64>).map({ 2 + $0 % 9 }) {
                 let record = SyncRecord(
@@ -94,7 +96,8 @@ import Testing
         for number in 0..<count {
             let id = trees.newProvisionalID()
             let item =
-                number % 100 == 0 ? SyncItem(.folder, "\(number)") : SyncItem(.file, "\(number)", in: folder)
+                number % 100 == 0
+                ? SyncItem(.folder, "\(number)") : SyncItem(.file, "\(number)", in: folder)
             trees.setLocal(id, LocalItem(item, inode: UInt64(number)))
             if item.kind == .folder { folder = id }
         }

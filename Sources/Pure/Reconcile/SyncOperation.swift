@@ -135,11 +135,15 @@ extension SyncTrees {
         }
     }
 
-    /// An item that the other side has again by now becomes a new item there.
+    /// Forgets a deleted item. If the other side has it again by now, it is a new item there.
+    ///
+    /// Remote items below it stay until the feed reports the deletion. Another device may have moved
+    /// a folder out first, and the feed doesn't repeat the children of a moved folder.
     private mutating func forgetSubtree(of top: SyncID, on side: Side) {
         for id in [top] + descendants(of: top, on: side) {
             modify(id) {
-                $0 = side == .local ? SyncRecord(remote: $0.remote) : SyncRecord(local: $0.local)
+                $0.synced = nil
+                if side == .local { $0.local = nil } else if id == top { $0.remote = nil }
             }
         }
     }

@@ -14,6 +14,8 @@ struct Device {
     private var saved: [SyncID: SyncRecord] = [:]
     private var cursor: UInt64 = 0
     private var ownRevisions: Set<UInt64> = []
+    /// The feed also reports the deletions of this device.
+    private var trashed: [SyncID] = []
     private var cursors: [SyncID: UInt64] = [:]
 
     init(name: String) { self.name = name }
@@ -42,11 +44,10 @@ struct Device {
             guard let parent = trees[id].remote?.item.place.parent else { return false }
             return server.items[id] == nil && (parent == trees.root || server.items[parent] != nil)
         }
-        for id in gone { trees.removeRemote(id) }
+        for id in gone + trashed { trees.removeRemote(id) }
+        trashed = []
         for id in server.items.keys.sorted() where server.revisions[id] ?? 0 > cursor {
-            // A folder that enters the tree is listed.
-            let listed = trees[id].remote == nil ? server.descendants(of: id) : []
-            for item in ([id] + listed).compactMap(server.serverItem) { trees.setRemote(item) }
+            if let item = server.serverItem(id) { trees.setRemote(item) }
         }
         cursor = server.clock
     }
@@ -140,6 +141,7 @@ struct Device {
             }
             guard isUnchanged else { return false }
             server.remove(operation.id)
+            trashed.append(operation.id)
             trees.complete(operation, remote: nil)
             return true
         }
