@@ -37,10 +37,17 @@ extension SyncEngine {
         recheckRacyFiles()
         let identities = scanner.unhashed.keys.filter { !scanner.hashing.contains($0) }
         for (index, identity) in identities.sorted(by: FileIdentity.precedes).enumerated() {
-            guard let pending = scanner.unhashed[identity] else { continue }
+            guard var pending = scanner.unhashed[identity] else { continue }
             guard let id = fileID(with: identity), let item = trees[id].local?.item else {
                 scanner.unhashed[identity] = nil
                 continue
+            }
+            // Once the writer has closed the file, its upload is ordinary work again.
+            if pending.backoff?.failure.kind == .busy, let path = path(of: id),
+                (try? folder.hasWriter(path)) == false
+            {
+                pending.backoff = nil
+                scanner.unhashed[identity] = pending
             }
             if let backoff = pending.backoff, isWaiting(backoff) { continue }
             if pending.notBefore > now {
