@@ -61,6 +61,11 @@ import Testing
             between: save),
         Case(before: begin, send: "DELETE uploads/{upload_id}"),
         Case(
+            before: "GET sync/tree?folder=root",
+            send: #"POST sync/commit {"folder":"root","cursor":"{cursor}","changes":["#
+                + #"{"action":"create","type":"folder","mode":"755","parent":"root","name":"c{name}"}]}"#,
+            between: purge),
+        Case(
             send: #"PATCH files/{file_id} {"name":"a{name}"}"#,
             between: #"PATCH files/{file_id} {"name":"b{name}"}"#),
         Case(send: #"PATCH files/{file_id} {"tags":["red"]}"#, between: purge),
@@ -123,6 +128,8 @@ import Testing
         (Case(before: account, send: #"POST login/link {"code":"{user_id}-{password}"}"#), 200),
         (Case(before: link, send: #"POST links/{code}/open {"password":""}"#), 200),
         (Case(send: #"POST files/fetch {"ranges":[{"id":"root","version":1,"size":1}]}"#), 200),
+        (Case(send: #"POST sync/uploads {"folder":"root","size":0,"digest":"{hash}"}"#), 200),
+        (Case(send: #"POST sync/uploads/cancel {"folder":"root"}"#), 200),
         (Case(send: #"POST files/check-hash {"checksum":"{hash}"}"#), 200),
         (Case(send: draw), 200), (Case(send: begin), 200), (Case(before: begin, send: chunk), 204),
         (Case(before: begin, send: "PUT files/upload/{upload_id}/pages/{page}/chunks text"), 204),
@@ -336,6 +343,7 @@ import Testing
         /// placeholders.
         func learn(_ answer: Answer) throws {
             let json = try answer.json
+            if let cursor = json["cursor"]?.string { values["cursor"] = cursor }
             guard case .object(let members) = (json["items"]?.items.last ?? json).content else {
                 return
             }

@@ -79,6 +79,8 @@ import Testing
             POST files/upload {"name":"{name}","size":0,"parent_folder_id":"{folder_id}"}
             POST files/upload/init {"name":"{name}","size":0,"parent_folder_id":"{folder_id}"}
             POST files/batch {"name":"{name}","size":0,"parent_folder_id":"{folder_id}"}
+            POST sync/commit {"folder":"{folder_id}","cursor":"{cursor}","changes":[{change}]}
+            POST sync/uploads {"folder":"{folder_id}","size":0,"digest":"{hash}"}
             POST shares {"resource_id":"{file_id}","share_with":["zoe"]}
             POST shares/public {"resource_id":"{folder_id}"}
             """
@@ -139,6 +141,7 @@ import Testing
             GET users
             POST files/check-hash {"checksum":"{hash}"}
             GET uploads
+            POST sync/uploads/cancel {"folder":"root"}
             GET audit
             GET trash
             GET trash/shared
@@ -247,9 +250,19 @@ import Testing
         func admits(_ caller: Caller, _ request: String) throws -> Bool {
             try prepare(request)
             do {
-                // A batch and a fetch have an answer for each file.
+                if request.contains("{cursor}") {
+                    // A cursor is valid only for the user who got it.
+                    let tree = "GET sync/tree?folder={folder_id}"
+                    values["cursor"] = try make("cursor", tree, as: caller)
+                    values["change"] =
+                        #"{"action":"create","type":"folder","mode":"755","name":"c\#(requestCount)","#
+                        + #""parent":"\#(values["folder_id"] ?? "")"}"#
+                }
+                // A batch, a fetch and a commit have an answer for each file.
                 let answer = String(decoding: try send(request, as: caller).body, as: UTF8.self)
-                let hasParts = request.contains("files/batch") || request.contains("files/fetch")
+                let hasParts = ["files/batch", "files/fetch", "sync/commit"].contains {
+                    request.contains($0)
+                }
                 return !(hasParts && answer.contains(#""error""#))
             } catch let error as APIClient.Refused {
                 #expect(error.status < 500, "\(request): \(error)")

@@ -20,7 +20,8 @@ package protocol SyncServer: AnyObject, Sendable {
     func commit(_ changes: [ServerChange], key: String, cursor: String) async throws
         -> [ChangeOutcome]
     /// The outcomes of the commit with this key. Nil means that the server doesn't know the key,
-    /// and will refuse it from now on. The server forgets keys after `SyncLimits.keyLifetime`.
+    /// and will refuse it from now on. That doesn't prove that the commit has failed: the server
+    /// forgets a key after `SyncLimits.keyLifetime`, or after 10,000 later requests of the user.
     func outcomes(ofCommit key: String, cursor: String) async throws -> [ChangeOutcome]?
 
     /// The bytes of each range. A result is `.notFound` if its version no longer exists.
@@ -114,8 +115,8 @@ package struct ServerChange: Hashable, Sendable {
         case create(SyncItem, source: ContentSource?, restoring: SyncID?)
         /// Sets place, mode and modification time. With a `source`, it also saves a new version.
         case update(SyncID, revision: UInt64, to: SyncItem, source: ContentSource?)
-        /// Moves an item to the trash. A folder is refused if another commit has changed anything
-        /// below it since the commit's cursor.
+        /// Moves an item to the trash. A folder is refused if another commit has created, changed
+        /// or moved anything in it since the commit's cursor.
         case trash(SyncID, revision: UInt64)
     }
 

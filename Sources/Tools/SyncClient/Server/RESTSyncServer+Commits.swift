@@ -115,7 +115,10 @@ extension RESTSyncServer {
 
     private func outcome(_ outcome: API.CommitOutcome) throws -> ChangeOutcome {
         guard let error = outcome.error else { return .applied(try outcome.item.map(folder.item)) }
-        return .refused(ServerError(status: error.status, code: error.code, error.message))
+        var reason = ServerError(status: error.status, code: error.code, error.message)
+        // The checksum was computed from the very bytes that were sent, so the network is at fault.
+        if error.code == "checksum_mismatch" { reason.kind = .unavailable }
+        return .refused(reason)
     }
 
     // MARK: Uploads

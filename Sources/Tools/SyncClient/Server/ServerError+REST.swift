@@ -58,8 +58,6 @@ extension ServerError {
             .notFound
         case (409, "name_taken"), (409, "cycle"), (412, "changed"), (412, "changed_below"):
             .conflict
-        // The bytes were damaged on their way, or a limit depends on the server's load.
-        case (400, "checksum_mismatch"), (400, "read_limit"): .unavailable
         case (400, _), (413, _), (422, _), (409, "ambiguous"): .invalid
         default: .unavailable
         }
