@@ -1,0 +1,251 @@
+"""`cairn mount` with the real kernel and one real node. CAIRN names the binary.
+
+Only child processes with a time limit touch a mount, so a mount that hangs fails its test.
+"""
+
+import contextlib
+import os
+import random
+import shlex
+import shutil
+import signal
+import subprocess
+import time
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).absolute().parents[2]
+CAIRN = os.path.abspath(os.environ.get("CAIRN", ROOT / ".build/debug/cairn"))
+
+pytestmark = pytest.mark.skipif(
+    not os.access("/dev/fuse", os.R_OK | os.W_OK) or not shutil.which("fusermount3"),
+    reason="FUSE is not available")
+
+
+def needs(program):
+    return pytest.mark.skipif(not shutil.which(program), reason=f"{program} is not installed")
+
+
+def wait_until(condition):
+    deadline = time.monotonic() + 30
+    while not condition():
+        assert time.monotonic() < deadline
+        time.sleep(0.05)
+
+
+class Node:
+    def __init__(self, folder):
+        self.settings = {
+            **os.environ, "CAIRN": CAIRN, "LOCAL_FOLDER": str(folder),
+            "LOCAL_PORT": str(random.randrange(20_000, 30_000, 20))}
+
+    def local(self, *words):
+        return subprocess.run(
+            [ROOT / "cluster/local", *words], env=self.settings, check=True, timeout=120,
+            stdout=subprocess.PIPE, text=True).stdout
+
+    @contextlib.contextmanager
+    def frozen(self):
+        self.local("pause", "1")
+        try:
+            yield
+        finally:
+            self.local("resume", "1")
+
+
+class Computer:
+    """A folder in which `m` is the mount point. Scripts find the remote folder in $REMOTE."""
+
+    def __init__(self, folder, login):
+        self.folder, self.process = folder, None
+        self.environment = {
+            **login, "PATH": f"{folder}/bin:{os.environ['PATH']}", "HOME": str(folder),
+            "REMOTE": f"/{folder.name}", "LC_ALL": "C"}
+        (folder / "bin").mkdir()
+        (folder / "bin/cairn").symlink_to(CAIRN)
+
+    def run(self, script, check=True):
+        result = subprocess.run(
+            ["bash", "-eo", "pipefail", "-c", script], cwd=self.folder, env=self.environment,
+            timeout=60, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        assert not check or result.returncode == 0, result.stdout
+        return result.stdout.strip()
+
+    def is_mounted(self):
+        return f" {self.folder}/m " in Path("/proc/mounts").read_text()
+
+    def mount(self, *flags):
+        self.process = subprocess.Popen(
+            [CAIRN, "mount", "m", "--quiet", "--remote", self.environment["REMOTE"], *flags],
+            cwd=self.folder, env=self.environment)
+        wait_until(lambda: "fuse" in self.run("stat -f -c %T m", check=False))
+
+    def settle(self):
+        self.run("cairn sync status --wait m")
+
+    def stop(self, how=signal.SIGTERM):
+        self.process.send_signal(how)
+        return self.process.wait(30)
+
+    def cached_byte_count(self):
+        return sum(file.stat().st_blocks * 512 for file in self.folder.glob(".local/**/cache/*"))
+
+
+@pytest.fixture(scope="module")
+def single_node(tmp_path_factory):
+    node = Node(tmp_path_factory.mktemp("node") / "cluster")
+    try:
+        node.local("up", "1")
+        words = shlex.split(node.local("env"))
+        variables = dict(word.split("=", 1) for word in words if "=" in word)
+        node.login = {name: variables[name] for name in ["CAIRN_URL", "CAIRN_CA", "CAIRN_TOKEN"]}
+        yield node
+    finally:
+        node.local("destroy")
+
+
+@pytest.fixture
+def computer(single_node, tmp_path):
+    computer = Computer(tmp_path, single_node.login)
+    computer.run("cairn mkdir $REMOTE")
+    yield computer
+    if computer.process:
+        computer.stop(signal.SIGKILL)
+    if computer.is_mounted():
+        computer.run("fusermount3 -uz m")
+
+
+@pytest.mark.smoke
+def test_files_are_fetched_when_read_and_uploaded_after_close(computer):
+    computer.run("head -c 3000000 /dev/urandom > big; cairn put big $REMOTE")
+    computer.mount()
+    assert computer.run("ls -A m; stat -c %s m/big") == "big\n3000000"
+    assert computer.cached_byte_count() <= 4096  # The sync engine has one small file there.
+    computer.run("dd if=m/big of=/dev/null bs=4096 skip=500 count=1")
+    assert 4096 < computer.cached_byte_count() <= 65536
+    computer.run("echo end | tee -a big >> m/big; cmp big m/big")
+    computer.settle()
+    computer.run("cairn get $REMOTE/big copy; cmp big copy")
+    assert computer.stop() == 0
+    assert not computer.is_mounted()
+
+
+def test_remote_changes_replace_what_the_kernel_has_cached(computer):
+    computer.run("echo old | tee a gone moved; cairn put a gone moved $REMOTE")
+    computer.mount()
+    output = computer.run("""
+        ls -l m > /dev/null; test ! -e m/new; exec 3< m/a
+        echo newer | tee a new > /dev/null
+        { cairn put --overwrite a new $REMOTE; cairn rm $REMOTE/gone
+          cairn mv $REMOTE/moved $REMOTE/there; cairn sync status --wait m; } &> /dev/null
+        cat - m/a m/new m/there <&3; ls m; test ! -e m/gone""")
+    assert output.split() == ["old", "newer", "newer", "old", "a", "new", "there"]
+
+
+def test_offline_work_survives_a_kill_and_missing_content_is_an_error(computer, single_node):
+    computer.run("echo text | tee kept missing; cairn put kept missing $REMOTE")
+    computer.mount()
+    computer.run("cairn keep m/kept always")
+    with single_node.frozen():
+        computer.run("mkdir m/d; echo unsynced > m/d/a")
+        computer.stop(signal.SIGKILL)
+        computer.mount()
+        assert computer.run("cat m/kept m/d/a") == "text\nunsynced"
+        start = time.monotonic()
+        assert "Input/output error" in computer.run("! cat m/missing")
+        assert time.monotonic() - start < 10
+    computer.settle()
+    assert computer.run("cairn get $REMOTE/d/a a &> /dev/null; cat a m/missing") == "unsynced\ntext"
+
+
+def test_a_file_is_uploaded_only_after_it_is_closed(computer):
+    computer.mount("--upload-delay", "500ms")
+    output = computer.run("""
+        exec 3> m/open; echo one >&3; chmod 600 m/open
+        cairn sync status --wait m |& grep -o 'open for writing' || true
+        cairn ls $REMOTE; echo two >&3; exec 3>&-
+        { cairn sync status --wait m; cairn get $REMOTE/open copy; } &> /dev/null; cat copy""")
+    assert output == "open for writing\none\ntwo"
+
+
+def test_concurrent_edits_keep_both_files(computer):
+    computer.run("echo base > a; cairn put a $REMOTE")
+    computer.mount()
+    computer.run("""
+        cairn sync pause m; echo mine > m/a
+        echo theirs > a; cairn put --overwrite a $REMOTE; cairn sync resume m""")
+    computer.settle()
+    assert computer.run("cat m/* | sort") == "mine\ntheirs"
+    assert "conflicted copy" in computer.run("cairn sync conflicts")
+
+
+def test_the_cache_stays_small_and_online_files_leave_it(computer):
+    computer.run("head -c 40000000 /dev/urandom > big; cairn put big $REMOTE")
+    computer.mount("--cache", "10MB")
+    computer.run("cmp big m/big")
+    wait_until(lambda: computer.cached_byte_count() < 11_000_000)
+    computer.run("cairn keep m online; cmp big m/big")
+    wait_until(lambda: computer.cached_byte_count() < 65536)
+
+
+def test_an_unmount_uploads_the_last_changes(computer):
+    computer.mount()
+    computer.run("echo last > m/a; fusermount3 -u m")
+    assert computer.process.wait(30) == 0
+    assert computer.run("cairn get $REMOTE/a a &> /dev/null; cat a") == "last"
+
+
+def test_unusable_folders_are_refused_with_a_reason(computer):
+    assert "is not empty" in computer.run("! cairn mount bin")
+    assert "is not in a mount" in computer.run("! cairn keep bin always")
+    computer.mount()
+    assert "is already mounted" in computer.run("! cairn mount m")
+    assert "not permitted" in computer.run("touch m/a; ! ln m/a m/b")
+
+
+@needs("git")
+def test_a_git_repository_is_intact_after_it_was_evicted(computer):
+    computer.mount()
+    computer.run("""
+        git config --global user.name Anna; git config --global user.email anna@example.org
+        git init -q source; (cd source; seq 3000 | split -l 100; git add .; git commit -qm one)
+        git clone -q source m/clone; cd m/clone; echo two >> xaa; git commit -qam two; git gc -q""")
+    computer.settle()
+    computer.run("cairn keep m online")
+    assert computer.run("cd m/clone; git fsck --full; git status --short") == ""
+    computer.run("cairn get $REMOTE/clone copy; git -C copy/clone fsck --full")
+
+
+@needs("rsync")
+def test_rsync_finds_nothing_to_do_after_a_copy(computer):
+    computer.mount()
+    computer.run("""
+        mkdir -p source/d/empty; cd source; seq 3000 | split -l 100; chmod 750 xaa; ln -s xaa link
+        touch -d '2001-02-03 04:05:06.789' xab; rsync -a ./ ../m/copy/""")
+    computer.settle()
+    computer.run("cairn keep m online")
+    assert computer.run("rsync -aicO --delete source/ m/copy/") == ""
+
+
+@needs("sqlite3")
+@pytest.mark.parametrize("journal", ["delete", "wal"])
+def test_a_database_can_be_changed_after_it_was_evicted(computer, journal):
+    computer.mount()
+    computer.run(f"cairn keep m online; sqlite3 m/db 'PRAGMA journal_mode = {journal}; CREATE TABLE t(x)'")
+    for _ in range(2):
+        computer.run("sqlite3 m/db 'INSERT INTO t SELECT randomblob(500) FROM generate_series(1, 2000)'")
+        computer.settle()
+    assert computer.run("sqlite3 m/db 'PRAGMA integrity_check; SELECT count(*) FROM t'") == "ok\n4000"
+
+
+@needs("fio")
+@pytest.mark.parametrize("engine", ["psync", "mmap"])
+def test_fio_verifies_random_writes_after_they_were_evicted(computer, engine):
+    computer.mount()
+    fio = f"fio --name=f --directory=m --size=4m --rw=randwrite --ioengine={engine} --verify=sha256"
+    computer.run(fio)
+    computer.settle()
+    computer.run("cairn keep m online")
+    wait_until(lambda: computer.cached_byte_count() < 65536)
+    computer.run(f"{fio} --verify_only")
