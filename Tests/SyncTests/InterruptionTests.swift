@@ -87,6 +87,25 @@ import Testing
         }
     }
 
+    @Test func aKillKeepsTheNewModeOfAReadOnlyFolder() {
+        let change = Conflict("", from: ["d/f": "1"], a: { _ in }, b: { _ in }, gives: [:])
+        let preparation = Preparation { story in
+            story.a.user.setMode("d", 0o555)
+            story.sync(story.a, story.b)
+            story.a.user.write("d/f", "2")
+            story.a.user.setMode("d", 0o755)
+            story.sync(story.a)
+        }
+        atEveryCall(of: change, after: preparation, { $0.b.kill() }) {
+            $0.converge(to: ["d/f": "2"])
+            $0.expect($0.a.snapshot["d"]?.mode, 0o755)
+        }
+    }
+
+    private struct Preparation {
+        var run: (Story) -> Void = { _ in }
+    }
+
     private func editEveryFile(on device: Device) {
         for (path, entry) in device.snapshot.sorted(by: { $0.key < $1.key }) {
             device.user.write(path, bytes: entry.bytes + "\nedit of \(path)\n".utf8)
@@ -95,11 +114,13 @@ import Testing
 
     private func atEveryCall(
         of conflict: Conflict, canExchange: Bool = true, isCrash: Bool = true,
+        after preparation: Preparation = Preparation(),
         _ interfere: @escaping (Story) -> Void,
         then finish: (Story) -> Void
     ) {
         for number in 1...2000 {
             let story = conflict.begin { $0.disk.traits.canExchange = canExchange }
+            preparation.run(story)
             var count = 0
             story.b.beforeCall = { [unowned story] call in
                 if isCrash ? Self.reads.contains(where: call.hasPrefix) : Self.isPrivate(call) {

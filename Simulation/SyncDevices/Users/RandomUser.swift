@@ -94,7 +94,10 @@ final class RandomUser {
             $0.kind == .file && $0.isVisible && $0.path.hasPrefix(home!)
                 && $0.path != ".cairnignore"
         }
-        guard let file = files.randomElement(using: &random) else { return }
+        // Nobody types the temporary name under which another engine is moving an item.
+        guard let file = files.randomElement(using: &random),
+            !file.path.split(separator: " ").contains("(moving")
+        else { return }
         user.write(file.path, bytes: file.bytes)
     }
 

@@ -13,9 +13,11 @@ extension SyncEngine {
     /// Carries out a batch of local operations.
     func applyLocally(_ operations: [SyncOperation]) async throws {
         guard !operations.isEmpty else { return }
-        let intents = flushStaged(try await stage(operations))
+        var intents = flushStaged(try await stage(operations))
         guard !intents.isEmpty else { return }
         let locked = noteReadOnlyFolders(for: intents)
+        // After a crash, a new mode would look like the temporary one, so it waits for a later batch.
+        intents.removeAll { $0.operation.setsFolderMode && locked.contains($0.operation.id) }
         setIntent(intents.encoded, for: LocalIntent.key)
         try save()
 
