@@ -97,6 +97,9 @@ extension SyncHunt {
         guard let backup = backups[device.name] else {
             // Without a marker in the backup, the engine would rightly stop.
             guard device.engineFiles.count == 1, device.status?.isUpToDate == true else { return }
+            // A snapshot can't hold two names that are equal in NFC.
+            guard device.snapshot.count == device.disk.top.descendants.count(where: \.isVisible)
+            else { return }
             device.note("is backed up")
             backups[device.name] = device.backUp()
             return

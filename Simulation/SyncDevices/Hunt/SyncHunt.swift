@@ -141,7 +141,8 @@ package final class SyncHunt: @unchecked Sendable {
             if device.process?.job == .watch { device.stop() }
             await wait(for: device) { !device.isRunning }
         }
-        if needsUndoing { await undoCommands() }
+        // An excluded folder may move before it is included, so that takes several attempts.
+        for _ in 0..<3 where needsUndoing { await undoCommands() }
         await round()
         await round()
         guard world.flaw == nil else { return }
