@@ -124,7 +124,8 @@ final class SimulatedSyncDevices: @unchecked Sendable {
         }
         var huntPlan = HuntPlan(seed: plan.seed)
         huntPlan.phaseCount = 1
-        huntPlan.stepCount = Int(plan.stopAt / .milliseconds(500))
+        huntPlan.stepCount = Int(plan.healAt / .milliseconds(60))
+        huntPlan.pauseMax = .milliseconds(500)
         huntPlan.quietTime = nil
         // Each second costs the cluster's events.
         huntPlan.faults.removeAll { $0 == .slowNetwork }

@@ -42,6 +42,8 @@ package struct HuntPlan: CustomStringConvertible {
     package var watches: [Bool]
     package var phaseCount: Int
     package var stepCount: Int
+    /// The longest pause between two steps.
+    package var pauseMax = Duration.seconds(3)
     /// How long watching devices get to catch up without being asked. With nil, they are restarted.
     package var quietTime: Duration? = .seconds(100)
 

@@ -91,7 +91,7 @@ package final class SyncHunt: @unchecked Sendable {
             }
             let pause = [0, 2, 20, 300, 3000].randomElement(using: &random)!
             await lane.sleep(
-                random.duration(in: .zero ... .milliseconds(pause)))
+                random.duration(in: .zero...min(.milliseconds(pause), plan.pauseMax)))
         }
     }
 
