@@ -61,6 +61,7 @@ final class ShardChecker: @unchecked Sendable {
     /// The logs of groups that the scenario may roll back to an earlier state.
     private var history: [UInt64: [Entry]] = [:]
     private let maySetBack: Bool
+    private let hasDevices: Bool
     /// The latest timestamp applied by any group, and its value at the last rollback of a group.
     private var timeLatest: UInt64 = 0
     private var timeSetBack: UInt64 = 0
@@ -104,6 +105,7 @@ final class ShardChecker: @unchecked Sendable {
         }
         self.limits = limits
         maySetBack = plan.hasSetbacks
+        hasDevices = plan.hasSync
         homes =
             plan.hasMoves
             ? Dictionary(uniqueKeysWithValues: (0..<Self.slotCount).map { ($0, 1) })
@@ -119,7 +121,10 @@ final class ShardChecker: @unchecked Sendable {
     let drives: [UInt64]
 
     /// Each account has one drive, which lists the items that others share with it.
-    func owner(of drive: UInt64) -> UInt64 { 20 + UInt64(drives.firstIndex(of: drive) ?? 0) }
+    /// The names of devices are found only if account and drive have one number, as in real clusters.
+    func owner(of drive: UInt64) -> UInt64 {
+        hasDevices ? drive : 20 + UInt64(drives.firstIndex(of: drive) ?? 0)
+    }
 
     func isOpen(_ group: UInt64) -> Bool { slots[group] != nil }
 

@@ -22,6 +22,7 @@ final class SimulatedSyncDevices: @unchecked Sendable {
     private let drive: UInt64
     private var random: SeededGenerator
     private var hunt: SyncHunt?
+    private var requestCount = 0
 
     /// How long after the end of all faults the devices are expected to converge.
     private static let recoveryTime = Duration.seconds(4)
@@ -96,8 +97,11 @@ final class SimulatedSyncDevices: @unchecked Sendable {
         let reply = Reply(answer)
         let gateway = storage.gateways.sorted { $0.key < $1.key }.map(\.value)
             .randomElement(using: &random)
-        let caller = storage.accounts.caller(cluster.record.shards.owner(of: drive))
-        gateway?.run { [self] gateway in
+        var caller = storage.accounts.caller(cluster.record.shards.owner(of: drive))
+        // A unique address makes each command's bytes unique, so checkers can tell commands apart.
+        requestCount += 1
+        caller.actor.address = "request \(requestCount)"
+        gateway?.run { [self, caller] gateway in
             do {
                 reply.give(.success(try await request(gateway, caller)))
                 answeredCount += 1
