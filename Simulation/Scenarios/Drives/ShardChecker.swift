@@ -1,3 +1,4 @@
+internal import Control
 internal import Drive
 internal import DriveModel
 internal import KeyValue
@@ -121,9 +122,11 @@ final class ShardChecker: @unchecked Sendable {
     let drives: [UInt64]
 
     /// Each account has one drive, which lists the items that others share with it.
-    /// The names of devices are found only if account and drive have one number, as in real clusters.
+    /// Devices are found only if the account's number leads to its drive, as in real clusters.
     func owner(of drive: UInt64) -> UInt64 {
-        hasDevices ? drive : 20 + UInt64(drives.firstIndex(of: drive) ?? 0)
+        hasDevices
+            ? SharedWithMeDrives.account(ofDrive: drive)
+            : 20 + UInt64(drives.firstIndex(of: drive) ?? 0)
     }
 
     func isOpen(_ group: UInt64) -> Bool { slots[group] != nil }
