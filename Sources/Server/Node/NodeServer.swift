@@ -119,6 +119,10 @@ package final class NodeServer: Sendable {
                 """,
                 ["node": .text("\(record.node)"), "folder": .text(folder.replicas)])
         }
+        if record.clusterVersion < FormatVersions.runningMin {
+            record.clusterVersion = FormatVersions.runningMin
+            try folder.write(record)
+        }
         replicas = try await Replicas.start(
             folder, record, speaking: settings.versions, at: settings.nodeListen, tls: nodeTLS,
             cacheByteCount: settings.cacheByteCount, whenFailed: whenFailed,

@@ -55,6 +55,8 @@ package actor NodeMaintenance {
     private var failedDisks: Set<UInt64> = []
     private var areConnectionsChecked = true
     private var isUpgradedByHand = false
+    /// The format version that the control group stores. The record's version may be higher.
+    private var storedVersion: UInt32?
     /// Each group's commit index at the last check.
     private var committed: [UInt64: LogIndex] = [:]
     private var knownPeers: [NodeID: Endpoint]
@@ -325,6 +327,7 @@ package actor NodeMaintenance {
 
     private func checkVersion() async throws {
         let version = try await control.cluster().formatVersion
+        storedVersion = version
         guard version > record.clusterVersion else { return }
         // Persist the cluster's format version first: a release that doesn't support it exits, and
         // must not start again.
@@ -340,7 +343,7 @@ package actor NodeMaintenance {
     private func raiseVersion(_ nodes: [ClusterNodeInfo]) async throws {
         let speaking = nodes.filter { $0.row.state != .removed }.map { FormatVersions($0.row) }
         guard !isUpgradedByHand, let agreed = FormatVersions.agreed(by: speaking),
-            agreed > record.clusterVersion
+            let storedVersion, agreed > storedVersion
         else { return }
         try await control.command(.raiseVersion(RaiseVersion(version: agreed)))
     }

@@ -12,12 +12,17 @@ internal import Raft
 /// 3. A node whose release does not support the cluster's version exits with an error. Each log
 ///    entry names the version at which it was written, so a node that was down during the upgrade
 ///    finds out as well.
+/// 4. Version 1 predates folder sync and the first release. Its data is still read, but its nodes
+///    would ignore commits and store other rows. So a node never runs below `runningMin`, whatever
+///    the control group stores, and the nodes of version 1 can't connect to it.
 package struct FormatVersions: Hashable, Sendable, CustomStringConvertible {
     package var min: UInt32
     package var max: UInt32
 
     /// The versions that this release supports.
-    package static let program = FormatVersions(1...1)
+    package static let program = FormatVersions(1...2)
+    /// The lowest version at which a server runs (invariant 4).
+    package static let runningMin: UInt32 = 2
 
     package init(_ versions: ClosedRange<UInt32>) {
         min = versions.lowerBound
