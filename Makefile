@@ -9,6 +9,8 @@ BROWSER_PACKAGES = chromium python3-venv
 THUMBNAIL_PACKAGES = bubblewrap ffmpeg libvips-tools
 # The examples in the documents use these.
 DOCS_PACKAGES = curl jq python3
+# The benchmark of syncing compares Cairn with these.
+SYNC_BENCH_PACKAGES = fuse3 python3 rclone syncthing unison
 SWIFT_VERSION_MIN = 6.2
 
 # An import that Package.swift does not list for its target is an error.
@@ -146,9 +148,15 @@ TRIAL = maintenance-latency
 trial: cairn ## Run a long trial with real nodes (TRIAL=maintenance-latency, full-cluster, losses, hostile, monitoring, proxy or schemathesis)
 	Tests/Trials/$(TRIAL)
 
-bench: deps ## Measure the parts beside their peers (BENCH="loop http" picks some)
+bench: deps ## Measure the parts beside their peers (BENCH="loop http" picks some; BENCH=sync or "sync save idle" measures syncing)
+ifeq ($(firstword $(BENCH)),sync)
+	@cluster/deps $(SWIFT_VERSION_MIN) $(SYNC_BENCH_PACKAGES)
+	$(if $(CAIRN),,swift build -c release $(SWIFT_FLAGS) --product cairn)
+	Tests/Benchmarks/Sync/run $(wordlist 2,99,$(BENCH))
+else
 	swift build -c release $(SWIFT_FLAGS) --product cairn-bench
 	.build/release/cairn-bench $(BENCH)
+endif
 
 # --- A cluster on this machine --------------------------------------------------------------
 

@@ -42,9 +42,11 @@ func support(
         swiftSettings: rules)
 }
 
-func program(_ name: String, at path: String, uses: [String] = []) -> Target {
+func program(
+    _ name: String, at path: String, uses: [String] = [], excluding excluded: [String] = []
+) -> Target {
     .executableTarget(
-        name: name, dependencies: uses.map { .byName(name: $0) }, path: path,
+        name: name, dependencies: uses.map { .byName(name: $0) }, path: path, exclude: excluded,
         swiftSettings: outerRules)
 }
 
@@ -285,7 +287,7 @@ let package = Package(
                 "Drive", "HTTP", "Journal", "KeyValue", "NativeClient", "Node", "Placement",
                 "Platform", "Raft", "RealNodes", "Replication", "RocksDB", "Schema", "Storage",
                 "TestCertificates", "TestSupport", "World",
-            ]),
+            ], excluding: ["Sync"]),
         support(
             "RealNodes", at: "Tests/RealNodes",
             uses: [

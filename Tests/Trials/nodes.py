@@ -29,12 +29,12 @@ def wait_until(condition, seconds):
 
 
 class Nodes(contextlib.ExitStack):
-    def __init__(self, port):
+    def __init__(self, port, count=3):
         super().__init__()
         self.port = int(os.environ.get("LOCAL_PORT", port))
         self.folder = self.enter_context(tempfile.TemporaryDirectory(dir="/var/tmp"))
         self.callback(self.local, "down")
-        self.local("up", "3")
+        self.local("up", str(count))
         self.token = dict(shlex.split(line)[1].split("=", 1) for line in self.local("env").splitlines())["CAIRN_TOKEN"]
 
     def local(self, *words, check=True):
