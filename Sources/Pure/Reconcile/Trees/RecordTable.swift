@@ -116,7 +116,14 @@ struct RecordTable: Sendable {
         guard let row = rows[Int(slot)], side == .local ? row.hasLocal : row.hasRemote else {
             return nil
         }
-        return row.isDivergent ? divergent[slot]?[side] : row.item
+        return row.isDivergent ? divergentItem(at: slot, on: side) : row.item
+    }
+
+    // The optimizer of Swift 6.3 crashes when it inlines this function.
+    @inline(never)
+    private func divergentItem(at slot: Slot, on side: Side) -> SyncItem? {
+        guard let record = divergent[slot] else { return nil }
+        return record[side]
     }
 
     private func record(at slot: Slot) -> SyncRecord {
