@@ -7,7 +7,8 @@ from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 import pytest
-from conftest import ROOT, row
+from conftest import row
+from local_cluster import ROOT
 from PIL import Image, ImageDraw, ImageOps
 from playwright.sync_api import expect
 

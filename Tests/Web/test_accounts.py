@@ -10,7 +10,8 @@ import uuid
 
 import zxingcpp
 from axe_playwright_python.sync_playwright import Axe
-from conftest import User, url
+from conftest import url
+from local_cluster import User
 from PIL import Image
 from playwright.sync_api import expect
 

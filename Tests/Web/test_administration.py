@@ -3,7 +3,8 @@
 import uuid
 
 from axe_playwright_python.sync_playwright import Axe
-from conftest import User, cluster, row
+from conftest import row
+from local_cluster import User, cluster
 from playwright.sync_api import expect
 
 

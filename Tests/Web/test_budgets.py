@@ -9,7 +9,8 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 import pytest
-from conftest import User, cluster, drop, kill_and_restart, row, url
+from conftest import drop, row, url
+from local_cluster import User, cluster, kill_and_restart
 from playwright.sync_api import expect
 from test_uploads import expect_uploaded, make_tree
 

@@ -6,7 +6,8 @@ import subprocess
 import uuid
 
 import pytest
-from conftest import cluster, names, row, url
+from conftest import names, row, url
+from local_cluster import cluster
 from PIL import Image
 from playwright.sync_api import expect
 

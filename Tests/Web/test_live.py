@@ -12,7 +12,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from conftest import User, cluster
+from local_cluster import User, cluster
 
 PORT = int(os.environ["LOCAL_PORT"])
 WATCHER_COUNT = int(os.environ.get("WATCHERS", 10_000))

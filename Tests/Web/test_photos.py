@@ -6,7 +6,8 @@ import time
 import uuid
 
 import pytest
-from conftest import User, drop, names, row, url, wait_until_cached
+from conftest import drop, names, row, url, wait_until_cached
+from local_cluster import User
 from PIL import Image
 from playwright.sync_api import expect
 

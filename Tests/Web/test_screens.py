@@ -6,7 +6,8 @@ import zipfile
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
-from conftest import User, cluster, drop, row, url
+from conftest import drop, row, url
+from local_cluster import User, cluster
 from playwright.sync_api import expect
 
 MARKUP = "<img src=x onerror=alert(1)>"

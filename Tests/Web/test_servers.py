@@ -4,7 +4,8 @@ import shutil
 import uuid
 
 import pytest
-from conftest import PORT, ROOT, User, cluster, drop, row, url, wait_until_cached
+from conftest import drop, row, url, wait_until_cached
+from local_cluster import PORT, ROOT, User, cluster
 from playwright.sync_api import expect
 
 

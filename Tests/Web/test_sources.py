@@ -9,7 +9,7 @@ from graphlib import TopologicalSorter
 from pathlib import Path
 
 import pytest
-from conftest import ROOT
+from local_cluster import ROOT
 
 pytestmark = pytest.mark.smoke
 

@@ -6,7 +6,8 @@ import re
 import time
 
 import pytest
-from conftest import drop, kill_and_restart, row, url
+from conftest import drop, row, url
+from local_cluster import kill_and_restart
 from playwright.sync_api import expect
 
 
