@@ -7,6 +7,9 @@ PACKAGES = libargon2-dev libcurl4-openssl-dev libevent-dev libisal-dev libmicroh
 # The web page's tests need a browser, and the whole suite also needs the programs that render thumbnails.
 BROWSER_PACKAGES = chromium python3-venv
 THUMBNAIL_PACKAGES = bubblewrap ffmpeg libvips-tools
+# The tests of sync mount a drive, and the whole suite also works with real programs in synced folders.
+SYNC_PACKAGES = fuse3 python3-venv
+WORK_PACKAGES = fio git libreoffice-writer-nogui rsync sqlite3 vim
 # The examples in the documents use these.
 DOCS_PACKAGES = curl jq python3
 # The benchmark of syncing compares Cairn with these.
@@ -24,7 +27,7 @@ TESTED_FLAGS = $(SWIFT_FLAGS) --traits Tests -c release --scratch-path .build/te
 	-Xswiftc -no-emit-module-separately-wmo
 
 .PHONY: help deps build cairn test test-slow test-module sim-check fuzz kill sim mutants chaos trial bench up down deb deb-test \
-	web-deps web-test screenshots deployment-check schema schema-check format lint
+	web-deps web-test sync-test screenshots deployment-check schema schema-check format lint
 
 help: ## List the commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -41,14 +44,16 @@ cairn: deps
 # These suites repeat at length, with real nodes, what shorter tests and the simulator show.
 SLOW_SUITES = ^cairnTests\.(Chaos|LocalCluster|Storage|Upgrade)SlowTests
 
-test: deps ## Build everything, check the generated code, run the tests, try the web page and the documents
+test: deps ## Build everything, check the generated code, run the tests, try the web page, sync and the documents
 	@mkdir -p .build && rm -f .build/phase-times
 	@Tests/timed 'build' swift build $(TESTED_FLAGS) --build-tests
 	@Tests/timed 'generated code' \
 	    $(MAKE) --no-print-directory schema-check SCHEMA_GENERATOR=$(TESTED)/schema-generator
 	@Tests/timed 'Swift tests and simulator' Tests/run $(TESTED) --skip '$(SLOW_SUITES)'
-	@Tests/timed 'installation of test tools' cluster/deps $(SWIFT_VERSION_MIN) $(BROWSER_PACKAGES) $(DOCS_PACKAGES)
+	@Tests/timed 'installation of test tools' cluster/deps $(SWIFT_VERSION_MIN) \
+	    $(BROWSER_PACKAGES) $(SYNC_PACKAGES) $(DOCS_PACKAGES)
 	@CAIRN=$(TESTED)/cairn Tests/timed 'web page' Tests/Web/run -m smoke
+	@CAIRN=$(TESTED)/cairn Tests/timed 'sync and mount' Tests/Sync/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'documents' Tests/Docs/run
 	@echo && cat .build/phase-times
 
@@ -69,6 +74,10 @@ web-deps:
 
 web-test: cairn web-deps ## Run all tests of the web page in Chromium (WORDS="-k keyboard" picks some)
 	@Tests/Web/run $(WORDS)
+
+sync-test: cairn ## Run all tests of sync and mount with real processes (WORDS="-k conflict" picks some)
+	@cluster/deps $(SWIFT_VERSION_MIN) $(SYNC_PACKAGES) $(WORK_PACKAGES)
+	@Tests/Sync/run $(WORDS)
 
 screenshots: cairn web-deps ## Take the screenshots in docs/images again
 	@Tests/Web/run screenshots.py

@@ -1,119 +1,34 @@
-"""`cairn mount` with the real kernel and one real node. CAIRN names the binary.
+"""`cairn mount` with the real kernel.
 
 Only child processes with a time limit touch a mount, so a mount that hangs fails its test.
 """
 
 import contextlib
-import os
-import random
-import shlex
-import shutil
 import signal
-import subprocess
 import time
-from pathlib import Path
 
 import pytest
+from computers import needs, needs_fuse, wait_until
+from local_cluster import cluster
 
-ROOT = Path(__file__).absolute().parents[2]
-CAIRN = os.path.abspath(os.environ.get("CAIRN", ROOT / ".build/debug/cairn"))
-
-pytestmark = pytest.mark.skipif(
-    not os.access("/dev/fuse", os.R_OK | os.W_OK) or not shutil.which("fusermount3"),
-    reason="FUSE is not available")
-
-
-def needs(program):
-    return pytest.mark.skipif(not shutil.which(program), reason=f"{program} is not installed")
-
-
-def wait_until(condition):
-    deadline = time.monotonic() + 30
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.05)
-
-
-class Node:
-    def __init__(self, folder):
-        self.settings = {
-            **os.environ, "CAIRN": CAIRN, "LOCAL_FOLDER": str(folder),
-            "LOCAL_PORT": str(random.randrange(20_000, 30_000, 20))}
-
-    def local(self, *words):
-        return subprocess.run(
-            [ROOT / "cluster/local", *words], env=self.settings, check=True, timeout=120,
-            stdout=subprocess.PIPE, text=True).stdout
-
-    @contextlib.contextmanager
-    def frozen(self):
-        self.local("pause", "1")
-        try:
-            yield
-        finally:
-            self.local("resume", "1")
-
-
-class Computer:
-    """A folder in which `m` is the mount point. Scripts find the remote folder in $REMOTE."""
-
-    def __init__(self, folder, login):
-        self.folder, self.process = folder, None
-        self.environment = {
-            **login, "PATH": f"{folder}/bin:{os.environ['PATH']}", "HOME": str(folder),
-            "REMOTE": f"/{folder.name}", "LC_ALL": "C"}
-        (folder / "bin").mkdir()
-        (folder / "bin/cairn").symlink_to(CAIRN)
-
-    def run(self, script, check=True):
-        result = subprocess.run(
-            ["bash", "-eo", "pipefail", "-c", script], cwd=self.folder, env=self.environment,
-            timeout=60, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-        assert not check or result.returncode == 0, result.stdout
-        return result.stdout.strip()
-
-    def is_mounted(self):
-        return f" {self.folder}/m " in Path("/proc/mounts").read_text()
-
-    def mount(self, *flags):
-        self.process = subprocess.Popen(
-            [CAIRN, "mount", "m", "--quiet", "--remote", self.environment["REMOTE"], *flags],
-            cwd=self.folder, env=self.environment)
-        wait_until(lambda: "fuse" in self.run("stat -f -c %T m", check=False))
-
-    def settle(self):
-        self.run("cairn sync status --wait m")
-
-    def stop(self, how=signal.SIGTERM):
-        self.process.send_signal(how)
-        return self.process.wait(30)
-
-    def cached_byte_count(self):
-        return sum(file.stat().st_blocks * 512 for file in self.folder.glob(".local/**/cache/*"))
-
-
-@pytest.fixture(scope="module")
-def single_node(tmp_path_factory):
-    node = Node(tmp_path_factory.mktemp("node") / "cluster")
-    try:
-        node.local("up", "1")
-        words = shlex.split(node.local("env"))
-        variables = dict(word.split("=", 1) for word in words if "=" in word)
-        node.login = {name: variables[name] for name in ["CAIRN_URL", "CAIRN_CA", "CAIRN_TOKEN"]}
-        yield node
-    finally:
-        node.local("destroy")
+pytestmark = needs_fuse
 
 
 @pytest.fixture
-def computer(single_node, tmp_path):
-    computer = Computer(tmp_path, single_node.login)
-    computer.run("cairn mkdir $REMOTE")
-    yield computer
-    if computer.process:
-        computer.stop(signal.SIGKILL)
-    if computer.is_mounted():
-        computer.run("fusermount3 -uz m")
+def computer(laptop):
+    laptop.run("cairn mkdir $REMOTE")
+    return laptop
+
+
+@contextlib.contextmanager
+def frozen_cluster():
+    try:
+        for node in "123":
+            cluster("pause", node)
+        yield
+    finally:
+        for node in "123":
+            cluster("resume", node)
 
 
 @pytest.mark.smoke
@@ -143,11 +58,11 @@ def test_remote_changes_replace_what_the_kernel_has_cached(computer):
     assert output.split() == ["old", "newer", "newer", "old", "a", "new", "there"]
 
 
-def test_offline_work_survives_a_kill_and_missing_content_is_an_error(computer, single_node):
+def test_offline_work_survives_a_kill_and_missing_content_is_an_error(computer):
     computer.run("echo text | tee kept missing; cairn put kept missing $REMOTE")
     computer.mount()
     computer.run("cairn keep m/kept always")
-    with single_node.frozen():
+    with frozen_cluster():
         computer.run("mkdir m/d; echo unsynced > m/d/a")
         computer.stop(signal.SIGKILL)
         computer.mount()

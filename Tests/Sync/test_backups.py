@@ -1,0 +1,127 @@
+"""A folder, a state or the whole cluster comes back from a backup. No newer file is lost."""
+
+import json
+import shutil
+
+import pytest
+from computers import converge, needs_fuse, wait_until
+from local_cluster import PORT, User, cluster
+
+BEFORE = "echo old | tee edited deleted kept; touch -d '1 hour ago' edited"
+AFTER = "echo new | tee edited created; rm deleted"
+NEWER = {"edited": "new", "created": "new", "kept": "old"}
+# A rejoin deletes nothing, so a deleted file returns if a backup has it.
+REJOINED = NEWER | {"deleted": "old"}
+
+RESTORES = {
+    "the folder": ("rm -r Cairn; cp -a backup/Cairn .", REJOINED),
+    "the folder, in place": ("find Cairn -name created -delete; cp -a backup/Cairn .", REJOINED),
+    "the state": ("rm -r .local; cp -a backup/.local .", NEWER),
+    "folder and state": ("rm -r Cairn .local; cp -a backup/{Cairn,.local} .", NEWER),
+    "the folder, without any state": ("rm -r Cairn .local; cp -a backup/Cairn .", REJOINED),
+    "no state": ("rm -r .local", NEWER),
+    "a damaged state": ("find .local -name '*.db*' -o -name '*.sqlite*' | grep . | xargs shred -n 1", NEWER),
+}
+
+
+@pytest.mark.parametrize("name", RESTORES)
+def test_a_restored_computer_undoes_no_change(laptop, desktop, name):
+    script, outcome = RESTORES[name]
+    laptop.work(BEFORE)
+    converge(laptop, desktop)
+    laptop.run("mkdir backup; cp -a Cairn .local backup")
+    laptop.work(AFTER)
+    converge(laptop, desktop)
+    laptop.run(script)
+    laptop.work("echo later > later")
+    assert converge(laptop, desktop) == outcome | {"later": "later"}
+
+
+def test_a_folder_that_is_restored_under_a_watching_client_undoes_no_change(laptop, desktop):
+    laptop.work(BEFORE)
+    laptop.watch()
+    laptop.run("cp -a Cairn backup")
+    laptop.work(AFTER)
+    laptop.settle()
+    laptop.run("mv Cairn broken; mv backup Cairn")
+    wait_until(lambda: laptop.has("created", "new"))
+    laptop.settle()
+    desktop.sync()
+    assert desktop.files() == laptop.files() == REJOINED
+
+
+class SmallCluster:
+    """A cluster of one node, on the ports of a fourth node, that can go back to a backup."""
+
+    def __init__(self, folder):
+        self.folder, self.backups = folder / "cluster", str(folder / "backups")
+        self.variables = {"LOCAL_FOLDER": str(self.folder), "LOCAL_PORT": str(PORT + 30)}
+
+    def run(self, *words):
+        return cluster(*words, **self.variables)
+
+    def start(self):
+        self.run("up", "1")
+        self.user = User("anna", **self.variables)
+
+    def back_up(self):
+        self.run("cairn", "admin", "backup", "create", "--backups", self.backups, "--new")
+
+    def restore(self, *computers):
+        self.run("down")
+        data = self.folder / "1/data"
+        shutil.rmtree(data)
+        output = self.run("cairn", "admin", "backup", "restore", "--backups", self.backups, "--data", data, "--json")
+        (self.folder / "token").write_text(json.loads(output)["token"])
+        self.start()
+        for computer in computers:
+            computer.log_in(self.user)
+
+
+@pytest.fixture
+def small_cluster(scratch):
+    small = SmallCluster(scratch)
+    try:
+        small.start()
+        yield small
+    finally:
+        small.run("destroy")
+
+
+def test_devices_bring_a_restored_cluster_up_to_date(small_cluster, new_computer):
+    laptop, desktop = computers = [new_computer(name, small_cluster.user) for name in ("laptop", "desktop")]
+    for computer in computers:
+        computer.log_in(small_cluster.user)
+    laptop.work(BEFORE)
+    converge(laptop, desktop)
+    small_cluster.back_up()
+    laptop.work(f"{AFTER}; mkdir d; head -c 1000000 /dev/urandom > d/big")
+    big = converge(laptop, desktop)["d/big"]
+    desktop.watch()
+    laptop.work("echo unsynced > unsynced")
+    small_cluster.restore(laptop, desktop)
+    desktop.settle()
+    assert desktop.stop() == 0
+    expected = REJOINED | {"d/big": big, "unsynced": "unsynced"}
+    assert converge(laptop, desktop, new_computer("tablet", small_cluster.user)) == expected
+
+
+@needs_fuse
+def test_a_mount_uploads_what_a_restored_cluster_lacks(small_cluster, new_computer):
+    laptop, desktop = [new_computer(name, small_cluster.user) for name in ("laptop", "desktop")]
+    laptop.log_in(small_cluster.user)
+    desktop.work(BEFORE)
+    desktop.sync()
+    small_cluster.back_up()
+    desktop.work("echo elsewhere > unread")
+    desktop.sync()
+    laptop.mount()
+    laptop.run(f"cd m; {AFTER}")
+    laptop.settle()
+    small_cluster.restore(laptop, desktop)
+    assert "not synced: unread" in laptop.run("! cairn sync status --wait m")
+    assert "Input/output error" in laptop.run("! cat m/unread")
+    desktop.sync()
+    assert desktop.files() == REJOINED | {"unread": "elsewhere"}
+    laptop.settle()
+    assert laptop.run("ls m; cat m/unread m/edited").split() == [*sorted(desktop.files()), "elsewhere", "new"]

@@ -1,0 +1,104 @@
+"""Large files travel in chunks: only the changed ones, only once, and no faster than allowed."""
+
+import hashlib
+import json
+import signal
+import time
+
+import pytest
+from computers import MIB, assert_equal, converge, wait_until
+
+# The engine trusts the attributes of files from 16 MiB, and has other queues for those from 32 MiB.
+CREATE_BIG = "head -c 34M /dev/urandom > big; touch -d '1 hour ago' big"
+
+
+def overwrite(offset):
+    return f"printf changed | dd of=big bs=1 seek={offset} conv=notrunc status=none"
+
+
+def test_changes_to_a_large_file_transfer_few_chunks(laptop, desktop):
+    laptop.work(CREATE_BIG)
+    laptop.sync()
+    desktop.sync()
+    assert desktop.totals() == {}  # Not even a hash is computed.
+    for script in [overwrite(20 * MIB), "{ echo inserted; cat big; } > new; mv new big", "cp big copy", "rm big"]:
+        laptop.work(script)
+        assert laptop.totals().get("uploaded_bytes", 0) <= 9 * MIB
+        assert desktop.totals().get("downloaded_bytes", 0) <= 9 * MIB
+        assert_equal(laptop, desktop)
+
+
+@pytest.mark.parametrize("change", [overwrite(0), "rm big"], ids=["edit", "deletion"])
+def test_an_edit_of_a_large_file_that_keeps_size_and_time_is_not_lost(laptop, desktop, change):
+    laptop.work(CREATE_BIG)
+    laptop.sync()
+    desktop.sync()
+    laptop.work(change)
+    laptop.sync()
+    desktop.work(f"touch -r big ../time; {overwrite(MIB)}; touch -r ../time big")
+    contents = [*laptop.files().values(), *desktop.files().values()]
+    assert sorted(converge(desktop, laptop).values()) == sorted(contents)
+
+
+def test_an_edit_during_the_download_of_a_large_file_is_not_lost(laptop, desktop, proxy):
+    def edit_once(path, status, body):
+        if path == "files/fetch" and len(contents) == 1:
+            desktop.work(f"touch -r big ../time; {overwrite(MIB)}; touch -r ../time big")
+            contents.append(desktop.files()["big"])
+        return status, body
+
+    laptop.work(CREATE_BIG)
+    laptop.sync()
+    desktop.sync()
+    laptop.work(overwrite(0))
+    laptop.sync()
+    contents = [laptop.files()["big"]]
+    proxy.alter = edit_once
+    assert sorted(converge(desktop, laptop).values()) == sorted(contents)
+    assert len(contents) == 2
+
+
+@pytest.mark.parametrize("direction", ["upload", "download"])
+def test_a_killed_transfer_resumes(laptop, desktop, proxy, direction):
+    source = desktop if direction == "upload" else laptop
+    source.work("head -c 60M /dev/urandom > big")
+    files = source.files()
+    laptop.sync()
+    proxy.byte_count_max = 30 * MIB
+    desktop.start("--once")
+    wait_until(lambda: proxy.is_holding)
+    desktop.stop(signal.SIGKILL)
+    assert (desktop.folder / "big").exists() == (direction == "upload")
+    proxy.release()
+    # The chunks that were on their way may be transferred again.
+    assert 0 < desktop.totals()[f"{direction}ed_bytes"] <= 50 * MIB
+    assert converge(laptop, desktop) == files
+
+
+def test_a_file_with_more_than_one_page_of_chunks_syncs(laptop, desktop, anna):
+    laptop.sync()
+    # Later versions keep these small chunks, so a file of a few megabytes is enough.
+    chunk = bytes(range(256)) * 16
+    chunk_hash = hashlib.sha256(chunk).hexdigest()
+    upload = anna.api("POST", "files/upload/init", {
+        "name": "big", "parent_folder_id": json.loads(laptop.run("cairn info $REMOTE --json"))["id"],
+        "size": 1023 * len(chunk), "chunk_hashes": [chunk_hash] * 1023, "chunk_sizes": [len(chunk)] * 1023})
+    anna.api("PUT", f"files/upload/{upload['upload_id']}/chunks/{chunk_hash}", chunk)
+    file = anna.api("POST", "files/upload/complete", {"upload_id": upload["upload_id"]})["file_id"]
+    laptop.sync()
+    laptop.work("head -c 9M /dev/urandom >> big")
+    files = laptop.files()
+    assert converge(laptop, desktop) == files
+    first = anna.api("GET", f"files/{file}/chunks?limit=1000")
+    assert len(anna.api("GET", f"files/{file}/chunks?limit=1000&cursor={first['cursor']}")["items"]) > 24
+
+
+@pytest.mark.parametrize("files", [
+    "head -c 3000000 /dev/urandom > big", "head -c 3000000 /dev/urandom | split -b 30000"], ids=["large", "small"])
+def test_transfers_keep_to_their_limits(laptop, desktop, files):
+    laptop.work(files)
+    for computer, flag in [(laptop, "--up-limit"), (desktop, "--down-limit")]:
+        start = time.monotonic()
+        computer.sync(flag, "1.5MB/s")
+        assert time.monotonic() - start > 1.5
+    assert_equal(laptop, desktop)
