@@ -36,13 +36,10 @@ struct RemoteFolderID: Sendable {
         return SyncID(number)
     }
 
+    /// An impossible name or parent passes. The engine reports that item, and syncs the others.
     func item(_ found: API.SyncedItem) throws -> ServerItem {
         let (id, parent, name) = (try id(found.id), try id(found.parent), found.name)
-        try ServerError.require(id != root && id != parent, "a folder contains itself")
-        try ServerError.require(
-            (1...255).contains(name.utf8.count) && name != "." && name != ".."
-                && !name.utf8.contains { $0 == 0 || $0 == UInt8(ascii: "/") },
-            "an item has the impossible name '\(printable(name, countMax: 100))'")
+        try ServerError.require(id != root, "the folder contains itself")
         var item = SyncItem(
             kind: .folder, place: SyncItem.Place(parent: parent, name: name), content: .empty,
             mode: UInt16(found.mode.bits & 0o777), modified: .zero)
