@@ -76,7 +76,14 @@ struct ItemFailure: Error {
         self.init(kind: .lasting, reason: error.description, remedy: "")
         switch error.kind {
         case .forbidden: remedy = "Ask the folder's owner for access, or undo the change."
-        case .noSpace: remedy = "Empty the trash, delete files, or ask for a larger quota."
+        case .noSpace:
+            remedy = "Empty the trash, delete files, or ask for a larger quota."
+            // The server's own advice also fits full disks and unfinished uploads.
+            if let separator = reason.firstRange(of: "; ") {
+                let advice = reason[separator.upperBound...]
+                remedy = advice.prefix(1).uppercased() + advice.dropFirst() + "."
+                reason = String(reason[..<separator.lowerBound])
+            }
         case .invalid: remedy = "Rename or move it, or add it to .cairnignore."
         case .conflict, .notFound, .unavailable, .unauthenticated, .folderGone, .rewound, .resync:
             kind = .remoteRace
