@@ -70,9 +70,9 @@ class Computer:
         """Uses `cairn login` instead of the variables. A running client follows such a login."""
         for name in user.login:
             self.environment.pop(name, None)
-        self.run(
-            f"cairn login {user.login['CAIRN_URL']} --ca {user.login['CAIRN_CA']} "
-            f"--user {user.name} --password {user.password}")
+        self.run(f"""
+            ca=$(mktemp -p "$HOME"); cp {user.login['CAIRN_CA']} $ca
+            cairn login {user.login['CAIRN_URL']} --ca $ca --user {user.name} --password {user.password}""")
 
     # Programs
 

@@ -6,8 +6,8 @@ internal import Sync
 internal import Synchronization
 internal import World
 
-/// The remote folder, through whichever login is current. When the server refuses a login, the next
-/// call reads the login again, so `cairn login` revives a running client.
+/// The remote folder, through whichever login is current. The login is read again after each refusal
+/// or outage, so `cairn login` revives a running client, also with a new address or certificate.
 ///
 /// No call uses a login before it is known to belong to the pairing's account.
 final class LoginFollowingServer: SyncServer {
@@ -15,7 +15,7 @@ final class LoginFollowingServer: SyncServer {
     private let pairing: Pairing
     private let readLogin: @Sendable () throws -> Login
     private let lane: EventLoop
-    private let current = Mutex<(server: RESTSyncServer, digest: String, isRefused: Bool)?>(nil)
+    private let current = Mutex<(server: RESTSyncServer, digest: String)?>(nil)
 
     init(_ pairing: Pairing, login: @escaping @Sendable () throws -> Login) throws {
         self.pairing = pairing
@@ -23,24 +23,30 @@ final class LoginFollowingServer: SyncServer {
         lane = try EventLoop(name: "login", mayBlock: true)
         guard let folder = RemoteFolderID(pairing.remoteID) else {
             throw SyncClientError(
-                "the state of \(pairing.path) is damaged; run `cairn sync forget` and sync it again")
+                "the state of \(pairing.path) is damaged; run `cairn sync forget` and sync it again"
+            )
         }
         root = folder.root
     }
 
     private func use<Result>(_ body: (RESTSyncServer) async throws -> Result) async throws -> Result
     {
-        var server = current.withLock { $0?.isRefused == false ? $0?.server : nil }
-        if server == nil {
-            server = try await withCheckedThrowingContinuation { continuation in
-                lane.run { continuation.resume(with: Swift.Result { try self.connect() }) }
-            }
-        }
-        do { return try await body(server!) } catch let error as ServerError
-            where error.kind == .unauthenticated
+        let server =
+            if let known = current.withLock({ $0?.server }) { known } else { try await reconnect() }
+        do { return try await body(server) } catch let error as ServerError
+            where error.kind == .unauthenticated || error.kind == .unavailable
         {
-            current.withLock { if $0?.server === server { $0?.isRefused = true } }
-            throw error
+            // Only a refused request is certain to have had no effect, so only that is repeated.
+            guard let next = try? await reconnect(), next !== server,
+                error.kind == .unauthenticated
+            else { throw error }
+            return try await body(next)
+        }
+    }
+
+    private func reconnect() async throws -> RESTSyncServer {
+        try await withCheckedThrowingContinuation { continuation in
+            lane.run { continuation.resume(with: Result { try self.connect() }) }
         }
     }
 
@@ -60,7 +66,9 @@ final class LoginFollowingServer: SyncServer {
             let isRefused = error is SyncClientError || (error as? APIClient.Refused)?.status == 401
             throw ServerError(isRefused ? .unauthenticated : .unavailable, "\(error)")
         }
-        current.withLock { $0 = (server!, login.digest, false) }
+        let previous = current.withLock { exchange(&$0, with: (server!, login.digest)) }?.server
+        // Nothing could end the long poll of the previous login later.
+        if previous !== server { previous?.interruptWaiting() }
         return server!
     }
 
