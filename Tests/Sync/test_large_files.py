@@ -89,8 +89,11 @@ def test_a_file_with_more_than_one_page_of_chunks_syncs(laptop, desktop, anna):
     laptop.work("head -c 9M /dev/urandom >> big")
     files = laptop.files()
     assert converge(laptop, desktop) == files
-    first = anna.api("GET", f"files/{file}/chunks?limit=1000")
-    assert len(anna.api("GET", f"files/{file}/chunks?limit=1000&cursor={first['cursor']}")["items"]) > 24
+    page, count = {"cursor": ""}, 0
+    while page["cursor"] is not None:
+        page = anna.api("GET", f"files/{file}/chunks?limit=1000" + (page["cursor"] and f"&cursor={page['cursor']}"))
+        count += len(page["items"])
+    assert count > 1024
 
 
 @pytest.mark.parametrize("files", [
@@ -99,6 +102,6 @@ def test_transfers_keep_to_their_limits(laptop, desktop, files):
     laptop.work(files)
     for computer, flag in [(laptop, "--up-limit"), (desktop, "--down-limit")]:
         start = time.monotonic()
-        computer.sync(flag, "1.5MB/s")
+        computer.sync(flag, "1500kB/s")
         assert time.monotonic() - start > 1.5
     assert_equal(laptop, desktop)

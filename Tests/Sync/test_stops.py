@@ -1,5 +1,6 @@
 """A client stops when going on could destroy files, and continues when the cause has ended."""
 
+import signal
 import subprocess
 from typing import NamedTuple
 
@@ -64,9 +65,11 @@ def test_a_stop_changes_nothing_and_names_its_remedy(laptop, desktop, synced, na
 @pytest.mark.parametrize("name", STOPS)
 def test_a_watching_client_stops_and_continues(laptop, desktop, synced, name):
     stop = STOPS[name]
+    desktop.watch()
     # However slowly the files are deleted, the client must see them as one deletion.
-    desktop.watch("--deletion-delay", "1m")
+    desktop.process.send_signal(signal.SIGSTOP)
     desktop.run(stop.cause)
+    desktop.process.send_signal(signal.SIGCONT)
     wait_until(lambda: desktop.status()["stop"] == stop.kind)
     desktop.run(stop.remedy)
     desktop.work("echo new > new")

@@ -31,7 +31,8 @@ package enum SyncOptions {
         parse: { text throws(Refusal) in
             let size = text.hasSuffix("/s") ? String(text.dropLast(2)) : text
             guard let value = try? Kind<Int>.byteCount(1000...(1 << 40)).read(.text(size)) else {
-                throw Refusal("must be a rate of at least 1kB/s, such as 500KiB/s or 2MB/s")
+                throw Refusal(
+                    "must be a whole number with a unit, at least 1kB/s, such as 1500kB/s or 2MB/s")
             }
             return value
         }, write: { JSONValue(.string("\($0)/s")) })
