@@ -87,8 +87,8 @@ let package = Package(
         module(
             "Client", in: "Tools",
             uses: [
-                "APIModel", "CCurl", "Chunking", "Coding", "Crypto", "IgnoreRules", "JSON",
-                "Platform", "World",
+                "APIModel", "CCurl", "Chunking", "Coding", "Crypto", "Descriptors", "IgnoreRules",
+                "JSON", "Platform", "World",
             ]),
         module(
             "Commands", in: "Tools",
@@ -105,8 +105,8 @@ let package = Package(
         module(
             "MountStore", in: "Tools",
             uses: [
-                "Chunking", "CLinux", "CLinuxFiles", "Crypto", "Names", "Reconcile", "SQLite",
-                "Sync", "World",
+                "Chunking", "CLinux", "CLinuxFiles", "Crypto", "Descriptors", "Names", "Reconcile",
+                "SQLite", "Sync", "World",
             ]),
         module(
             "NativeClient", in: "Tools",
@@ -115,11 +115,11 @@ let package = Package(
             "SyncClient", in: "Tools",
             uses: [
                 "APIModel", "Chunking", "Client", "CLinux", "CLinuxFiles", "Coding", "CommandLine",
-                "Commands", "Crypto",
-                "JSON", "Platform", "Reconcile", "Sync", "SyncDisk", "World",
+                "Commands", "Crypto", "JSON", "Platform", "Reconcile", "Sync", "SyncDisk", "World",
             ]),
         module(
-            "SyncDisk", in: "Tools", uses: ["CLinuxFiles", "Reconcile", "SQLite", "Sync", "World"]),
+            "SyncDisk", in: "Tools",
+            uses: ["CLinuxFiles", "Descriptors", "Reconcile", "SQLite", "Sync", "World"]),
         module(
             "Node", in: "Server",
             uses: [
@@ -208,6 +208,7 @@ let package = Package(
         module("World", in: "Base"),
 
         module("CommandLine", in: "System", uses: ["JSON", "World"]),
+        module("Descriptors", in: "System"),
         module("HTTP", in: "System", uses: ["CMicroHTTPD", "CWslay", "Platform", "World"]),
         module("Platform", in: "System", uses: ["CEvent", "CLinux", "COpenSSL", "World"]),
         module("RocksDB", in: "System", uses: ["CRocksDB", "KeyValue"]),
@@ -259,10 +260,9 @@ let package = Package(
             "Scenarios", at: "Simulation/Scenarios",
             uses: [
                 "Accounts", "Backup", "Chunking", "Cluster", "Control", "ControlModel", "Crypto",
-                "Drive",
-                "DriveModel", "Files", "Histories", "Identity", "Journal", "JSON", "KeyValue",
-                "Raft", "Reconcile", "Replication", "Requests", "Schema", "Scripts", "Storage",
-                "StorageMachines", "Sync", "SyncDevices", "VirtualWorld", "World",
+                "Drive", "DriveModel", "Files", "Histories", "Identity", "Journal", "JSON",
+                "KeyValue", "Raft", "Reconcile", "Replication", "Requests", "Schema", "Scripts",
+                "Storage", "StorageMachines", "Sync", "SyncDevices", "VirtualWorld", "World",
             ], excluding: ["Regressions"]),
         support("Scripts", at: "Simulation/Scripts"),
         support(
@@ -317,10 +317,9 @@ let package = Package(
             of: "cairn",
             uses: [
                 "Accounts", "APIModel", "Backup", "cairn-chaos", "Chunking", "Client",
-                "CommandLine", "Control",
-                "Crypto",
-                "JSON", "NativeClient", "Node", "Platform", "RealNodes", "Reconcile",
-                "Replication", "Schema", "Sync", "SyncClient", "TestCertificates", "World",
+                "CommandLine", "Control", "Crypto", "JSON", "NativeClient", "Node", "Platform",
+                "RealNodes", "Reconcile", "Replication", "Schema", "Sync", "SyncClient",
+                "TestCertificates", "World",
             ]),
         tests(of: "Cases", uses: ["Scripts"]),
         tests(of: "Chaos", uses: ["World"]),

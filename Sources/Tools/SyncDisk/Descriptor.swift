@@ -1,37 +1,14 @@
 internal import CLinuxFiles
+internal import Descriptors
 internal import Glibc
 internal import Reconcile
-internal import Sync
+package import Sync
 internal import World
 
-/// An open file or folder, closed with the last reference. Names are bytes that end in NUL.
-final class Descriptor {
-    private let number: Int32
+/// An open file or folder in a synced folder. Names are bytes that end in NUL.
+typealias Descriptor = OwnedDescriptor<FolderError>
 
-    /// Takes the result of a system call that returns a descriptor.
-    init(_ number: Int32) throws(FolderError) {
-        guard number >= 0 else { throw FolderError(code: errno) }
-        self.number = number
-    }
-
-    deinit { close(number) }
-
-    /// Keeps the descriptor open while `body` uses its number.
-    func use<Result>(_ body: (Int32) -> Result) -> Result {
-        defer { withExtendedLifetime(self) {} }
-        return body(number)
-    }
-
-    /// Runs a system call that returns a negative number on failure, and repeats it after a signal.
-    @discardableResult
-    func call<Result: BinaryInteger>(_ body: (Int32) -> Result) throws(FolderError) -> Result {
-        while true {
-            let result = use(body)
-            if result >= 0 { return result }
-            guard errno == EINTR else { throw FolderError(code: errno) }
-        }
-    }
-
+extension Descriptor {
     func status(of name: [CChar] = [0]) throws(FolderError) -> statx {
         var status = statx()
         try call { unsafe status_at($0, name, &status) }
@@ -49,40 +26,11 @@ final class Descriptor {
 }
 
 extension Descriptor: FolderFile {
-    func status() throws(FolderError) -> LocalStatus { LocalStatus(try status(of: [0])) }
+    package func status() throws(FolderError) -> LocalStatus { LocalStatus(try status(of: [0])) }
 
-    func read(at offset: Int, count: Int) throws(FolderError) -> [UInt8] {
-        var failure: FolderError?
-        let bytes = unsafe [UInt8](unsafeUninitializedCapacity: count) { buffer, done in
-            while done < count, failure == nil {
-                let start = unsafe buffer.baseAddress?.advanced(by: done)
-                let result = use { unsafe pread($0, start, count - done, offset + done) }
-                if result == 0 { break }
-                if result > 0 {
-                    done += result
-                } else if errno != EINTR {
-                    failure = FolderError(code: errno)
-                }
-            }
-        }
-        if let failure { throw failure }
-        return bytes
+    package func read(at offset: Int, count: Int) throws(FolderError) -> [UInt8] {
+        try read(count, at: offset)
     }
-
-    func write(_ bytes: [UInt8], at offset: Int) throws(FolderError) {
-        var done = 0
-        while done < bytes.count {
-            let count = try call { number in
-                unsafe bytes[done...].withUnsafeBytes {
-                    unsafe pwrite(number, $0.baseAddress, $0.count, offset + done)
-                }
-            }
-            guard count > 0 else { throw FolderError(code: EIO) }
-            done += count
-        }
-    }
-
-    func truncate(to byteCount: Int) throws(FolderError) { try call { ftruncate($0, byteCount) } }
 }
 
 /// The bytes as a C string.
@@ -145,7 +93,9 @@ extension WallTime {
     }
 }
 
-extension FolderError {
+extension FolderError: SystemCallError {
+    package init(code: Int32, cannot operation: String) { self.init(code: code) }
+
     init(code: Int32) {
         let kind: Kind =
             switch code {

@@ -1,3 +1,4 @@
+internal import Descriptors
 internal import CLinuxFiles
 internal import Glibc
 internal import Reconcile

@@ -1,3 +1,4 @@
+internal import Descriptors
 internal import CLinux
 internal import CLinuxFiles
 internal import Glibc
@@ -20,7 +21,7 @@ final class CacheFolder: Sendable {
         try Descriptor("\(path)/\(number)", flags: O_RDWR | (creating ? O_CREAT : 0))
     }
 
-    func remove(_ number: Int64) { unsafe unlinkat(folder.number, "\(number)", 0) }
+    func remove(_ number: Int64) { _ = folder.use { unsafe unlinkat($0, "\(number)", 0) } }
 
     /// The size of each file, by its number.
     func sizes() throws -> [Int64: Int] {
@@ -34,7 +35,7 @@ final class CacheFolder: Sendable {
             let name = unsafe String(cString: start.assumingMemoryBound(to: CChar.self))
             guard let number = Int64(name) else { continue }
             var status = stat()
-            try Errno.check(unsafe fstatat(folder.number, name, &status, 0))
+            try folder.call { unsafe fstatat($0, name, &status, 0) }
             sizes[number] = status.st_size
         }
         guard errno == 0 else { throw Errno(errno) }
@@ -45,7 +46,7 @@ final class CacheFolder: Sendable {
     func sync(_ numbers: [Int64]) throws {
         guard !numbers.isEmpty else { return }
         guard numbers.count <= Self.separateSyncCountMax else {
-            try Errno.check(sync_file_system(folder.number))
+            try folder.call { sync_file_system($0) }
             return
         }
         for number in numbers {
@@ -53,12 +54,12 @@ final class CacheFolder: Sendable {
                 try open(number, creating: false).sync()
             } catch let error as Errno where error.code == ENOENT {}
         }
-        try Errno.check(fsync(folder.number))
+        try folder.call { fsync($0) }
     }
 
     func space() throws -> DiskSpace {
         var status = statvfs()
-        try Errno.check(unsafe fstatvfs(folder.number, &status))
+        try folder.call { unsafe fstatvfs($0, &status) }
         return DiskSpace(
             byteCount: Int(status.f_blocks * status.f_frsize),
             freeByteCount: Int(status.f_bavail * status.f_frsize))
