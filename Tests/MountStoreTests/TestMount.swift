@@ -45,6 +45,8 @@ func withMount(
 }
 
 /// A store in a scratch folder. A test acts as the kernel and as the engine.
+///
+/// `@unchecked Sendable`: only a restart changes it, while no other thread uses it.
 final class TestMount: @unchecked Sendable {
     let server = FakeServer()
     private let scratch: ScratchFolder

@@ -8,8 +8,8 @@ internal import SyncDevices
 internal import VirtualWorld
 internal import World
 
-/// Three devices of one account, which sync a folder through the cluster's gateways. Their users,
-/// their own faults and their checkers are those of `SyncHunt`.
+/// Three devices of one account, which sync a folder through the cluster's gateways. `SyncHunt`
+/// supplies the users, the faults of the devices, and the checkers.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class SimulatedSyncDevices: @unchecked Sendable {

@@ -7,6 +7,8 @@ internal import Synchronization
 internal import World
 
 /// The connection between the kernel and a `MountStore`. It lasts until the process ends.
+///
+/// `@unchecked Sendable`: `native` never changes, and libfuse lets several threads use a session.
 @safe final class FUSESession: @unchecked Sendable {
     /// A request that waits for the network occupies a thread. Threads start when they are needed.
     private static let threadCountMax: UInt32 = 1024

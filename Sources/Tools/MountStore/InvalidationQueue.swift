@@ -8,6 +8,8 @@ package enum Invalidation: Hashable, Sendable {
 
 /// Passes invalidations to a thread of their own. The kernel applies one only after the requests in
 /// that folder are answered. So sending it from a request, or under the store's lock, can deadlock.
+///
+/// `@unchecked Sendable`: the monitor protects the queue.
 package final class InvalidationQueue: @unchecked Sendable {
     private let monitor = Monitor()
     private var pending: [Invalidation] = []

@@ -2,7 +2,9 @@ internal import Descriptors
 internal import Glibc
 internal import World
 
-/// An open file. It keeps its inode, and so its version, whatever happens to the name.
+/// An open file. The handle stays on one inode and version, even if the name is replaced.
+///
+/// `@unchecked Sendable`: the store's lock protects `readAhead`.
 package final class OpenFile: @unchecked Sendable {
     let inode: Inode
     let isUserWriter: Bool

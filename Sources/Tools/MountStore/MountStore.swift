@@ -14,6 +14,8 @@ package import World
 ///
 /// `package` methods block, take the lock, and throw `Errno`. The others expect the lock to be
 /// held.
+///
+/// `@unchecked Sendable`: the lock protects all mutable properties.
 package final class MountStore: @unchecked Sendable {
     package struct Settings: Sendable {
         /// The limit for content that may be evicted.
@@ -183,7 +185,7 @@ package final class MountStore: @unchecked Sendable {
         unsaved = [:]
     }
 
-    /// Makes all changes to the table durable. It releases the lock meanwhile, unless told not to.
+    /// Makes all changes to the table durable. By default, it releases the lock meanwhile.
     func syncTable(keepingLock: Bool = false) throws {
         let change = lastChange
         guard lastDurableChange < change else { return }

@@ -190,7 +190,7 @@ struct Planner {
         hasChangedTrees = true
     }
 
-    /// Has an item visited, even if its trees agree.
+    /// Makes the planner visit an item, even if its trees agree.
     mutating func enqueue(_ id: SyncID) {
         guard !trees.agenda.active.contains(id), !trees.agenda.dormant.contains(id) else { return }
         trees.agenda.insert(id)

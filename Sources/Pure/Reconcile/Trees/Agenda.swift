@@ -6,7 +6,7 @@ struct Agenda: Sendable {
     private(set) var active: Set<SyncID> = []
     /// Differing items that aren't visited until their record or the scope changes.
     private(set) var dormant: Set<SyncID> = []
-    /// Has each active id once, and may have ids that are no longer active.
+    /// The queue contains each active id once, and may contain ids that are no longer active.
     private var queue: ArraySlice<SyncID> = []
     private var queued: Set<SyncID> = []
 

@@ -28,7 +28,8 @@ struct RecordTable: Sendable {
     private var divergent: [Slot: SyncRecord] = [:]
     private var byID = SlotIndex()
     private var byIdentity = SlotIndex()
-    /// Has one entry for a record's local place, and one for its remote place if that differs.
+    /// The index has one entry for a record's local place, and one for its remote place if that
+    /// differs.
     private var byPlace = SlotIndex()
     private var localChildren = ChildLists()
     private var remoteChildren = ChildLists()

@@ -137,7 +137,7 @@ package struct SyncTrees: Sendable {
     /// Makes the planner look again at the items that it has found to be out of scope.
     package mutating func reconsiderScope() { agenda.resumeAll() }
 
-    /// Has the planner visit a synced subtree, so that it removes the local copies if the subtree
+    /// Makes the planner visit a synced subtree, so that it removes the local copies if the subtree
     /// is now excluded.
     package mutating func reconsiderScope(of folder: SyncID) {
         for id in [folder] + descendants(of: folder, on: .local) where !self[id].isEmpty {

@@ -232,7 +232,7 @@ extension SyncEngine {
 }
 
 extension ServerError {
-    /// Whether the error is about the connection or the folder, and not about one request.
+    /// Whether the error concerns the connection or the folder, rather than one request.
     var affectsAllItems: Bool {
         [.unavailable, .unauthenticated, .folderGone, .rewound].contains(kind)
     }

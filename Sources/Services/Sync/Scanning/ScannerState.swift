@@ -14,7 +14,7 @@ struct ScannerState {
     var lostScanCount = 0
     /// The folders for which a watch was requested.
     var watched: Set<FileIdentity> = []
-    /// Whether some folder has no watch, so that only full scans find its changes.
+    /// Whether any folder lacks a watch. Only full scans find the changes in such a folder.
     var isPolling = false
     var ignoreText: [UInt8] = []
     var ignoreRules = IgnoreRules()
@@ -25,7 +25,7 @@ struct ScannerState {
     var missing = MissingItems()
     /// The files whose content in the local tree may be out of date. They get no operations.
     var unhashed: [FileIdentity: PendingHash] = [:]
-    /// The files in which a job has found other bytes than were hashed.
+    /// The files whose bytes, when a job read them, no longer matched their hashes.
     var suspects: [SyncID] = []
     /// The unhashed files that have a job.
     var hashing: Set<FileIdentity> = []

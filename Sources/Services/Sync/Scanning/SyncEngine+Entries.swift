@@ -235,13 +235,15 @@ extension SyncEngine {
             (identity, DirtyFolder(needsListing: true, isDeep: true, lastEvent: entry.lastEvent)))
     }
 
-    /// Records a file or symbolic link, and has it hashed unless `previous` vouches for it.
+    /// Records a file or symbolic link, and schedules it for hashing unless `previous` is still
+    /// valid.
     func recordFile(_ entry: ScannedEntry, as id: SyncID, _ previous: LocalItem?) {
         let status = entry.status
         var item = SyncItem(
             kind: entry.kind, place: entry.place, content: .unhashed(byteCount: status.byteCount),
             mode: entry.kind == .symlink ? 0o777 : status.mode, modified: status.modified)
-        // Keeping the old content until the hash says otherwise shows no change where none is.
+        // The old content stays until the file is hashed, so that an unchanged file never looks
+        // edited.
         if let old = previous?.item, old.content.byteCount == status.byteCount {
             item.content = old.content
             if entry.kind == .symlink { item.modified = old.modified }

@@ -7,7 +7,7 @@ extension SyncEngine {
     /// The coarsest timestamps of any supported file system.
     static let timestampGranularityMax = Duration.seconds(2)
 
-    /// Has a file hashed once its events have ended.
+    /// Schedules a file for hashing once its events have ended.
     func requestHash(of identity: FileIdentity, lastEvent: Instant? = nil) {
         var pending = scanner.unhashed[identity] ?? PendingHash(notBefore: now)
         if let lastEvent {

@@ -216,7 +216,7 @@ extension SyncEngine {
         }
     }
 
-    /// Has the next scan list a folder.
+    /// Makes the next scan list a folder.
     func markDirty(_ id: SyncID) {
         guard let identity = identity(of: id) else { return }
         scanner.dirty[identity, default: DirtyFolder()].needsListing = true

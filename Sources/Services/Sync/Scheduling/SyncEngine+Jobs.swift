@@ -3,10 +3,10 @@ internal import World
 
 /// The work on large files, which runs beside the passes.
 struct Jobs {
-    /// A job gets the epoch in which it started, and ends early when the epoch has passed.
+    /// A job receives the epoch in which it started, and ends early when the epoch changes.
     typealias Job = @Sendable (isolated SyncEngine, _ epoch: Int) async -> Void
 
-    /// Huge files have queues of their own, so that they don't hold up the others.
+    /// Huge files have separate queues, so that smaller files don't wait for them.
     enum Queue: Int, CaseIterable {
         case hash, hugeHash, transfer, hugeTransfer
 

@@ -31,7 +31,7 @@ struct WorkState {
     var isCleanupDue = false
     var deletedFileCount = 0
     var completedCount = 0
-    /// Counts the scans and operations that might go on for ever if users don't pause.
+    /// Counts the scans and operations that might continue forever if users don't pause.
     var attemptCount = 0
 }
 
@@ -210,7 +210,7 @@ extension SyncEngine {
 
     // MARK: Outcomes
 
-    /// Records that an item's operation failed, and has its likely cause looked at.
+    /// Records that an item's operation failed, and schedules a check of the likely cause.
     func fail(_ id: SyncID, _ error: any Error) {
         if case Interruption.cancelled = error { return }
         let failure = ItemFailure(error)

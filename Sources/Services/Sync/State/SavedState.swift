@@ -38,7 +38,7 @@ struct SavedState: Equatable {
     }
 
     var root = SyncID(0)
-    /// A pairing of zero means that the trees are incomplete, so that the next pass rejoins.
+    /// A pairing number of zero means that the trees are incomplete, so that the next pass rejoins.
     var marker = Marker(pairing: 0, pass: 0)
     /// Nil until the remote tree has been listed completely.
     var cursor: String?

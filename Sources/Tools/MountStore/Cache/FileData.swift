@@ -8,6 +8,8 @@ internal import World
 ///
 /// Truncating a file to zero or evicting all of it gives the inode new data with a new number. So
 /// a row that was saved earlier never describes a cache file with other content.
+///
+/// `@unchecked Sendable`: the store's lock protects all mutable properties.
 final class FileData: @unchecked Sendable {
     /// The name of the cache file.
     let number: Int64

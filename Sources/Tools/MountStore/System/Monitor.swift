@@ -2,6 +2,8 @@ internal import Glibc
 internal import World
 
 /// A mutex with a condition variable.
+///
+/// `@unchecked Sendable`: the pointers never change, and any thread may use their targets.
 @safe package final class Monitor: @unchecked Sendable {
     private let mutex = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
     private let condition = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)

@@ -23,7 +23,9 @@ package struct Attributes: Sendable {
     package var isLinked: Bool
 }
 
-/// An item of the mount. The store's lock protects all of it.
+/// An item of the mount.
+///
+/// `@unchecked Sendable`: the store's lock protects all mutable properties.
 final class Inode: @unchecked Sendable {
     static let rootNumber: UInt64 = 1
     /// The folder at the top that belongs to the sync engine, and that users don't see.

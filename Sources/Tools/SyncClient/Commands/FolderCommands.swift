@@ -55,7 +55,7 @@ struct FolderCommands {
         var reports: [StatusReport] = []
         for target in targets {
             let request = object([("command", .string("status")), ("wait", .boolean(waits))])
-            let answer = try ControlClient(target.state)?.sendUnlessEnded(
+            let answer = try ControlSocketClient(target.state)?.sendUnlessEnded(
                 request, withinSeconds: waits ? 0 : 60)
             let report =
                 if let answer { StatusReport(json: answer) } else { try await inspect(target) }
@@ -69,7 +69,7 @@ struct FolderCommands {
         if target.pairing.kind == .mount {
             status.state = .offline(reason: "the folder isn't mounted")
         } else {
-            // Looking takes no lock, so that it never keeps a client from starting.
+            // Reading the status takes no lock, so that it never keeps a client from starting.
             let session = try SyncSession(target.pairing, target.state, settings, locks: nil)
             let engine = try session.makeEngine(folder: LinuxFolder(path: session.path))
             status = try await session.onLane { await engine.inspect() }
@@ -138,13 +138,14 @@ struct FolderCommands {
             )
         }
         try SyncService(pairing.folder).remove()
-        guard try ControlClient(state) == nil else {
+        guard try ControlSocketClient(state) == nil else {
             throw SyncClientError(
                 "\(pairing.path) is being synced; end that `cairn sync` process, then try again")
         }
         let locks = try SyncSession.Locks(pairing.folder, state)
         defer { withExtendedLifetime(locks) {} }
-        // Without the pairing the rest is never used, so an interruption does no harm.
+        // The other state files are never used without the pairing, so an interruption does no
+        // harm.
         guard unsafe unlink(state.pairingPath) == 0 else {
             throw SyncClientError(cannot: "remove \(state.pairingPath)")
         }
@@ -166,12 +167,13 @@ struct FolderCommands {
         return target
     }
 
-    /// If `syncs`, the command's changes are carried out too, and the resulting status is returned.
+    /// If `syncs` is set, the command's changes are carried out too, and the resulting status is
+    /// returned.
     @discardableResult
     private func perform(_ command: SyncCommand, on target: Target, syncs: Bool) async throws
         -> StatusReport?
     {
-        if let client = try ControlClient(target.state) {
+        if let client = try ControlSocketClient(target.state) {
             return StatusReport(json: try client.send(command.request(waits: syncs)))
         }
         guard target.pairing.kind == .sync else {

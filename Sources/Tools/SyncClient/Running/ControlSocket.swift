@@ -5,7 +5,7 @@ internal import World
 
 /// Sends a request to the process that is syncing a folder. A request is a JSON object with a
 /// `command`; an answer with an `error` is a refusal.
-package struct ControlClient {
+package struct ControlSocketClient {
     private let socket: UnixSocket
 
     /// Nil if no process is syncing the folder.
@@ -40,7 +40,8 @@ package struct ControlClient {
 extension StateFolder {
     var socketPath: String { path + "/socket" }
 
-    /// Answers the requests of `ControlClient` until the process ends. The caller holds the lock.
+    /// Answers the requests on the control socket until the process ends. The caller holds the
+    /// lock.
     func serve(_ answer: @escaping @Sendable (JSONValue) async throws -> JSONValue) throws {
         let listener = try UnixSocket()
         _ = unsafe unlink(socketPath)

@@ -38,7 +38,7 @@ package final class SyncSession: Sendable {
         try self.init(pairing, state, settings, locks: locks, hasTimers: true)
     }
 
-    /// Without `locks`, the session's engine may only look.
+    /// Unless `locks` is set, the session's engine must not change anything.
     init(
         _ pairing: Pairing, _ state: StateFolder, _ settings: Settings, locks: Locks?,
         hasTimers: Bool = false

@@ -207,8 +207,8 @@ extension RESTSyncServer {
         }
     }
 
-    /// Frees the quota that killed runs of this device have reserved. Until the quota is full, their
-    /// uploads stay, so that they can be resumed. Returns false if there is nothing to do.
+    /// Frees the quota that killed runs of this device have reserved. Such uploads stay resumable
+    /// until the quota is full. Returns false if there is nothing to do.
     private func cancelLeftoverUploads() async throws -> Bool {
         let kept = uploads.withLock { $0.areLeftoversCancelled ? nil : $0.running.sorted() }
         guard let kept, device != nil else { return false }

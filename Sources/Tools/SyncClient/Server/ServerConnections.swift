@@ -7,7 +7,7 @@ internal import Synchronization
 final class ServerConnections: Sendable {
     enum Purpose: Sendable {
         case listing
-        /// A program may be waiting for these two in a mount, so they give up soonest.
+        /// A read in a mount may wait for a chunk list or a download, so these time out soonest.
         case chunkList
         case download(Int, rangeCount: Int)
         /// A change, with this many bytes of content.

@@ -57,11 +57,6 @@ package struct StateFolder: Sendable {
     }
 
     /// The synced folder that is or contains `path`, and the path relative to it.
-    package static func containing(_ path: String) throws -> (state: StateFolder, path: String) {
-        let found = try find(path)
-        return (found.state, found.path)
-    }
-
     static func find(_ path: String) throws -> (state: StateFolder, pairing: Pairing, path: String)
     {
         let folders = try all()
