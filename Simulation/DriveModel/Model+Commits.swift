@@ -117,7 +117,9 @@ extension Model {
         return zip((1 as UInt64)..., changes).contains { sequence, change in
             sequence > seen && way(up: change.item).dropFirst().contains(folder)
                 && ![.trashed, .deleted, .access, .commented].contains(change.kind)
-                && !earlier.contains { $0.item == change.item && $0.synced?.revision ?? 0 >= sequence }
+                && !earlier.contains {
+                    $0.item == change.item && $0.synced?.revision ?? 0 >= sequence
+                }
         }
     }
 
@@ -125,7 +127,8 @@ extension Model {
         let empty = ModelFileVersion(number: 0, byteCount: 0, chunks: [], created: 0, modified: 0)
         return SyncedItemInfo(
             item: number, parent: item.parent, name: item.name, kind: item.kind,
-            revision: item.revision, modified: item.modified, isWritable: isEditor(role(at: number)),
+            revision: item.revision, modified: item.modified,
+            isWritable: isEditor(role(at: number)),
             isSymlink: item.type == "inode/symlink" ? true : nil, mode: item.mode,
             version: item.versions.last?.number,
             byteCount: item.byteCount == 0 ? nil : item.byteCount,
@@ -190,7 +193,8 @@ extension Model {
             MoveItem(
                 item: .item(number), parent: isMoved ? .item(state.parent) : nil, name: state.name,
                 onClash: .refuse))
-        try save(number, change, state, isRenamed: Array(state.name.utf8) != Array(item.name.utf8), root)
+        try save(
+            number, change, state, isRenamed: Array(state.name.utf8) != Array(item.name.utf8), root)
     }
 
     private mutating func save(
@@ -213,7 +217,9 @@ extension Model {
         } else if item.type == "inode/symlink" {
             item.type = state.defaultType ?? "application/octet-stream"
         }
-        (item.type, item.mode, item.modified) = (item.type ?? type, state.mode % 512, state.modified)
+        (item.type, item.mode, item.modified) = (
+            item.type ?? type, state.mode % 512, state.modified
+        )
         _ = try set(number, item, version)
     }
 

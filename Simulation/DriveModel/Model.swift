@@ -175,7 +175,8 @@ package struct Model {
         made = []
         self.answered = answered.results
         if let part = transaction.commit, let request {
-            do throws(Refusal) { return try commit(part, request, transaction.requestDigest) } catch {
+            do throws(Refusal) { return try commit(part, request, transaction.requestDigest) } catch
+            {
                 self = before
                 return DriveAnswer(refused: DriveError(code: error.code))
             }

@@ -26,8 +26,12 @@ extension Workload {
         }
         if draws.chance(90) {
             var changeCount = 1 + draws.below(4)
-            if let total, total > part.first { changeCount = min(changeCount, Int(total - part.first)) }
-            for _ in 0..<changeCount { part.changes.append(change(model, after: part.changes.last)) }
+            if let total, total > part.first {
+                changeCount = min(changeCount, Int(total - part.first))
+            }
+            for _ in 0..<changeCount {
+                part.changes.append(change(model, after: part.changes.last))
+            }
             let end = part.first + UInt32(changeCount)
             part.changeCount = max(end, total ?? end + draws.pick([0, 0, 0, 2]))
         }
@@ -72,7 +76,8 @@ extension Workload {
             change.version = VersionReference(
                 item: draws.pick(saved), version: draws.pick([1, 1, 1, 2, 3]))
         } else if !committed.isEmpty, draws.chance(15) {
-            change.content = Content(source: .upload(UploadReference(number: draws.pick(committed))))
+            change.content = Content(
+                source: .upload(UploadReference(number: draws.pick(committed))))
         } else {
             change.content = content(model)
         }
