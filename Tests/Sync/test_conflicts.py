@@ -40,8 +40,11 @@ ROWS = {
     "both create a folder": Row(
         "", "mkdir d; echo x > d/x; echo same > d/a", "mkdir d; echo y > d/y; echo same > d/a",
         {"d/a": "same", "d/x": "x", "d/y": "y"}),
-    "a file and a folder": Row("", "echo x > a", "mkdir a; echo y > a/y", {"a/y": "y", "a (laptop)": "x"}),
-    "a symbolic link and a folder": Row("", "ln -s x a", "mkdir a", {"a/": "", "a (laptop)": "-> x"}),
+    # A file that yields to a folder is named after the device that has renamed it.
+    "a file and a folder": Row(
+        "", "echo x > a", "mkdir a; echo y > a/y", {"a/y": "y", "a (desktop)": "x"}, {"a/y": "y", "a (laptop)": "x"}),
+    "a symbolic link and a folder": Row(
+        "", "ln -s x a", "mkdir a", {"a/": "", "a (desktop)": "-> x"}, {"a/": "", "a (laptop)": "-> x"}),
     "an edit and a move": Row(FILE, "echo x > a", "mv a b", {"b": "x"}),
     "changes in a folder that moves": Row(
         FOLDER, "echo x > d/a; rm d/b; echo c > d/c", "mv d e", {"e/a": "x", "e/c": "c"}),
