@@ -347,8 +347,9 @@ let package = Package(
         tests(
             of: "Files",
             uses: [
-                "Accounts", "Cluster", "Control", "ControlModel", "Identity", "Journal", "KeyValue",
-                "Raft", "Replication", "Requests", "Schema", "Storage", "VirtualWorld", "World",
+                "Accounts", "Cluster", "Control", "ControlModel", "Crypto", "Identity", "Journal",
+                "KeyValue", "Raft", "Replication", "Requests", "Schema", "Storage", "VirtualWorld",
+                "World",
             ]),
         tests(of: "Histories"),
         tests(of: "HTTP", uses: ["COpenSSL", "Platform", "World"]),

@@ -1,3 +1,4 @@
+import Crypto
 import Files
 import Identity
 import Schema
@@ -66,6 +67,27 @@ import VirtualWorld
         #expect(
             node.refusal { try await $0.copy(folder, to: .root(of: bob.drive), for: bob) }
                 == "forbidden")
+    }
+
+    @Test func `a repeated chunk counts against a link's limit before it is stored`() throws {
+        let (folder, code) = try link(ShareSettings(access: .uploadOnly, uploadLimit: 250))
+        let guest = try admit(code)
+        let bytes = [UInt8](repeating: 1, count: 100)
+        let hash = unsafe SHA256.digest(of: bytes.span.bytes)
+        @Sendable func begin(_ name: String, _ files: Files) async throws -> UploadID {
+            var file = UploadRequest(.name(name, in: folder))
+            file.byteCount = 200
+            let chunks = DeclaredChunks([hash, hash], byteCounts: [100, 100])
+            return try await files.beginUpload(of: file, chunks: chunks, for: guest).id
+        }
+        let id = try node.run { try await begin("a", $0) }
+        // This node stores no chunks, so the request gets only as far as its reservation.
+        let sending = try node.begin {
+            try await $0.receive(
+                chunks: 1..<2, onPage: 0, of: id, from: InMemoryByteSource(bytes), for: guest)
+        }
+        for _ in 0..<600 where sending.result == nil { node.simulator.run(for: .seconds(1)) }
+        #expect(node.refusal { try await begin("b", $0) } == "link_byte_limit")
     }
 
     @Test func `a body counts towards the memory for as long as it is kept`() throws {

@@ -51,6 +51,24 @@ extension Files {
         return (reservation, checked)
     }
 
+    /// Counts the chunks of the changes from `first` on as abandoned bytes. The shard will never see
+    /// these changes, and an earlier part of the commit has ended their reservation.
+    func abandonContents(
+        of changes: [ConditionalChange], in commands: [CommitChange], from first: Int,
+        _ folder: ItemID, _ caller: Caller
+    ) async {
+        var chunks = commands.indices[first...].compactMap { index -> CommitChunk? in
+            guard let content = commands[index].content, case .inlineChunks = content.source,
+                let checksum = content.checksum, let bytes = changes[index].bytes
+            else { return nil }
+            return CommitChunk(index: index, hash: Digest(bytes: checksum.bytes), bytes: bytes)
+        }
+        var commands = commands
+        guard let upload = try? await reserveSpace(for: &chunks, of: &commands, folder, caller)
+        else { return }
+        await cancel(upload, in: folder.drive, caller)
+    }
+
     private struct CommitChunk {
         /// The index of the change that has this content.
         let index: Int

@@ -99,16 +99,17 @@ extension Files {
 
     private func store(_ chunks: [ArrivedChunk], of id: UploadID, _ caller: Caller) async throws {
         guard !chunks.isEmpty else { return }
-        // The upload may have ended while the bytes arrived. A chunk that isn't missing takes no
-        // more space, and storing it again replaces lost replicas.
-        let missing = chunks.map(\.place).filter(\.isMissing)
+        // The upload may have ended while the bytes arrived. Storing a chunk that isn't missing
+        // replaces lost replicas. It needs space too, because it may repeat a chunk that was never
+        // sent. The shard reserves no more than the file's size.
         let space = ReserveSpace(
-            upload: id.number, byteCount: missing.reduce(0) { $0 + UInt64($1.byteCount) })
+            upload: id.number, byteCount: chunks.reduce(0) { $0 + UInt64($1.place.byteCount) })
         _ = try await change(.reserveSpace(space), in: id.drive, caller)
         let deadline = clock.now() + settings.chunkTime
         var writes: [Task<Void, any Error>] = []
         for (chunk, _) in chunks { writes.append(await storage.storing(chunk, until: deadline)) }
         for write in writes { try await write.value }
+        let missing = chunks.map(\.place).filter(\.isMissing)
         guard !missing.isEmpty else { return }
         let receipts = missing.map {
             let receipt = ReceiveChunk(upload: id.number, page: $0.page, place: $0.place)
