@@ -265,11 +265,23 @@ extension Model {
             former.contains(root)
         else { return false }
         if role(at: number) != nil { return true }
-        let above = former.dropFirst(way.count - 1)
-        let changed = above.firstIndex { items[$0]?.revision ?? 0 > top.revision }
-        return isEditor(right(along: former)?.role)
-            && former[...(changed ?? former.count - 1)].flatMap(live).contains {
-                isActors($0.principal) && isEditor($0.role) && $0.granted <= top.trashed?.time ?? 0
+        guard isEditor(right(along: former)?.role) else { return false }
+        let deleted = top.trashed?.time ?? 0
+        for (depth, step) in former.enumerated() {
+            guard let item = items[step] else { return false }
+            let own = live(step).first {
+                $0.principal.kind == .user && isActors($0.principal) && isEditor($0.role)
+                    && $0.granted <= deleted
             }
+            let isRestricted = item.grants.filter { $0.expires ?? .max > deleted }.contains {
+                $0.principal.kind == .user
+                    ? isActors($0.principal) && $0.isFirm == true && !isEditor($0.role)
+                    : $0.principal.kind != .link && $0.role == .denied
+            }
+            let isChanged = depth >= way.count - 1 && item.revision > top.revision
+            let isDoubtful = isRestricted || isChanged || item.accessOf != nil
+            if own != nil || isDoubtful { return own?.isFirm == true || !isDoubtful }
+        }
+        return false
     }
 }

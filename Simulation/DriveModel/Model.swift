@@ -230,14 +230,17 @@ package struct Model {
     ) {
         requests.removeAll { $0.request == request }
         requests.append((request, digest, time, answer))
-        for _ in 0..<2 {
+        func weight(_ answer: DriveAnswer) -> Int {
+            1 + ((try? answer.encoded())?.count ?? 0) / Limits.byteCountPerAnswer
+        }
+        var freed = 0
+        while freed <= weight(answer) {
             let own = requests.indices.filter { requests[$0].request.user == request.user }
-            guard let oldest = own.first else { break }
-            if own.count > limits.requestCountMax
-                || time > requests[oldest].time + limits.requestTime
-            {
-                requests.remove(at: oldest)
-            }
+            guard let oldest = own.dropLast().first,
+                own.reduce(0, { $0 + weight(requests[$1].answer) }) > limits.requestCountMax
+                    || time > requests[oldest].time + limits.requestTime
+            else { break }
+            freed += weight(requests.remove(at: oldest).answer)
         }
     }
 

@@ -10,10 +10,12 @@ import Testing
     private let top: UInt64
     private var keyCount: UInt8 = 0
 
-    init() throws {
-        var limits = Limits()
+    init() throws { try self.init(Limits(), byteCountMax: 1_000) }
+
+    private init(_ limits: Limits, byteCountMax: UInt64) throws {
+        var limits = limits
         (limits.examinedChangeCountMax, limits.chargesMetadata) = (10, false)
-        shard = try Shard(limits: limits, byteCountMax: 1_000)
+        shard = try Shard(limits: limits, byteCountMax: byteCountMax)
         top = try shard.folder("top")
     }
 
@@ -96,6 +98,84 @@ import Testing
         let answer = try send(files.map { create("\($0)", restoring: $0) })
         #expect(answer.codes == [nil, nil, nil])
         #expect(zip(files, answer.results).map { $0 == $1.item } == [false, false, true])
+    }
+
+    enum PastAccess: CaseIterable { case certain, throughGroup, deniedForAWhile, groupDenied }
+
+    @Test(arguments: PastAccess.allCases)
+    mutating func `an editor gets no deleted file that may have been closed to them`(
+        _ access: PastAccess
+    ) throws {
+        let (user, group) = (Principal(kind: .user, number: 20), Principal(kind: .group, number: 5))
+        let folder = try shard.folder("folder", in: top)
+        let file = try #require(try send([create("file")]).results.first?.item)
+        let editor = access == .throughGroup ? group : user
+        _ = try shard.done(
+            .move(file, to: folder),
+            .grantAccess(GrantAccess(item: .item(top), principal: editor, role: .editor)))
+        if access == .deniedForAWhile || access == .groupDenied {
+            let denial = GrantAccess(
+                item: .item(folder), principal: access == .groupDenied ? group : user,
+                role: .denied, expires: access == .groupDenied ? nil : shard.time + 9 * Shard.second
+            )
+            _ = try shard.done(.grantAccess(denial))
+        }
+        _ = try shard.done(.trash(TrashItem(item: .item(file))))
+        shard.time += 60 * Shard.second
+        shard.actor = Actor(user: 20, groups: access == .throughGroup ? [ActorGroup(group: 5)] : [])
+        var copy = create("copy")
+        (copy.content, copy.version) = (nil, VersionReference(item: file, version: 1))
+        let answer = try send([copy, create("back", restoring: file)])
+        #expect(answer.codes == [access == .certain ? nil : .noVersion, nil])
+        #expect((answer.results.last?.item == file) == (access == .certain))
+    }
+
+    /// A change that saves a new upload with four pages of 256 chunks.
+    private mutating func createLarge(_ name: String) throws -> CommitChange {
+        let page = (0..<256).flatMap { _ in ContentTests.chunk(1, byteCount: 1) }
+        let begin = BeginUpload(byteCount: 1_024, item: .item(top))
+        let upload = try #require(try shard.done(.beginUpload(begin)).upload)
+        for index in 0..<4 as Range<UInt32> {
+            _ = try shard.done(.addChunks(AddChunks(upload: upload, page: index, chunks: page)))
+        }
+        var change = create(name)
+        change.content = Content(source: .upload(UploadReference(number: upload)))
+        return change
+    }
+
+    @Test func `long chunk lists count against the budget, and each is hashed once`() throws {
+        var limits = Limits()
+        limits.readRowCountMax = 800
+        var test = try Self(limits, byteCountMax: 1 << 20)
+        var changes = try (0..<8).map { try test.createLarge("\($0)") }
+        func joined(_ changes: [CommitChange]) -> [CommitChange] {
+            changes.map {
+                var change = $0
+                change.isJoined = true
+                return change
+            }
+        }
+        #expect(try test.send(joined(changes)).codes == changes.map { _ in .readLimit })
+        let codes = try test.send(changes).codes
+        #expect((1...3).contains(codes.count) && codes.allSatisfy { $0 == nil })
+        for index in changes.indices {
+            changes[index].content = changes[0].content
+            changes[index].state?.name = "copy \(index)"
+        }
+        #expect(try test.send(joined(changes)).codes == changes.map { _ in nil })
+    }
+
+    @Test func `large stored answers are evicted sooner than small ones`() throws {
+        var limits = Limits()
+        limits.requestCountMax = 8
+        var test = try Self(limits, byteCountMax: 1_000)
+        for key in 1...4 as ClosedRange<UInt8> {
+            let names = (0..<20).map { "\(key) \($0) " + String(repeating: "n", count: 240) }
+            _ = try test.send(names.map { test.create($0) }, key: key)
+        }
+        #expect(try test.send([], key: 4).results.count == 20)
+        #expect(try test.send([], key: 1).commitChangeCount == 0)
+        #expect(try test.shard.problems() == [])
     }
 }
 

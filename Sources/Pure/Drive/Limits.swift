@@ -218,6 +218,8 @@ package struct Limits: Sendable {
     /// How many of each user's latest answers a drive keeps for retries, and for how many nanoseconds.
     package var requestCountMax: UInt64 = 10_000
     package var requestTime: UInt64 = 24 * Limits.hour
+    /// A stored answer counts as one more answer for each time that it has this many bytes.
+    package static let byteCountPerAnswer = 2 << 10
     /// The maximum number of rows that one transaction changes. The largest operations (a copy, or
     /// building a folder's sort index) change up to four thousand. Exceeding the limit fails with
     /// `transactionTooLarge`.
@@ -229,6 +231,8 @@ package struct Limits: Sendable {
     /// The maximum number of rows that one command or query reads, apart from the lookups of
     /// permission checks. Exceeding the limit fails with `readLimit`.
     package var readRowCountMax = 100_000
+    /// Reading or hashing this many bytes of content or chunk lists counts as reading a row.
+    static let byteCountPerReadRow = 512
     /// The latest time of a command or query, in the year 2262. A later time counts as this one,
     /// so adding a duration to a time can't overflow.
     static let timeMax = UInt64(Int64.max)

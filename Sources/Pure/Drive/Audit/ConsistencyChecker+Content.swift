@@ -182,30 +182,32 @@ extension ConsistencyChecker {
     }
 
     private func auditRequests() throws(Failure) {
-        var ownCount = 0
-        var guestCounts: [UInt64: Int] = [:]
+        var (ownCount, guestCount, ownWeight) = (0, 0, 0 as UInt64)
+        var guestWeights: [UInt64: UInt64] = [:]
         try forEach(.request) { (_, value, fullKey) throws(Failure) in
             let time = try rows.decode(RequestRow.self, value, at: fullKey).time
             var reader = KeyReader(fullKey[DriveKeys.prefixByteCount...])
-            if try rows.bytes(at: rows.keys.answered(time, fullKey, guest: nil)) != nil {
+            if let weight = try rows.bytes(at: rows.keys.answered(time, fullKey, guest: nil)) {
                 ownCount += 1
+                ownWeight += Transaction.answerWeight(weight)
             } else if let user = reader.fixed(),
-                try rows.bytes(at: rows.keys.answered(time, fullKey, guest: user)) != nil
+                let weight = try rows.bytes(at: rows.keys.answered(time, fullKey, guest: user))
             {
-                guestCounts[user, default: 0] += 1
+                guestCount += 1
+                guestWeights[user, default: 0] += Transaction.answerWeight(weight)
             } else {
                 report("a request that is never forgotten: \(fullKey)")
             }
         }
         try expect(ownCount, rowsIn: .answered)
-        try expect(guestCounts.values.reduce(0, +), rowsIn: .guestAnswered)
-        try expect(guestCounts.count, rowsIn: .guestRequests)
-        if ownCount != Int(rows.drive.requestCount ?? 0) {
-            report("\(ownCount) requests, counted \(rows.drive.requestCount ?? 0)")
+        try expect(guestCount, rowsIn: .guestAnswered)
+        try expect(guestWeights.count, rowsIn: .guestRequests)
+        if ownWeight != rows.drive.requestCount ?? 0 {
+            report("\(ownWeight) requests, counted \(rows.drive.requestCount ?? 0)")
         }
-        for (user, count) in guestCounts.sorted(by: { $0.key < $1.key }) {
+        for (user, count) in guestWeights.sorted(by: { $0.key < $1.key }) {
             let counted = try rows.requestCount(guest: user)
-            if counted != UInt64(count) {
+            if counted != count {
                 report("\(count) requests of \(user), counted \(counted)")
             }
         }

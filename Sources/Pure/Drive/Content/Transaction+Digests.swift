@@ -9,26 +9,34 @@ internal import Schema
 // 2. A save stores the digest in the version and in the file's entry. Queries compute the digests
 //    that older releases didn't store, within a budget.
 // 3. A shard doesn't hash very long chunk lists. A gateway that needs such a digest computes it.
+// 4. Hashing counts against the read budget, and versions that share a manifest share the work.
 extension Transaction {
     /// Returns nil if the chunk list is too long (invariant 3).
     func digest(of version: VersionRow) throws(Failure) -> FixedBytes<32>? {
         if let digest = version.digest { return digest }
-        var bytes: [UInt8] = []
-        if let number = version.manifest {
-            let pageCount = try manifest(number).pageCount
-            guard pageCount > 0 else { return hash(try data(of: number) ?? []) }
-            guard pageCount <= limits.hashedPageCountMax else { return nil }
-            for index in 0..<pageCount { try page(index, of: number).forEachID { bytes += $0 } }
-        } else {
-            ChunkList(version.chunks ?? [])?.forEachID { bytes += $0 }
+        var ids: [UInt8] = []
+        guard let number = version.manifest else {
+            ChunkList(version.chunks ?? [])?.forEachID { ids += $0 }
+            return try digest(ofChunks: ids)
         }
-        return bytes.count == ChunkList.idByteCount ? FixedBytes(array: bytes) : hash(bytes)
+        if let known = knownDigests[number] { return known }
+        let pageCount = try manifest(number).pageCount
+        guard pageCount > 0 else { return try hash(data(of: number) ?? []) }
+        guard pageCount <= limits.hashedPageCountMax else { return nil }
+        for index in 0..<pageCount { try page(index, of: number).forEachID { ids += $0 } }
+        let digest = try digest(ofChunks: ids)
+        knownDigests[number] = digest
+        return digest
+    }
+
+    private func digest(ofChunks ids: [UInt8]) throws(Failure) -> FixedBytes<32>? {
+        try ids.count == ChunkList.idByteCount ? FixedBytes(array: ids) : hash(ids)
     }
 
     /// The digest of a file's current version. Nil for a folder, and once the budget is used up.
     func digest(of entry: EntryRow) throws(Failure) -> FixedBytes<32>? {
         guard entry.kind == .file, entry.digest == nil, hasHashBudget else { return entry.digest }
-        guard let version = entry.version else { return hash([]) }
+        guard let version = entry.version else { return try hash([]) }
         return try digest(of: storedVersion(version, of: entry.item))
     }
 
@@ -62,7 +70,8 @@ extension Transaction {
         }
     }
 
-    private func hash(_ bytes: [UInt8]) -> FixedBytes<32> {
+    private func hash(_ bytes: [UInt8]) throws(Failure) -> FixedBytes<32> {
+        try countWork(onByteCount: bytes.count)
         hashedByteCount += bytes.count
         let digest = unsafe SHA256.digest(of: bytes.span.bytes)
         return FixedBytes(bytes: digest.bytes)

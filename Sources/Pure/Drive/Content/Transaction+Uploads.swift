@@ -275,7 +275,9 @@ extension Transaction {
     }
 
     func data(of manifest: UInt64) throws(Failure) -> [UInt8]? {
-        try bytes(at: keys.data(manifest))
+        let data = try bytes(at: keys.data(manifest))
+        try countWork(onByteCount: data?.count ?? 0)
+        return data
     }
 
     private func doom(manifest number: UInt64, of maker: VersionCreator?) throws(Failure) {
@@ -301,6 +303,7 @@ extension Transaction {
     func pageRow(_ page: UInt32, of manifest: UInt64) throws(Failure) -> ManifestPage {
         let key = keys.page(manifest, page)
         guard let row = try row(ManifestPage.self, at: key) else { throw damaged("a page", key) }
+        try countWork(onByteCount: row.chunks.count)
         return row
     }
 }

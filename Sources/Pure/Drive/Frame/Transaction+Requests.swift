@@ -11,6 +11,8 @@ internal import Schema
 //    `requestCountMax`. So nobody can displace another user's answers. Guests count as one user.
 // 4. An id belongs to one request, which its digest identifies. Another request under it is refused.
 // 5. A command whose answer is too large to keep is refused, because a retry would repeat it.
+// 6. Answers cost no quota, so a large one counts as several. That bounds their bytes too. The
+//    weight is in the answer's row in the index by time, where an empty row means one.
 extension Transaction {
     func answer(
         to request: FixedBytes<16>, digest: FixedBytes<32>?
@@ -42,9 +44,18 @@ extension Transaction {
         let key = keys.request(request, by: actor.user)
         if let old = try row(RequestRow.self, at: key) { try forget(key, old.time) }
         try put(RequestRow(time: time, answer: bytes, digest: digest), at: key)
-        try put(bytes: [], at: keys.answered(time, key, guest: guest))
-        try setRequestCount(requestCount(guest: guest) + 1)
-        try evictOldRequests()
+        let weight = UInt64(1 + bytes.count / Limits.byteCountPerAnswer)
+        var value: [UInt8] = []
+        if weight > 1 { value.append(ordered: weight) }
+        try put(bytes: value, at: keys.answered(time, key, guest: guest))
+        try setRequestCount(requestCount(guest: guest) + weight)
+        try evictOldRequests(for: key, weight: weight)
+    }
+
+    /// Decodes a row of the index by time (invariant 6).
+    static func answerWeight(_ value: [UInt8]) -> UInt64 {
+        var reader = KeyReader(value[...])
+        return min(reader.ordered() ?? 1, UInt64(answerByteCountMax))
     }
 
     private static let answerByteCountMax = 128 << 10
@@ -52,8 +63,8 @@ extension Transaction {
     /// The acting user's id, or nil if the actor is the drive's owner.
     private var guest: UInt64? { isOwner ? nil : actor.user }
 
-    /// The number of answers stored for the retries of a user. `guest` is nil for the drive's
-    /// owner.
+    /// The total weight of the answers stored for the retries of a user. `guest` is nil for the
+    /// drive's owner.
     func requestCount(guest: UInt64?) throws(Failure) -> UInt64 {
         guard let guest else { return drive.requestCount ?? 0 }
         return try counter(keys.requestCount(ofGuest: guest))
@@ -68,28 +79,34 @@ extension Transaction {
         if count > 0 { try putCounter(count, at: key) } else { try remove(key) }
     }
 
-    /// Evicts up to two old stored answers for each new request, so that a table above its limit
-    /// shrinks.
-    private func evictOldRequests() throws(Failure) {
+    /// Evicts old stored answers until they outweigh the new one, so that a table above its limit
+    /// shrinks. The new answer always stays.
+    private func evictOldRequests(for newKey: [UInt8], weight: UInt64) throws(Failure) {
         let prefix = keys.answered(guest: guest)
         let count = try requestCount(guest: guest)
         var old: [(key: [UInt8], time: UInt64)] = []
-        try scan(prefix) { (rest, _) throws(Failure) in
+        var freed: UInt64 = 0
+        try scan(prefix) { (rest, value) throws(Failure) in
             var reader = KeyReader(rest)
             guard let answered = reader.fixed() else { throw damaged("a request", prefix + rest) }
-            let isTooMany = count > limits.requestCountMax + UInt64(old.count)
-            guard old.count < 2, isTooMany || time > answered + limits.requestTime else {
+            let isTooMany = count > limits.requestCountMax + freed
+            guard freed <= weight, isTooMany || time > answered + limits.requestTime else {
                 return false
             }
-            old.append((keys.table(.request) + rest.dropFirst(8), answered))
+            let key = keys.table(.request) + rest.dropFirst(8)
+            guard key != newKey else { return true }
+            old.append((key, answered))
+            freed += Self.answerWeight(value)
             return true
         }
         for (key, time) in old { try forget(key, time) }
     }
 
     private func forget(_ key: [UInt8], _ time: UInt64) throws(Failure) {
+        let indexKey = keys.answered(time, key, guest: guest)
+        let weight = Self.answerWeight(try bytes(at: indexKey) ?? [])
         try remove(key)
-        try remove(keys.answered(time, key, guest: guest))
-        try setRequestCount(max(requestCount(guest: guest), 1) - 1)
+        try remove(indexKey)
+        try setRequestCount(max(requestCount(guest: guest), weight) - weight)
     }
 }

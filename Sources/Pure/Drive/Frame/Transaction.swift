@@ -25,6 +25,8 @@ final class Transaction: TypedRows {
     var comparedGrantCount = 0
     /// The bytes of content and chunk lists that this transaction has hashed for digests.
     var hashedByteCount = 0
+    /// The digests that this transaction has computed from manifest pages, by manifest.
+    var knownDigests: [UInt64: FixedBytes<32>] = [:]
     /// Whether the limits on changed and read rows apply. Sweeps and auditors are exempt: a
     /// sweep limits its own work, and a refused one would block all later sweeps of the shard.
     var hasBudget = true
@@ -121,6 +123,7 @@ final class Transaction: TypedRows {
         (made, changedKeys) = ([], [])
         (changedRowCount, comparedGrantCount) = (0, 0)
         sweepWanted = nil
+        knownDigests = [:]
         knownRights = [:]
     }
 
@@ -348,8 +351,15 @@ final class Transaction: TypedRows {
     }
 
     /// Counts a row that is read without the cache.
-    func countRead() throws(Failure) {
-        readRowCount += 1
+    func countRead() throws(Failure) { try countReads(1) }
+
+    /// Counts content or a chunk list that is read or hashed. It can cost as much as many rows.
+    func countWork(onByteCount count: Int) throws(Failure) {
+        try countReads(count / Limits.byteCountPerReadRow)
+    }
+
+    private func countReads(_ count: Int) throws(Failure) {
+        readRowCount += count
         guard readRowCount <= limits.readRowCountMax || !hasBudget else {
             throw refusal(.readLimit, limit: UInt64(limits.readRowCountMax))
         }

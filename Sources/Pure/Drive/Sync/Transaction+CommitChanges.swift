@@ -187,11 +187,12 @@ extension Transaction {
             return try version(of: content, modified: modified, for: file)
         }
         if let manifest = try committedUpload(upload.number) {
-            var original = VersionRow(
+            let original = VersionRow(
                 byteCount: manifest.byteCount, created: time, user: actor.user, modified: modified,
                 checksum: content.checksum, manifest: upload.number)
-            original.digest = try digest(of: original)
-            return try reuse(original, modified: modified, for: file)
+            var version = try reuse(original, modified: modified, for: file)
+            version.digest = try digest(of: version)
+            return version
         }
         let version = try version(of: content, modified: modified, for: file)
         var manifest = try manifest(upload.number)
@@ -269,8 +270,10 @@ extension Transaction {
     /// The former ancestors of an item in the trash, if it was deleted below the synced folder and
     /// the actor may have it back.
     ///
-    /// An editor may have what another user deleted only if they could edit it at that time. So
-    /// their grant must be older than the deletion, and the folders below the grant unchanged.
+    /// An editor may have what another user deleted only if they could certainly edit it at that
+    /// time. So they need a grant to their account that is older than the deletion, with nothing
+    /// below it that has changed since or may have restricted them. Grants to groups and domains
+    /// don't count, because a drive doesn't know who their members were.
     private func formerWalk(
         of walk: AncestorWalk, ifDeletedIn folder: UInt64
     ) throws(Failure) -> AncestorWalk? {
@@ -281,18 +284,42 @@ extension Transaction {
         guard try grantedRight(on: former)?.role.includes(.editor) == true else { return nil }
         let top = walk.steps[walk.steps.count - 2]
         let deletion = try entry(of: top.number, top.item).revision
-        let principals =
-            [Principal.user(actor.user)] + actor.groups.map { .group($0.group) }
-            + (actor.domain.map { [.domain($0)] } ?? [])
         for (depth, step) in former.steps.enumerated() {
-            for principal in principals where step.item.grantCount ?? 0 > 0 {
-                guard let grant = try liveGrant(to: principal, on: step.number) else { continue }
-                if grant.role.includes(.editor), grant.granted <= mark.time { return former }
-            }
+            let own = try liveGrant(to: .user(actor.user), on: step.number)
+            let isEditor = own.map { $0.role.includes(.editor) && $0.granted <= mark.time } ?? false
+            // An owner's grant to the account precedes all other grants on its item.
+            if isEditor, own?.isFirm == true { return former }
             let isAbove = depth >= walk.steps.count - 1
             if isAbove, try entry(of: step.number, step.item).revision > deletion { break }
+            if try mayHaveRestricted(step, at: mark.time) { break }
+            if isEditor { return former }
         }
         return nil
+    }
+
+    /// Whether an item's grants may have kept the actor from editing it at an earlier time, in
+    /// whichever groups the actor was. The grants of a conflicted copy's original may have changed.
+    private func mayHaveRestricted(
+        _ step: AncestorWalk.Step, at earlier: UInt64
+    ) throws(Failure) -> Bool {
+        guard step.item.accessOf == nil else { return true }
+        guard step.item.grantCount ?? 0 > 0 else { return false }
+        let prefix = keys.grants(on: step.number)
+        var isFound = false
+        try scan(prefix) { (rest, value) throws(Failure) in
+            let grant = try decode(GrantRow.self, value, at: prefix + rest)
+            guard grant.expires ?? .max > earlier else { return true }
+            switch grant.principal.kind {
+            case .user:
+                isFound =
+                    isActor(grant.principal) && grant.isFirm == true
+                    && !grant.role.includes(.editor)
+            case .group, .domain: isFound = grant.role == .denied
+            case .link: break
+            }
+            return !isFound
+        }
+        return isFound
     }
 }
 

@@ -94,7 +94,8 @@ extension Transaction {
     }
 
     /// Undoes a group that was refused after it had changed rows. The groups before it run again,
-    /// with the same results. That happens at most once in a command, so they need no budget.
+    /// with the same results. That happens at most once in a command, and they have fitted into the
+    /// budget before. So they need none now, and the command does at most twice the budget's work.
     private func startOver(
         _ part: CommitPart, applying groups: [ArraySlice<CommitChange>],
         after earlier: [DriveResult]
