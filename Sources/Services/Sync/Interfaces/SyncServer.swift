@@ -64,7 +64,9 @@ package enum SyncLimits {
     package static let chunkRunByteCountMax = 8 << 20
     /// The most changes in a commit, and the most ranges in a fetch.
     package static let batchCountMax = 256
-    /// The most bytes of content in a commit, and in a fetch.
+    /// The largest chunk that the server may have. Other clients cut larger chunks than sync does.
+    package static let chunkByteCountMax = 16 << 20
+    /// The most bytes of content in a commit, and in a fetch of anything but a single chunk.
     package static let batchByteCountMax = 4 << 20
     /// The largest content that travels in a commit. It is never more than one chunk.
     package static let smallByteCountMax = 256 << 10

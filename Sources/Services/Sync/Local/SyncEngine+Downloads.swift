@@ -212,7 +212,7 @@ extension SyncEngine {
     ) async throws -> [ChunkInfo] {
         var chunks = chunkList(of: content.digest) ?? []
         if chunks.isEmpty { chunks = try await server.chunks(of: id, version: version) }
-        guard chunks.allSatisfy({ (1...SyncLimits.batchByteCountMax).contains($0.byteCount) }),
+        guard chunks.allSatisfy({ (1...SyncLimits.chunkByteCountMax).contains($0.byteCount) }),
             chunks.offsets.last == content.byteCount, Digest(ofChunks: chunks) == content.digest
         else { throw ItemFailure.damagedDownload }
         return chunks

@@ -98,8 +98,6 @@ struct Download {
 
 /// The chunks of a version, which match its digest.
 struct ChunkMap: Sendable {
-    private static let chunkByteCountMax = 16 << 20
-
     private var chunks: [(range: Range<Int>, hash: Digest)] = []
     /// When the server confirmed that the version has these chunks.
     let confirmed: Instant
@@ -108,7 +106,7 @@ struct ChunkMap: Sendable {
     init?(_ list: [ChunkInfo], of content: SyncItem.Content, confirmed: Instant) {
         var end = 0
         for chunk in list {
-            guard 1...Self.chunkByteCountMax ~= chunk.byteCount else { return nil }
+            guard 1...SyncLimits.chunkByteCountMax ~= chunk.byteCount else { return nil }
             chunks.append((end..<end + chunk.byteCount, chunk.hash))
             end += chunk.byteCount
         }

@@ -179,7 +179,8 @@ package final class RESTSyncServer: SyncServer {
             }
             for chunk in page.chunks.items {
                 try ServerError.require(
-                    chunk.offset == offset && (1...16 << 20).contains(chunk.size)
+                    chunk.offset == offset
+                        && (1...SyncLimits.chunkByteCountMax).contains(chunk.size)
                         && chunks.count < Self.chunkCountMax, "a chunk has a wrong place or size")
                 chunks.append(ChunkInfo(hash: chunk.hash, byteCount: chunk.size))
                 offset += chunk.size
