@@ -44,6 +44,11 @@ static inline int rename_at(int from, const char *name, int to, const char *new_
 
 static inline int sync_file_system(int file) { return syscall(SYS_syncfs, file); }
 
+// Starts to write a range of a file to the disk, without waiting for it.
+static inline void start_writeback(int file, long offset, long count) {
+    syscall(SYS_sync_file_range, file, offset, count, 2 /* SYNC_FILE_RANGE_WRITE */);
+}
+
 static inline int set_lease(int file, int type) { return fcntl(file, 1024 /* F_SETLEASE */, type); }
 
 // Whether the file is on NFS or SMB.

@@ -102,7 +102,7 @@ extension SyncEngine {
                 problems.append(failure.problem(at: text.isEmpty ? "." : text))
             }
         }
-        for (identity, pending) in scanner.unhashed {
+        for (identity, pending) in scanner.unhashed.delayed {
             guard let backoff = pending.backoff, backoff.isProblem else { continue }
             problems += trees.ids(with: identity).map {
                 backoff.failure.problem(at: displayPath(of: $0))

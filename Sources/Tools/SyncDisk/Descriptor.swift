@@ -33,6 +33,28 @@ extension Descriptor: FolderFile {
     }
 }
 
+/// A file that is open for writing. The disk stores large writes while more are still arriving, so
+/// the final `fsync` of a download is short.
+final class WritableFile: FolderFile {
+    private let file: Descriptor
+
+    init(_ file: Descriptor) { self.file = file }
+
+    func status() throws(FolderError) -> LocalStatus { try file.status() }
+
+    func read(at offset: Int, count: Int) throws(FolderError) -> [UInt8] {
+        try file.read(at: offset, count: count)
+    }
+
+    func write(_ bytes: [UInt8], at offset: Int) throws(FolderError) {
+        try file.write(bytes, at: offset)
+        guard bytes.count >= SyncLimits.smallByteCountMax else { return }
+        file.use { start_writeback($0, offset, bytes.count) }
+    }
+
+    func truncate(to byteCount: Int) throws(FolderError) { try file.truncate(to: byteCount) }
+}
+
 /// The bytes as a C string.
 func terminated(_ bytes: some Collection<UInt8>) -> [CChar] {
     var text: [CChar] = []

@@ -105,7 +105,7 @@ package final class LinuxFolder: SyncFolder {
     // MARK: Writing
 
     package func openForWriting(_ path: FolderPath) throws(FolderError) -> any FolderFile {
-        do { return try openFile(root.entry(path), O_RDWR | O_CREAT) } catch {
+        do { return try WritableFile(openFile(root.entry(path), O_RDWR | O_CREAT)) } catch {
             throw error.asNameError
         }
     }

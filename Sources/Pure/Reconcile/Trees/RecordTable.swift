@@ -23,7 +23,7 @@ struct RecordTable: Sendable {
         var isDivergent: Bool
     }
 
-    private var rows: [Row?] = []
+    private var rows = PagedArray<Row?>()
     private var freeSlots: [Slot] = []
     private var divergent: [Slot: SyncRecord] = [:]
     private var byID = SlotIndex()
@@ -38,13 +38,6 @@ struct RecordTable: Sendable {
 
     var count: Int { rows.count - freeSlots.count }
     var ids: [SyncID] { rows.compactMap { $0?.id } }
-
-    mutating func reserveCapacity(_ capacity: Int) {
-        rows.reserveCapacity(capacity)
-        byID.reserveCapacity(capacity)
-        byIdentity.reserveCapacity(capacity)
-        byPlace.reserveCapacity(capacity)
-    }
 
     subscript(id: SyncID) -> SyncRecord { slot(of: id).map(record) ?? SyncRecord() }
 

@@ -14,7 +14,7 @@ struct SlotIndex: Sendable {
     private var count = 0
     private var mask: Int { entries.count - 1 }
 
-    mutating func reserveCapacity(_ capacity: Int) {
+    private mutating func reserveCapacity(_ capacity: Int) {
         var size = entries.count
         while size / 4 * 3 < capacity { size *= 2 }
         guard size > entries.count else { return }

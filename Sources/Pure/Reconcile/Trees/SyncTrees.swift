@@ -46,8 +46,6 @@ package struct SyncTrees: Sendable {
 
     // MARK: Persistence
 
-    package mutating func reserveCapacity(_ count: Int) { table.reserveCapacity(count) }
-
     /// Adds a saved record. Records may be loaded in any order.
     package mutating func load(_ record: SyncRecord, as id: SyncID) {
         guard id != root else { return }

@@ -24,7 +24,7 @@ struct ScannerState {
     var problems: [FileIdentity: [[UInt8]: ItemFailure]] = [:]
     var missing = MissingItems()
     /// The files whose content in the local tree may be out of date. They get no operations.
-    var unhashed: [FileIdentity: PendingHash] = [:]
+    var unhashed = UnhashedFiles()
     /// The files whose bytes, when a job read them, no longer matched their hashes.
     var suspects: [SyncID] = []
     /// The unhashed files that have a job.
@@ -63,6 +63,36 @@ struct PendingHash {
     var firstEvent: Instant?
     var notBefore: Instant
     var backoff: Backoff?
+}
+
+/// The files that wait to be hashed. A first scan puts every file here, so those that are due at
+/// once are kept without their details.
+struct UnhashedFiles {
+    private var due: Set<FileIdentity> = []
+    /// The files that have had an event or a failure.
+    private(set) var delayed: [FileIdentity: PendingHash] = [:]
+
+    var count: Int { due.count + delayed.count }
+    var isEmpty: Bool { count == 0 }
+    var keys: [FileIdentity] { [FileIdentity](due) + delayed.keys }
+
+    subscript(identity: FileIdentity) -> PendingHash? {
+        get {
+            due.contains(identity)
+                ? PendingHash(notBefore: Instant(nanoseconds: 0)) : delayed[identity]
+        }
+        set {
+            let isDue = newValue.map { $0.firstEvent == nil && $0.backoff == nil } ?? false
+            if isDue { due.insert(identity) } else { due.remove(identity) }
+            delayed[identity] = isDue ? nil : newValue
+        }
+    }
+
+    /// Sets and dictionaries keep their capacity, which is large after the first scan.
+    mutating func shrink() {
+        due = Set(Array(due))
+        delayed = delayed.filter { _ in true }
+    }
 }
 
 /// The items that have left their places, until the server knows. They may turn up again.

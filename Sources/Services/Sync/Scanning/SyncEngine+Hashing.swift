@@ -35,8 +35,10 @@ extension SyncEngine {
         scanner.suspects.forEach(distrustContent)
         scanner.suspects = []
         recheckRacyFiles()
-        let identities = scanner.unhashed.keys.filter { !scanner.hashing.contains($0) }
-        for (index, identity) in identities.sorted(by: FileIdentity.precedes).enumerated() {
+        var identities = scanner.unhashed.keys
+        identities.removeAll(where: scanner.hashing.contains)
+        identities.sort(by: FileIdentity.precedes)
+        for (index, identity) in identities.enumerated() {
             guard var pending = scanner.unhashed[identity] else { continue }
             guard let id = fileID(with: identity), let item = trees[id].local?.item else {
                 scanner.unhashed[identity] = nil
@@ -66,10 +68,7 @@ extension SyncEngine {
             await Task.yield()
             try checkNotStopping()
         }
-        // A dictionary keeps its capacity, which is large after the first scan.
-        if scanner.unhashed.count < identities.count / 2 {
-            scanner.unhashed = scanner.unhashed.filter { _ in true }
-        }
+        if scanner.unhashed.count < identities.count / 2 { scanner.unhashed.shrink() }
         recheckRacyFiles()
     }
 

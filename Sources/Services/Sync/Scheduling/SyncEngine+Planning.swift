@@ -242,7 +242,7 @@ extension SyncEngine {
         let now = now
         work.hasLeftovers = work.hasLeftovers || !work.leftoverProblems.isEmpty
         for id in Array(work.failures.keys) { work.failures[id]?.retryAt = now }
-        for identity in Array(scanner.unhashed.keys) {
+        for identity in Array(scanner.unhashed.delayed.keys) {
             scanner.unhashed[identity]?.backoff?.retryAt = now
         }
     }

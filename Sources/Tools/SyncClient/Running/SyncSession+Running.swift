@@ -78,8 +78,10 @@ extension SyncSession {
             Task(executorPreference: lane) { _ = queue.yield(.finished(await work())) },
             Task(executorPreference: lane) { [output] in
                 while !Task.isCancelled {
-                    await output.show(engine.status)
-                    try? await Task.sleep(for: output.refreshInterval)
+                    // The status of a huge backlog is slow to make, and the engine waits for it.
+                    let time = await ContinuousClock().measure { await output.show(engine.status) }
+                    let pause = max(output.refreshInterval, min(time * 20, .seconds(5)))
+                    try? await Task.sleep(for: pause)
                 }
             },
         ]
