@@ -7,7 +7,8 @@ struct PagedArray<Element: Sendable>: RandomAccessCollection, Sendable {
     var startIndex: Int { 0 }
 
     subscript(index: Int) -> Element {
-        get { pages[index / Self.pageLength][index % Self.pageLength] }
+        // Unlike a getter, this lets a caller read one field without copying the element.
+        @inline(__always) _read { yield pages[index / Self.pageLength][index % Self.pageLength] }
         set { pages[index / Self.pageLength][index % Self.pageLength] = newValue }
     }
 

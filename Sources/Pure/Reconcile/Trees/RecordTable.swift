@@ -9,7 +9,6 @@ typealias Slot = UInt32
 /// rows. No lookup depends on the trees being well formed.
 struct RecordTable: Sendable {
     private struct Row {
-        var id: SyncID
         var identity: FileIdentity
         var changeTime: WallTime
         var revision: UInt64
@@ -24,6 +23,8 @@ struct RecordTable: Sendable {
     }
 
     private var rows = PagedArray<Row?>()
+    /// The id in each slot. Lookups by id stay within this small array.
+    private var slotIDs: [SyncID] = []
     private var freeSlots: [Slot] = []
     private var divergent: [Slot: SyncRecord] = [:]
     private var byID = SlotIndex()
@@ -37,7 +38,7 @@ struct RecordTable: Sendable {
     private var departed: [SyncID: Set<Slot>] = [:]
 
     var count: Int { rows.count - freeSlots.count }
-    var ids: [SyncID] { rows.compactMap { $0?.id } }
+    var ids: [SyncID] { rows.indices.compactMap { rows[$0] == nil ? nil : slotIDs[$0] } }
 
     subscript(id: SyncID) -> SyncRecord { slot(of: id).map(record) ?? SyncRecord() }
 
@@ -65,7 +66,7 @@ struct RecordTable: Sendable {
         if isDivergent { divergent[slot] = new }
         let zero = WallTime(nanosecondsSince1970: 0)
         rows[Int(slot)] = Row(
-            id: id, identity: new.local?.identity ?? FileIdentity(inode: 0, birthTime: zero),
+            identity: new.local?.identity ?? FileIdentity(inode: 0, birthTime: zero),
             changeTime: new.local?.changeTime ?? zero, revision: new.remote?.revision ?? 0,
             version: new.remote?.version ?? 0, item: item,
             isWritable: new.remote?.isWritable ?? false, hasRemote: new.remote != nil,
@@ -77,30 +78,46 @@ struct RecordTable: Sendable {
 
     func forEach(at place: SyncItem.Place, on side: Side, _ body: (SyncID) -> Void) {
         byPlace.forEach(hash: place.indexHash) { slot in
-            if item(at: slot, on: side)?.place == place, let id = id(at: slot) { body(id) }
+            if item(at: slot, on: side)?.place == place { body(id(at: slot)) }
         }
+    }
+
+    /// The local item at a place, if only one record has the place and its trees agree.
+    func agreedLocalItem(at place: SyncItem.Place) -> (id: SyncID, local: LocalItem)? {
+        var (slot, count) = (Slot.max, 0)
+        byPlace.forEach(hash: place.indexHash) { (slot, count) = ($0, count + 1) }
+        guard count == 1, let row = rows[Int(slot)], row.hasLocal, !row.isDivergent,
+            row.item.place == place
+        else { return nil }
+        let local = LocalItem(item: row.item, identity: row.identity, changeTime: row.changeTime)
+        return (id(at: slot), local)
+    }
+
+    /// The name of a local item on disk, if it differs from the normalized name.
+    func rawName(of id: SyncID) -> [UInt8]? {
+        divergent.isEmpty ? nil : slot(of: id).flatMap { divergent[$0]?.local?.rawName }
     }
 
     func ids(with identity: FileIdentity) -> [SyncID] {
         var ids: [SyncID] = []
         byIdentity.forEach(hash: identity.indexHash) { slot in
-            if let row = rows[Int(slot)], row.identity == identity { ids.append(row.id) }
+            if rows[Int(slot)]?.identity == identity { ids.append(id(at: slot)) }
         }
         return ids.sorted()
     }
 
     func children(of parent: SyncID, on side: Side) -> some Sequence<SyncID> {
-        (side == .local ? localChildren : remoteChildren).slots(in: parent).lazy.compactMap(id)
+        (side == .local ? localChildren : remoteChildren).slots(in: parent).lazy.map(id)
     }
 
     /// The items that were in `parent` when they were synced, and aren't in it locally.
     func departedChildren(of parent: SyncID) -> [SyncID] {
-        departed[parent]?.compactMap(id).sorted() ?? []
+        departed[parent]?.map(id).sorted() ?? []
     }
 
     // MARK: Rows
 
-    private func id(at slot: Slot) -> SyncID? { rows[Int(slot)]?.id }
+    private func id(at slot: Slot) -> SyncID { slotIDs[Int(slot)] }
 
     private func slot(of id: SyncID) -> Slot? {
         byID.first(hash: SlotIndex.hash(id.rawValue)) { self.id(at: $0) == id }
@@ -130,7 +147,7 @@ struct RecordTable: Sendable {
         }
         if row.hasRemote {
             record.remote = ServerItem(
-                id: row.id, item: row.item, revision: row.revision, version: row.version,
+                id: id(at: slot), item: row.item, revision: row.revision, version: row.version,
                 isWritable: row.isWritable)
         }
         return record
@@ -138,7 +155,11 @@ struct RecordTable: Sendable {
 
     private mutating func allocateSlot(for id: SyncID) -> Slot {
         let slot = freeSlots.popLast() ?? Slot(rows.count)
-        if slot == rows.count { rows.append(nil) }
+        if slot == rows.count {
+            rows.append(nil)
+            slotIDs.append(id)
+        }
+        slotIDs[Int(slot)] = id
         byID.insert(slot, hash: SlotIndex.hash(id.rawValue))
         return slot
     }

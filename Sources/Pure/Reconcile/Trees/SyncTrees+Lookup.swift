@@ -4,6 +4,12 @@ extension SyncTrees {
         occupant(of: SyncItem.Place(parent: parent, name: name), on: side)
     }
 
+    /// A quick lookup for a scan. It finds an item only if the trees agree on it, and its name on
+    /// disk is normalized.
+    package func agreedLocalItem(at place: SyncItem.Place) -> (id: SyncID, local: LocalItem)? {
+        table.agreedLocalItem(at: place)
+    }
+
     package func children(of parent: SyncID, on side: Side) -> [SyncID] {
         Array(table.children(of: parent, on: side).reversed())
     }
@@ -28,7 +34,7 @@ extension SyncTrees {
     /// The names from the root to an item, as they are on disk.
     package func localPath(of id: SyncID) -> [[UInt8]]? {
         lineage(of: id, on: .local)?.reversed().map {
-            self[$0.id].local?.rawName ?? Array($0.item.place.name.utf8)
+            table.rawName(of: $0.id) ?? Array($0.item.place.name.utf8)
         }
     }
 
@@ -48,6 +54,7 @@ extension SyncTrees {
     /// An item and its ancestors without the root, or nil if the item isn't below the root.
     func lineage(of id: SyncID, on side: Side) -> [(id: SyncID, item: SyncItem)]? {
         var lineage: [(id: SyncID, item: SyncItem)] = []
+        lineage.reserveCapacity(8)
         var next = id
         while next != root {
             guard lineage.count < Self.depthMax, let item = table.item(next, on: side),

@@ -24,7 +24,9 @@ extension SyncEngine {
         if !isComplete {
             for name in part.names.keys { scanner.problems[listing.identity]?[name] = nil }
         }
-        var (entries, present) = syncableEntries(of: listing, in: parent)
+        let (changed, unchanged) = separateUnchangedFiles(of: listing, in: parent)
+        var (entries, present) = syncableEntries(of: changed, in: parent)
+        present += unchanged
         let expected =
             isComplete
             ? trees.children(of: parent, on: .local)
@@ -58,6 +60,35 @@ extension SyncEngine {
             entries[index].lastEvent = part.names[name] ?? part.lastEvent
             observe(entries[index], known, pathPrefix: prefix, isDeep: part.isDeep, &scan)
         }
+    }
+
+    /// Takes the files that are as the trees have them out of a listing. Most files are.
+    private func separateUnchangedFiles(
+        of listing: FolderListing, in parent: SyncID
+    ) -> (rest: FolderListing, unchanged: [SyncID]) {
+        var rest = FolderListing(identity: listing.identity, entries: [])
+        var unchanged: [SyncID] = []
+        unchanged.reserveCapacity(listing.entries.count)
+        for entry in listing.entries {
+            let name = String(decoding: entry.name, as: UTF8.self)
+            // Names that are equal in NFC can only be found in the whole listing.
+            guard entry.name.allSatisfy({ $0 < 0x80 }) || isNormalized(name, entry.name) else {
+                return (listing, [])
+            }
+            if case .success(let status) = entry.status, status.kind == .file,
+                let known = trees.agreedLocalItem(at: SyncItem.Place(parent: parent, name: name)),
+                status.vouches(for: known.local)
+            {
+                unchanged.append(known.id)
+            } else {
+                rest.entries.append(entry)
+            }
+        }
+        return (rest, unchanged)
+    }
+
+    private func isNormalized(_ name: String, _ rawName: [UInt8]) -> Bool {
+        Names.normalized(name).utf8.elementsEqual(rawName)
     }
 
     /// Returns the entries that can sync, and the known items whose entries can't be read.

@@ -21,7 +21,7 @@ final class SyncOutput: Sendable {
 
     private let pairing: Pairing
     private let isJSON: Bool
-    private let isQuiet: Bool
+    let isQuiet: Bool
     private let showsProgress: Bool
     /// The lock also keeps the output of several threads from interleaving.
     private let state = Mutex(State())
