@@ -38,9 +38,9 @@ def cpu_seconds(pid):
 
 
 def memory(pid):
-    """Returns the resident bytes of a process, now and at their peak."""
+    """Returns the resident bytes of a process, now and at their peak, and those that belong to no file."""
     fields = dict(line.split(":", 1) for line in Path(f"/proc/{pid}/status").read_text().splitlines())
-    return tuple(int(fields[name].split()[0]) * 1024 for name in ("VmRSS", "VmHWM"))
+    return tuple(int(fields[name].split()[0]) * 1024 for name in ("VmRSS", "VmHWM", "RssAnon"))
 
 
 @contextlib.contextmanager
