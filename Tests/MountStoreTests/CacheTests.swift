@@ -7,6 +7,34 @@ import Testing
 @Suite struct CacheTests {
     private let bytes = pattern(mebibyte)
 
+    @Test func aRescuedFileOutlivesItsSourceAndIsNeverEvicted() async throws {
+        try await withMount { mount in
+            let items = try [mount.place(bytes, at: "a"), mount.place([], at: "empty")]
+            try mount.place(bytes, at: "other")
+            try mount.killAndRestart()
+            try mount.store.rename(name("a"), in: root, to: name("a.log"), in: root, mode: .replace)
+            mount.folder.beginRescues(from: items.map(\.id)) { _, _ in false }
+            #expect(mount.folder.rescues.map(\.path) == ["a.log", "empty"])
+            try mount.waitUntil { mount.folder.rescues.isEmpty }
+            mount.server[\.files] = [:]
+            try mount.store.setKeepMode(.online, of: root)
+            try mount.killAndRestart()
+            #expect(try mount.hasCached("a.log", bytes) && mount.hasCached("empty", []))
+            #expect(try mount.isSynced("other"))
+        }
+    }
+
+    @Test func aRescueThatComesTooLateIsReportedUntilTheFileIsDeleted() async throws {
+        try await withMount { mount in
+            try mount.place(pattern(10), at: "a")
+            mount.server[\.files] = [:]
+            mount.folder.beginRescues(from: nil) { _, _ in false }
+            try mount.waitUntil { mount.folder.rescues.first?.isLost == true }
+            try mount.store.remove(name("a"), in: root, isFolder: false)
+            #expect(mount.folder.rescues.isEmpty)
+        }
+    }
+
     @Test func theLeastRecentlyUsedFileIsEvicted() async throws {
         try await withMount(cache: 5 * mebibyte / 2) { mount in
             for name in ["a", "b", "c"] { try mount.place(bytes, at: name) }

@@ -5,6 +5,28 @@ import Testing
 import VirtualWorld
 
 @Suite struct EngineTests {
+    @Test func changesInAnExcludedFolderAreReported() {
+        let story = Story(["d/synced": "s", "d/edited": "old"])
+        story.world.isExempt = { _ in true }
+        story.b.user.write("d/edited", "new")
+        story.b.user.write("d/new", "n")
+        let status = story.run(story.b, after: .exclude(path: "d"), .exclude(path: "typo"))
+        story.expect(status?.problems.map(\.path), ["d/edited", "d/new"])
+        story.expect(status?.absentExclusions, ["typo"])
+        story.expect(story.run(story.b, .inspect)?.isUpToDate, false)
+    }
+
+    @Test func aConflictedCopyWithACutNameFindsItsOriginal() throws {
+        let name = String(repeating: "n", count: 251) + ".txt"
+        let story = Story([name: "old"])
+        story.a.user.write(name, "first")
+        story.wait(1)
+        story.b.user.write(name, "second")
+        story.sync(story.a, story.b)
+        let conflict = try #require(story.b.status?.conflicts.first)
+        story.expect(conflict.original, name)
+    }
+
     @Test(arguments: [true, false])
     func anEditedDisplacedFileReturnsEvenIfTheStateIsLost(isDeleted: Bool) {
         let story = Story(["d/f": "old"])

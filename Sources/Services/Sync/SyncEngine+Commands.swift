@@ -99,7 +99,7 @@ extension SyncEngine {
     /// Changes the folder as a user would. The result then syncs like any change.
     private func resolveConflict(_ copy: String, keepsCopy: Bool) async throws {
         guard let id = find(copy, on: .local), let place = trees[id].local?.item.place,
-            let name = Names.original(ofConflictedCopy: place.name)
+            let name = originalName(ofCopyAt: place)
         else { throw SyncCommandError("\"\(copy)\" is not a conflicted copy") }
         guard let original = trees.child(named: name, in: place.parent, on: .local) else {
             throw SyncCommandError("the original no longer exists: rename or delete the copy")

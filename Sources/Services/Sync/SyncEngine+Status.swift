@@ -10,10 +10,18 @@ extension SyncEngine {
     func makeStatus() -> SyncStatus {
         var status = SyncStatus()
         status.state = schedule.state
+        if mode == .inspecting, status.state == .idle || status.state == .syncing,
+            let refusal = saved.refusal
+        {
+            status.state = .stopped(refusal)
+        }
         status.itemCount = trees.count
         status.totals = totals
         status.lastSynced = saved.lastSynced
         status.excluded = saved.exclusions.map(\.path).sorted()
+        status.absentExclusions = status.excluded.filter {
+            saved.cursor != nil && find($0, on: .local) == nil && find($0, on: .remote) == nil
+        }
         status.transfers = work.progress.sorted { $0.key < $1.key }.map(\.value)
         status.pendingCount = trees.differingCount
         if status.pendingCount > 0 {
@@ -31,9 +39,10 @@ extension SyncEngine {
     }
 
     private func pendingChange(of id: SyncID) -> SyncChange? {
-        trees.expectedAction(for: id).map {
-            change($0 == .resolve && mayMerge(id) ? .merge : SyncChange.Action($0), of: id)
-        }
+        guard let action = trees.expectedAction(for: id) else { return nil }
+        let change = change(
+            action == .resolve && mayMerge(id) ? .merge : SyncChange.Action(action), of: id)
+        return change.path == change.oldPath ? self.change(.keepBoth, of: id) : change
     }
 
     func change(_ action: SyncChange.Action, of id: SyncID) -> SyncChange {
@@ -47,11 +56,29 @@ extension SyncEngine {
     }
 
     private func conflict(of id: SyncID) -> SyncConflict? {
-        guard let place = trees[id].local?.item.place,
-            let name = Names.original(ofConflictedCopy: place.name)
+        guard let place = trees[id].local?.item.place, let name = originalName(ofCopyAt: place)
         else { return nil }
         let original = SyncItem.Place(parent: place.parent, name: name)
         return SyncConflict(copy: pathText(of: place), original: pathText(of: original))
+    }
+
+    /// Nil unless the place has the name of a conflicted copy. A long name was cut in the copy's
+    /// name, so it is looked up among the copy's neighbors.
+    func originalName(ofCopyAt place: SyncItem.Place) -> String? {
+        guard let name = Names.original(ofConflictedCopy: place.name) else { return nil }
+        guard place.name.utf8.count > 240,
+            trees.child(named: name, in: place.parent, on: .local) == nil
+        else { return name }
+        let (cut, markByteCount) = (Array(name.utf8), place.name.utf8.count - name.utf8.count)
+        let candidates = trees.children(of: place.parent, on: .local)
+            .compactMap { trees[$0].local?.item.place.name }
+            .filter { other in
+                let head = zip(cut, other.utf8).prefix { $0 == $1 }.count
+                let tail = zip(cut.reversed(), other.utf8.reversed()).prefix { $0 == $1 }.count
+                return other.utf8.count + markByteCount > 255 && head + tail >= cut.count
+                    && Names.original(ofConflictedCopy: other) == nil
+            }
+        return candidates.count == 1 ? candidates[0] : name
     }
 
     /// The items whose operations have failed, and that a retry isn't likely to help soon.
@@ -66,6 +93,7 @@ extension SyncEngine {
     private func problems() -> [SyncProblem] {
         let failed = isReadOnly ? saved.problems.filter { trees[$0.id].differs } : failedItems
         var problems = failed.map(\.problem) + work.leftoverProblems + scanProblems()
+        problems += rescueProblems + exclusionProblems()
         for (id, reason) in work.blocked where trees[id].differs {
             let path = displayPath(of: id)
             if reason == .inconsistent {
@@ -91,6 +119,24 @@ extension SyncEngine {
             problems.append(ItemFailure.changedLocally.problem(at: "."))
         }
         return problems
+    }
+
+    /// The changes in excluded folders, which stay on this device.
+    private func exclusionProblems() -> [SyncProblem] {
+        let folders = saved.exclusions.compactMap { find($0.path, on: .local) }
+        let ids = Set(folders.flatMap { trees.descendants(of: $0, on: .local) })
+        return ids.compactMap { id in
+            let record = trees[id]
+            guard let local = record.local?.item, local.kind != .folder,
+                ![record.synced, record.remote?.item].contains(where: {
+                    $0?.content == local.content && $0?.place == local.place
+                }), !isIgnoredWithParents(id)
+            else { return nil }
+            return SyncProblem(
+                path: displayPath(of: id),
+                reason: "it is new or changed in an excluded folder, so only this device has it",
+                remedy: "Include the folder again, or move or delete the file.")
+        }
     }
 
     private func scanProblems() -> [SyncProblem] {

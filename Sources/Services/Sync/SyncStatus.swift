@@ -26,6 +26,8 @@ package struct SyncStatus: Hashable, Sendable {
     /// The conflicted copies in the folder, whichever device made them.
     package var conflicts: [SyncConflict] = []
     package var excluded: [String] = []
+    /// The excluded paths at which neither side has a folder.
+    package var absentExclusions: [String] = []
     package var totals = SyncTotals()
     package var lastSynced: WallTime?
 

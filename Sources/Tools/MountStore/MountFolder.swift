@@ -124,6 +124,7 @@ package final class MountFolder: OnDemandFolder {
             inode.modified = source.item.modified
             inode.data = FileData(
                 number: store.tick().nanosecondsSince1970, of: FileVersion(source))
+            store.indexSource(of: inode)
             store.applyKeepMode(inode)
         }
     }
@@ -149,11 +150,23 @@ package final class MountFolder: OnDemandFolder {
                 store.unflushed.remove(data.number)
                 store.usage.unrecorded[inode.number] = inode
             }
+            store.unindexSource(of: inode)
             (data.source, data.download.chunks, data.download.failure) = (source, nil, nil)
+            data.needsRescue = false
+            store.usage.rescues[inode.number] = nil
+            store.indexSource(of: inode)
             store.save(inode)
             store.applyKeepMode(inode)
         }
     }
+
+    package func beginRescues(from ids: [SyncID]?, unless isSafe: (SyncID, UInt64) -> Bool) {
+        store.monitor.locked { store.beginRescues(from: ids, unless: isSafe) }
+    }
+
+    package func finishRescues() throws(FolderError) { try run { try store.finishRescues() } }
+
+    package var rescues: [Rescue] { store.monitor.locked { store.rescues } }
 
     /// Runs `body` under the store's lock. It fails unless the change is committed, because the
     /// engine's own state must not get ahead of the table.

@@ -192,11 +192,16 @@ extension MountStore {
                 try monitor.unlocked { try cache.sync([data.number]) }
             }
             guard inode.data === data, !data.isDirty else { continue }
-            (data.isDirty, data.cached, data.durable) = (true, ByteRanges(), ByteRanges())
-            data.generation += 1
-            markChanged(inode)
-            (data.written, data.dirtyChange) = (inode.changed, lastChange)
-            applyKeepMode(inode)
+            markDirty(inode, data)
         }
+    }
+
+    /// The data must be complete and durable.
+    func markDirty(_ inode: Inode, _ data: FileData) {
+        (data.isDirty, data.cached, data.durable) = (true, ByteRanges(), ByteRanges())
+        data.generation += 1
+        markChanged(inode)
+        (data.written, data.dirtyChange) = (inode.changed, lastChange)
+        applyKeepMode(inode)
     }
 }

@@ -123,6 +123,7 @@ package final class MountStore: @unchecked Sendable {
                 markChanged(inode)
                 data.written = inode.changed
             }
+            indexSource(of: inode)
             applyKeepMode(inode)
         }
         usage.garbage += unclaimed.keys

@@ -62,6 +62,28 @@ package protocol OnDemandFolder: SyncFolder {
     /// Reports that the server has the content that the file had at `changeTime`. If the file is
     /// unchanged since, the folder may evict its bytes.
     func markSynced(_ identity: FileIdentity, changeTime: WallTime, as source: ServerItem)
+
+    /// Starts to fetch the files whose content comes from one of these remote items, wherever the
+    /// files are now. Nil stands for all items.
+    func beginRescues(from ids: [SyncID]?, unless isSafe: (SyncID, _ version: UInt64) -> Bool)
+    /// Makes the files whose content has arrived durable, and independent of the server.
+    func finishRescues() throws(FolderError)
+    /// The rescues that aren't finished.
+    var rescues: [Rescue] { get }
+}
+
+/// A file of an on-demand folder that is being fetched, because the server won't keep its content.
+package struct Rescue: Sendable {
+    package var path: String
+    package var source: SyncID
+    /// Why the last download failed.
+    package var failure: String?
+    /// Whether the server no longer has the content.
+    package var isLost: Bool
+
+    package init(path: String, source: SyncID, failure: String?, isLost: Bool) {
+        (self.path, self.source, self.failure, self.isLost) = (path, source, failure, isLost)
+    }
 }
 
 /// An open file. It is closed when it is released.

@@ -17,7 +17,9 @@ extension SyncEngine {
         if operation.action == .deleteRemote || operation.action == .moveRemote {
             try checkStillVacated(operation.id)
         }
-        guard let change = try change(for: operation) else { return .planAgain }
+        guard !startRescue(before: operation), let change = try change(for: operation) else {
+            return .planAgain
+        }
         return .commit(CommitRequest(operation: operation, changes: [ServerChange(change)]))
     }
 

@@ -75,7 +75,9 @@ struct ItemFailure: Error {
     private init(serverError error: ServerError) {
         self.init(kind: .lasting, reason: error.description, remedy: "")
         switch error.kind {
-        case .forbidden: remedy = "Ask the folder's owner for access, or undo the change."
+        case .forbidden:
+            reason = String(reason.prefix { $0 != ";" })
+            remedy = "Ask the folder's owner for access, or undo the change."
         case .noSpace:
             remedy = "Empty the trash, delete files, or ask for a larger quota."
             // The server's own advice also fits full disks and unfinished uploads.

@@ -132,7 +132,10 @@ extension SyncEngine {
             wake(at: outage.retryAt)
             return false
         }
-        if mayUseServer { try await readFeed() }
+        if mayUseServer {
+            try await readFeed()
+            saved.refusal = nil
+        }
         if mode == .once || isWatching { try await examineLeftovers(mayRename: true) }
         let isStopped = try await !planAndExecute()
         try save()
@@ -152,6 +155,7 @@ extension SyncEngine {
         schedule.state = .idle
         guard !isReadOnly else { return }
         removePartialFiles()
+        rescueOutdatedPlaceholders()
         if work.isCleanupDue {
             work.isCleanupDue = false
             try removeUnusedChunkLists()
@@ -201,6 +205,7 @@ extension SyncEngine {
             case .folderGone: .stopped(.remoteFolderGone)
             default: .offline(reason: error.description)
             }
+        if case .stopped(let stop) = schedule.state { saved.refusal = stop }
         schedule.outage = (schedule.state, retryAt)
         feed.needsRead = true
         try save()

@@ -29,6 +29,8 @@ struct WorkState {
     var mustRevisitExclusions = true
     /// Whether a full scan has run since the unused chunk lists were last removed.
     var isCleanupDue = false
+    /// The items that have changed since placeholders were last checked. Nil stands for all.
+    var changedSources: Set<SyncID>?
     var deletedFileCount = 0
     var completedCount = 0
     /// Counts the scans and operations that might continue forever if users don't pause.
@@ -235,7 +237,13 @@ extension SyncEngine {
         work.failures[operation.id] = nil
         feed.isReportDue = true
         storage.advancesPass = true
-        settings.onChange?(change(action, of: operation.id))
+        var change = change(action, of: operation.id)
+        if change.path == change.oldPath {
+            // Only one side has the item, which gives way to another item of its name.
+            change.path = String(change.path.dropLast(change.path.reversed().prefix { $0 != "/" }.count))
+                + operation.target.place.name
+        }
+        settings.onChange?(change)
     }
 
     func retryFailedItems() {

@@ -54,6 +54,10 @@ struct SavedState: Equatable {
     var unlockedFolders: [UnlockedFolder] = []
     /// The failures of the last run, which `inspect` can't find out by itself.
     var problems: [Problem] = []
+    /// The stop that the server caused in the last run. It is one of `refusals`.
+    var refusal: SyncStop?
+
+    static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone]
 }
 
 extension SavedState: StateValue {
@@ -66,6 +70,8 @@ extension SavedState: StateValue {
             isPaused: reader.takeNumber() != 0, exclusions: reader.take(), rewind: reader.take(),
             recentDeletions: reader.take(), confirmedDeletions: reader.take(),
             unlockedFolders: reader.take(), problems: reader.take())
+        guard reader.remainingCount > 0 else { return }
+        refusal = Self.refusals.dropFirst(try reader.takeNumber()).first
     }
 
     func write(to writer: inout StateWriter) {
@@ -83,6 +89,9 @@ extension SavedState: StateValue {
         writer.put(confirmedDeletions)
         writer.put(unlockedFolders)
         writer.put(problems)
+        if let index = refusal.flatMap(Self.refusals.firstIndex) {
+            writer.put(number: UInt64(index))
+        }
     }
 }
 

@@ -123,7 +123,9 @@ extension SyncEngine {
         storage.stored = saved
         storage.writes = []
         storage.advancesPass = false
-        if onDemandFolder != nil { ids.forEach(releaseIfSynced) }
+        guard onDemandFolder != nil else { return }
+        ids.forEach(releaseIfSynced)
+        work.changedSources?.formUnion(ids)
     }
 
     private func row(_ state: SavedState) -> StateWrite {

@@ -18,6 +18,8 @@ final class FileData: @unchecked Sendable {
     var isDirty: Bool
     /// The version that clean data equals. Dirty data remembers the version that it replaced.
     var source: FileVersion?
+    /// Whether the server won't keep `source`, so that the content must be fetched and kept.
+    var needsRescue = false
     /// The inode's change time at the last write.
     var written = WallTime(nanosecondsSince1970: 0)
     /// Writes must wait until this change of the table is durable, which marks the data as dirty.
@@ -82,6 +84,8 @@ struct Download {
         var time: Instant
         /// Whether a retry may succeed soon.
         var isTransient: Bool
+        /// Whether the server no longer has the version.
+        var isLost = false
     }
 
     /// The ranges that are being fetched. Two requests never overlap.

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import Reconcile
 internal import World
 
 /// What the cache holds.
@@ -11,6 +12,9 @@ struct CacheUsage {
     /// The cache files that no inode uses, and that the table may still list on disk.
     var garbage: [Int64] = []
     var prefetch = PrefetchQueue()
+    /// The numbers of the inodes whose data has a source, by the source's id.
+    var filesBySource: [SyncID: [UInt64]] = [:]
+    var rescues: [UInt64: Inode] = [:]
 }
 
 extension MountStore {
@@ -19,6 +23,7 @@ extension MountStore {
         try locked {
             retryFailedPrefetches()
             prefetch()
+            try finishRescues()
             let free = try monitor.unlocked { try cache.space().freeByteCount }
             if free < settings.freeByteCountMin {
                 try evict(byteCount: settings.freeByteCountMin - free)
@@ -53,6 +58,7 @@ extension MountStore {
         usage.garbage.append(old.number)
         usage.unrecorded[inode.number] = nil
         unflushed.remove(old.number)
+        if data == nil { unindexSource(of: inode) }
         inode.data = data
         save(inode)
         applyKeepMode(inode)

@@ -285,7 +285,7 @@ extension MountStore {
         data.download.failure = Download.Failure(
             error: Errno(Errno(error).code == ENOSPC ? ENOSPC : EIO),
             reason: kind == .unavailable ? "the server is unavailable (\(error))" : "\(error)",
-            time: clock.now(), isTransient: kind == .unavailable)
+            time: clock.now(), isTransient: kind == .unavailable, isLost: kind == .notFound)
     }
 }
 

@@ -82,6 +82,7 @@ final class Inode: @unchecked Sendable {
     var keepMode: KeepMode {
         // The engine needs the ignore rules in order to scan, even while it is offline.
         if isAtTop(Self.ignoreFileName) { return .always }
+        if data?.needsRescue == true { return .always }
         var inode: Inode? = self
         while let current = inode {
             if let mode = current.ownKeepMode { return mode }

@@ -1,0 +1,64 @@
+internal import Reconcile
+internal import World
+
+// A placeholder that no longer syncs, such as one that was moved to an ignored name, still needs its
+// source on the server. So it gets its content before this device deletes or replaces the source,
+// and soon after another device has. The trash and the file's versions cover that delay.
+extension SyncEngine {
+    /// Returns true if the operation must wait, because it would take the source of a placeholder.
+    func startRescue(before operation: SyncOperation) -> Bool {
+        let (id, action) = (operation.id, operation.action)
+        guard let onDemandFolder,
+            action == .deleteRemote || (action == .updateRemote && operation.changesContent)
+        else { return false }
+        let sources = [id] + trees.descendants(of: id, on: .remote)
+        onDemandFolder.beginRescues(from: sources) { _, _ in false }
+        let isAffected: @Sendable (Rescue) -> Bool = { [sources = Set(sources)] in
+            sources.contains($0.source) && !$0.isLost
+        }
+        guard onDemandFolder.rescues.contains(where: isAffected) else { return false }
+        startTransfer(of: id, byteCount: 0, isUpload: false) { engine, epoch in
+            try await engine.waitForRescues(where: isAffected, epoch)
+        }
+        return true
+    }
+
+    private func waitForRescues(where isAffected: (Rescue) -> Bool, _ epoch: Int) async throws {
+        while true {
+            try checkEpoch(epoch)
+            try onDemandFolder?.finishRescues()
+            let rest = onDemandFolder?.rescues.filter(isAffected) ?? []
+            guard let first = rest.first else { return }
+            if let reason = first.failure {
+                throw ItemFailure(
+                    kind: .lasting,
+                    reason: "\(first.path) needs its content, which can't be downloaded: \(reason)",
+                    remedy: "Check the connection and the free space, or delete that file.")
+            }
+            await lane.sleep(.milliseconds(100))
+        }
+    }
+
+    /// Call it when the engine has settled. Only placeholders that don't sync can be outdated then.
+    func rescueOutdatedPlaceholders() {
+        guard let onDemandFolder else { return }
+        let failed = work.failures
+        onDemandFolder.beginRescues(from: work.changedSources.map(Array.init)) { id, version in
+            trees[id].remote?.version == version || failed[id] != nil
+        }
+        work.changedSources = Set(failed.keys)
+    }
+
+    var rescueProblems: [SyncProblem] {
+        onDemandFolder?.rescues.compactMap { rescue in
+            rescue.failure.map {
+                SyncProblem(
+                    path: rescue.path,
+                    reason: "it was deleted or replaced on the server, and its content can't be "
+                        + "downloaded: \($0)",
+                    remedy: rescue.isLost
+                        ? "Delete it." : "Check the connection and the free space.")
+            }
+        } ?? []
+    }
+}
