@@ -115,7 +115,8 @@ let package = Package(
             "SyncClient", in: "Tools",
             uses: [
                 "APIModel", "Chunking", "Client", "CLinux", "CLinuxFiles", "Coding", "CommandLine",
-                "Commands", "Crypto", "JSON", "Platform", "Reconcile", "Sync", "SyncDisk", "World",
+                "Commands", "Crypto", "IgnoreRules", "JSON", "MountStore", "Platform", "Reconcile",
+                "Sync", "SyncDisk", "World",
             ]),
         module(
             "SyncDisk", in: "Tools",

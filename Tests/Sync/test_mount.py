@@ -164,3 +164,38 @@ def test_fio_verifies_random_writes_after_they_were_evicted(computer, engine):
     computer.run("cairn keep m online")
     wait_until(lambda: computer.cached_byte_count() < 65536)
     computer.run(f"{fio} --verify_only")
+
+
+def test_a_placeholder_that_stops_syncing_gets_its_content(computer):
+    computer.run("""
+        mkdir d; for name in moved rotated d/inner old.log; do echo $name > $name; done
+        cairn put moved rotated d old.log $REMOTE""")
+    computer.mount()
+    computer.run("printf '*.log\\nprivate/\\n' > m/.cairnignore; mkdir m/private")
+    computer.settle()
+    computer.run("""
+        mv m/moved m/moved.log; mv m/d m/private; mv m/rotated m/rotated.log; echo new > m/rotated
+        cairn rm $REMOTE/old.log""")
+    computer.settle()
+    assert computer.run("cairn ls $REMOTE").split() == [".cairnignore", "rotated"]
+    wait_until(lambda: '"unsynced":4' in computer.run("cairn keep m --json").replace(" ", ""))
+    computer.run("cairn keep m online")
+    assert computer.run("cairn keep m/rotated") == "online"
+    with frozen_cluster():
+        output = computer.run("cd m; cat moved.log rotated.log private/d/inner old.log")
+    assert output.split() == ["moved", "rotated", "d/inner", "old.log"]
+
+
+def test_an_unmounted_folder_shows_its_changes_and_is_forgotten_only_without_any(computer):
+    computer.mount()
+    computer.run("cairn sync pause m; echo x > m/unsent")
+    assert computer.stop() == 0
+    status = computer.run("cairn sync status m")
+    assert "waiting to upload unsent" in status and "`cairn mount " in status
+    assert "aren't uploaded" in computer.run("! cairn sync forget m")
+    computer.mount()
+    computer.run("cairn sync resume m")
+    computer.settle()
+    assert computer.stop() == 0
+    assert "`cairn mount " in computer.run("cairn sync forget m")
+    assert computer.run("cairn cat $REMOTE/unsent") == "x"

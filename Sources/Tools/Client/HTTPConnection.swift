@@ -52,6 +52,8 @@ package import Synchronization
     package final class ByteCounters: Sendable {
         package let sent = Atomic<Int>(0)
         package let received = Atomic<Int>(0)
+        /// The part of those bytes that didn't travel, because the receiver had them.
+        package let reused = Atomic<Int>(0)
 
         package init() {}
     }

@@ -20,6 +20,8 @@ final class TransferReport: Sendable {
         var unchanged = 0
         var excluded = 0
         var failed = 0
+        /// The bytes that the receiver already had.
+        var reusedBytes = 0
     }
 
     private let direction: Direction
@@ -83,7 +85,11 @@ final class TransferReport: Sendable {
         let counts = counts.withLock { $0 }
         let files = "\(counts.transferred) \(counts.transferred == 1 ? "file" : "files")"
         var text = "\(files) \(isDryRun ? "to \(verb)" : verb + "ed")"
-        if counts.transferred > 0 { text += " (\(shortByteCount(counts.bytes)))" }
+        if counts.transferred > 0 {
+            let moved = shortByteCount(max(0, counts.bytes - counts.reusedBytes))
+            let isPartial = counts.reusedBytes > 0 && counts.failed == 0
+            text += " (\(shortByteCount(counts.bytes))\(isPartial ? ", \(moved) transferred" : ""))"
+        }
         for (count, word) in [
             (counts.unchanged, "unchanged"), (counts.excluded, "excluded"),
             (counts.failed, "failed"),
@@ -97,6 +103,10 @@ final class TransferReport: Sendable {
     // MARK: Progress
 
     func showingProgress(of transfers: Transfers, _ work: () async -> Void) async {
+        defer {
+            let reused = transfers.pool.progress.reused.load(ordering: .relaxed)
+            counts.withLock { $0.reusedBytes = reused }
+        }
         guard showsProgress else { return await work() }
         let task = Task { try await self.showProgress(of: transfers) }
         await work()
@@ -127,7 +137,8 @@ final class TransferReport: Sendable {
 /// Describes a transfer of `total` bytes that moves `rate` bytes per second.
 package func progressText(_ moved: Int, of total: Int, rate: Double) -> String {
     let percent = total > 0 ? min(100, 100 * moved / total) : 0
-    let seconds = rate >= 1 ? max(0, total - moved) / Int(rate) : 0
+    guard rate >= 1 else { return "\(percent) % of \(shortByteCount(total))" }
+    let seconds = max(0, total - moved) / Int(rate)
     let zero = seconds % 60 < 10 ? "0" : ""
     return "\(percent) % of \(shortByteCount(total)), \(shortByteCount(Int(rate)))/s, "
         + "\(seconds / 60):\(zero)\(seconds % 60) left"

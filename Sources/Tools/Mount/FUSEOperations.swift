@@ -224,6 +224,7 @@ enum FUSEOperations {
                     try store.setKeepMode(mode, of: number)
                 }
                 var answer = cairn_keep(try store.keepProgress(of: number))
+                answer.mode = try store.keepMode(of: number).rawValue
                 unsafe fuse_reply_ioctl(native, 0, &answer, inputCount)
             }
         }

@@ -19,7 +19,8 @@ package enum KeepCommand {
 
     private static let path = Key(required: "path", .path, help: "A file or folder in a mount.")
     private static let mode = Key(
-        required: "mode", Kind<Mode>.choice("MODE"), help: "Whether the content stays local.")
+        optional: "mode", Kind<Mode>.choice("MODE"),
+        help: "Whether the content stays local. Without it, the current mode is shown.")
 
     package static let command = Command(
         "keep", summary: "Make files in a mount available offline, or free their space.",
@@ -52,7 +53,8 @@ package enum KeepCommand {
     }
 
     private static func run(_ settings: Settings) throws {
-        let (path, mode) = (settings[path], settings[mode])
+        let path = settings[path]
+        guard let mode = settings[mode] else { return try show(path, settings) }
         let (keepMode, result): (KeepMode, String) =
             switch mode {
             case .always: (.always, "is available offline")
@@ -69,6 +71,18 @@ package enum KeepCommand {
             text,
             object([
                 ("path", .string(path)), ("mode", .string(mode.rawValue)),
+                ("unsynced", number(progress.unsynced_count)),
+            ]))
+    }
+
+    private static func show(_ path: String, _ settings: Settings) throws {
+        let progress = try send(nil, to: path)
+        let mode = "\(KeepMode(rawValue: progress.mode) ?? .auto)"
+        let missing = progress.missing_count
+        settings.say(
+            mode + (missing > 0 ? " (\(files(missing)) not downloaded yet)" : ""),
+            object([
+                ("path", .string(path)), ("mode", .string(mode)),
                 ("unsynced", number(progress.unsynced_count)),
             ]))
     }

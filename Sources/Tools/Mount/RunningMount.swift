@@ -13,6 +13,7 @@ struct RunningMount {
 
     private let session: SyncSession
     private let store: MountStore
+    private let storeLock: FolderLock?
 
     init(_ session: SyncSession, cacheByteCountMax: Int) throws {
         // Every open file of every program takes a descriptor here.
@@ -21,6 +22,12 @@ struct RunningMount {
         settings.log = Self.warn
         self.session = session
         let folder = session.state.path
+        var lock = try session.state.lockMountStore()
+        while lock == nil {
+            usleep(50_000)
+            lock = try session.state.lockMountStore()
+        }
+        storeLock = lock
         do {
             store = try MountStore(
                 folder: folder, server: session.server, clock: SystemClock.shared,
@@ -54,6 +61,7 @@ struct RunningMount {
         try kernel.unmount()
         try await finishUploads()
         try store.close()
+        withExtendedLifetime(storeLock) {}
     }
 
     private func startMaintenance() throws {

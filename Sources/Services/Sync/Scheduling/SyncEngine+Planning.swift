@@ -240,7 +240,8 @@ extension SyncEngine {
         var change = change(action, of: operation.id)
         if change.path == change.oldPath {
             // Only one side has the item, which gives way to another item of its name.
-            change.path = String(change.path.dropLast(change.path.reversed().prefix { $0 != "/" }.count))
+            change.path =
+                String(change.path.dropLast(change.path.reversed().prefix { $0 != "/" }.count))
                 + operation.target.place.name
         }
         settings.onChange?(change)

@@ -64,6 +64,7 @@ extension Transfers {
         for (index, chunk) in zip(chunks.indices, chunks) {
             if missing.remove(chunk.hash) == nil {
                 pool.progress.sent.wrappingAdd(chunk.range.count, ordering: .relaxed)
+                pool.progress.reused.wrappingAdd(chunk.range.count, ordering: .relaxed)
             } else if let run = runs.last, run.endIndex == index,
                 run.count < API.UploadChunks.countMax,
                 chunk.range.upperBound - run[run.startIndex].range.lowerBound

@@ -102,6 +102,7 @@ extension Transfers {
                 partial.byteCount == start ? bytes : Array(bytes[(partial.byteCount - start)...])
             try partial.append(rest)
             pool.progress.received.wrappingAdd(rest.count, ordering: .relaxed)
+            pool.progress.reused.wrappingAdd(rest.count, ordering: .relaxed)
         }
     }
 

@@ -140,6 +140,7 @@ extension Transfers {
         let remote = file.remote
         try partial.resume(byteCountMax: remote.checksum == nil ? 0 : remote.byteCount)
         pool.progress.received.wrappingAdd(partial.byteCount, ordering: .relaxed)
+        pool.progress.reused.wrappingAdd(partial.byteCount, ordering: .relaxed)
         try reuseLocalChunks(for: file, in: partial, client)
         for _ in 0..<2 {
             try client.download(remote, from: partial.byteCount) { try partial.append($0) }

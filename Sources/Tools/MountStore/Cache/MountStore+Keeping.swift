@@ -55,6 +55,22 @@ extension MountStore {
         }
     }
 
+    package func keepMode(of number: UInt64) throws -> KeepMode {
+        try locked { try inode(number).keepMode }
+    }
+
+    /// The files whose content exists only here. That includes those that the engine has displaced.
+    package func unsentFileCount() throws -> Int {
+        try locked {
+            var count = 0
+            root.forEachInSubtree { inode in
+                let isUsers = !inode.isHidden || inode.name.starts(with: "swap-".utf8)
+                if inode.data?.isDirty == true, isUsers { count += 1 }
+            }
+            return count
+        }
+    }
+
     package func keepProgress(of number: UInt64) throws -> KeepProgress {
         try locked {
             var progress = KeepProgress()

@@ -1,8 +1,14 @@
+internal import APIModel
+internal import Client
 internal import CommandLine
+internal import Commands
 internal import Glibc
+internal import IgnoreRules
 internal import JSON
+internal import Platform
 internal import Sync
 internal import SyncDisk
+internal import World
 
 /// The commands that show or steer a synced folder. Each asks the running client, or does the work
 /// itself if none runs.
@@ -54,20 +60,47 @@ struct FolderCommands {
             try path.map { [try StateFolder.find($0)] } ?? StateFolder.all().map { ($0, $1, "") }
         var reports: [StatusReport] = []
         for target in targets {
-            let request = object([("command", .string("status")), ("wait", .boolean(waits))])
-            let answer = try ControlSocketClient(target.state)?.sendUnlessEnded(
-                request, withinSeconds: waits ? 0 : 60)
-            let report =
-                if let answer { StatusReport(json: answer) } else { try await inspect(target) }
-            reports.append(report.limited(to: target.path))
+            let report = try await report(of: target, waits: waits)
+            let reason = report.isUpToDate ? reasonForSkipping(target, report) : nil
+            reports.append(reason.map(report.skipped) ?? report)
         }
         return reports
+    }
+
+    private func report(of target: Target, waits: Bool) async throws -> StatusReport {
+        let request = object([("command", .string("status")), ("wait", .boolean(waits))])
+        let answer = try ControlSocketClient(target.state)?.sendUnlessEnded(
+            request, withinSeconds: waits ? 0 : 60)
+        let report = if let answer { StatusReport(json: answer) } else { try await inspect(target) }
+        return report.limited(to: target.path)
+    }
+
+    /// Tells an item that is synced from one that has no pending change for another reason.
+    private func reasonForSkipping(_ target: Target, _ report: StatusReport) -> String? {
+        let (folder, path) = (target.pairing.path, target.path)
+        let isVisible = target.pairing.kind == .sync || report.json["running"]?.boolean == true
+        guard !path.isEmpty, path != IgnoreRules.fileName, isVisible else { return nil }
+        let excluded = report.list("excluded").compactMap(\.string)
+        if excluded.contains(where: { (path + "/").hasPrefix($0 + "/") }) {
+            return "\(path) is excluded"
+        }
+        var status = stat()
+        guard unsafe lstat("\(folder)/\(path)", &status) == 0 else {
+            return "\(path) doesn't exist"
+        }
+        let text = (try? SmallFile.text(at: "\(folder)/\(IgnoreRules.fileName)")) ?? ""
+        return IgnoreRules(Array(text.utf8))
+            .reasonIncludingParents(
+                for: Array(path.utf8), isFolder: status.st_mode & S_IFMT == S_IFDIR
+            )
+            .map { _ in "\(path) is ignored" }
     }
 
     private func inspect(_ target: Target) async throws -> StatusReport {
         var status = SyncStatus()
         if target.pairing.kind == .mount {
-            status.state = .offline(reason: "the folder isn't mounted")
+            status =
+                try await UnmountedFolder(target.pairing, target.state, settings)?.status ?? status
         } else {
             // Reading the status takes no lock, so that it never keeps a client from starting.
             let session = try SyncSession(target.pairing, target.state, settings, locks: nil)
@@ -98,11 +131,20 @@ struct FolderCommands {
         }
         let command: SyncCommand =
             isExcluded ? .exclude(path: target.path) : .include(path: target.path)
-        let report = try await perform(command, on: target, syncs: true)?.limited(to: target.path)
+        // Syncing first saves the folder's changes, but would also finish downloading the folder.
+        let before = isExcluded ? try await report(of: target, waits: false).list("pending") : []
+        let syncsFirst = !before.isEmpty && !before.contains { $0["action"]?.string == "download" }
+        let report = try await perform(command, on: target, syncs: true, syncsFirst: syncsFirst)?
+            .limited(to: target.path)
         if let report, !report.isUpToDate {
             for line in report.notices + [report.headline] {
                 Terminal.say(Terminal.escaped(line) + "\n")
             }
+        }
+        if report?.isAbsent(excluded: target.path) == true {
+            return done(
+                "There is no folder \(target.path) here or on the server. It is excluded if it "
+                    + "appears; `cairn sync include` undoes that.")
         }
         done("\(isExcluded ? "Excluded" : "Included") \(target.path) on this device.")
     }
@@ -111,7 +153,7 @@ struct FolderCommands {
         let target = try wholeFolder()
         if command == .rejoin, target.pairing.kind == .sync {
             try target.pairing.folder.create(mode: 0o777)
-            ControlFolder(in: target.pairing.folder).remember(remote: target.pairing.remote)
+            ControlFolder(in: target.pairing.folder).remember(remoteID: target.pairing.remoteID)
         }
         guard let report = try await perform(command, on: target, syncs: true) else { return }
         for line in report.notices { Terminal.say(Terminal.escaped(line) + "\n") }
@@ -129,21 +171,24 @@ struct FolderCommands {
         done("Kept the \(kept).")
     }
 
-    func forget() throws {
-        let (state, pairing, _) = try wholeFolder()
-        guard pairing.kind == .sync else {
-            throw SyncClientError(
-                "\(pairing.path) is a mount, whose cache may hold changes that aren't uploaded; "
-                    + "once `cairn sync status --wait` succeeds, unmount it and delete \(state.path)"
-            )
-        }
-        try SyncService(pairing.folder).remove()
+    func forget() async throws {
+        var (state, pairing, _) = try wholeFolder()
+        try SyncService(pairing.folder).remove(settings)
         guard try ControlSocketClient(state) == nil else {
             throw SyncClientError(
-                "\(pairing.path) is being synced; end that `cairn sync` process, then try again")
+                "\(pairing.path) is in use; end that `cairn \(pairing.kind)` process, then try again"
+            )
         }
         let locks = try SyncSession.Locks(pairing.folder, state)
         defer { withExtendedLifetime(locks) {} }
+        if pairing.kind == .mount,
+            try await UnmountedFolder(pairing, state, settings)?.hasUnsentChanges != false
+        {
+            throw SyncClientError(
+                "the cache of \(pairing.path) has changes that aren't uploaded; run `cairn mount "
+                    + "\(pairing.folder.quoted)` to upload them and to move ignored files out, or "
+                    + "delete \(state.path) to discard them")
+        }
         // The other state files are never used without the pairing, so an interruption does no
         // harm.
         guard unsafe unlink(state.pairingPath) == 0 else {
@@ -155,7 +200,20 @@ struct FolderCommands {
                 Terminal.escaped(
                     "\(rest) holds files of an interrupted run; check and delete them.") + "\n")
         }
-        done("\(pairing.path) is no longer synced. Its files stay on both sides.")
+        if let login = try? FileCommands.login(settings), unlinkDevice(of: pairing, login) {
+            pairing.locateRemote(login)
+        }
+        let place = pairing.kind == .sync ? "both sides" : "the server"
+        done(
+            "\(pairing.path) is no longer synced. Its files stay on \(place). To pair it again, run "
+                + "`cairn \(pairing.kind) \(pairing.folder.quoted) --remote "
+                + "\(shellWord(pairing.currentRemote))`.")
+    }
+
+    /// Returns false if the server can't be reached, or doesn't list the device for this login.
+    private func unlinkDevice(of pairing: Pairing, _ login: Login) -> Bool {
+        let remove = API.RemoveDevice { $0.device = pairing.deviceID }
+        return (try? RESTSyncServer.withClient(login) { try $0.call(remove) }) != nil
     }
 
     private func wholeFolder() throws -> Target {
@@ -170,9 +228,15 @@ struct FolderCommands {
     /// If `syncs` is set, the command's changes are carried out too, and the resulting status is
     /// returned.
     @discardableResult
-    private func perform(_ command: SyncCommand, on target: Target, syncs: Bool) async throws
+    private func perform(
+        _ command: SyncCommand, on target: Target, syncs: Bool, syncsFirst: Bool = false
+    ) async throws
         -> StatusReport?
     {
+        if syncsFirst {
+            let request = object([("command", .string("status")), ("wait", .boolean(true))])
+            _ = try ControlSocketClient(target.state)?.sendUnlessEnded(request)
+        }
         if let client = try ControlSocketClient(target.state) {
             return StatusReport(json: try client.send(command.request(waits: syncs)))
         }
@@ -187,7 +251,7 @@ struct FolderCommands {
             try await session.onLane { try await engine.perform(command) }
             return nil
         }
-        let status = try await session.runOnce(engine, after: command)
+        let status = try await session.runOnce(engine, after: command, syncsFirst: syncsFirst)
         return StatusReport(status, of: target.pairing, isRunning: false)
     }
 

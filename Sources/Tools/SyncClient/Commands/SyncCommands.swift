@@ -77,7 +77,7 @@ package enum SyncCommands {
             try await $0.endStop(.rejoin)
         },
         control("forget", "Unpair a folder, and keep its files.", folder) {
-            try $0.forget()
+            try await $0.forget()
         },
         Command(
             group: "service", summary: "Sync a folder in the background, with systemd.",
@@ -88,7 +88,7 @@ package enum SyncCommands {
                     action: CommandAction { try SyncService.install($0) }),
                 Command(
                     "remove", summary: "Stop and remove a folder's unit, and keep its files.",
-                    arguments: [folder], sections: [HelpSection("Options", [Terminal.json])],
+                    arguments: [folder], sections: [FileCommands.connection],
                     action: CommandAction { try SyncService.remove($0) }),
             ]),
     ]
@@ -108,7 +108,7 @@ package enum SyncCommands {
         let session = try SyncSession(folder: settings[folder], kind: .sync, settings)
         let engine = try session.makeEngine(folder: LinuxFolder(path: session.path))
         guard settings[once] else { return try await session.watch(engine) }
-        try session.output.finish(await session.runOnce(engine))
+        try session.finish(await session.runOnce(engine))
     }
 
     /// Without this check, `cairn sync stauts` would download the whole drive into a new folder.
@@ -143,7 +143,9 @@ package enum SyncCommands {
         let engine = try session.makeEngine(folder: LinuxFolder(path: local.description))
         let status = try await session.onLane { await engine.dryRun() }
         let report = StatusReport(status, of: pairing, isRunning: false)
-        let plan = status.pending.map { Terminal.escaped("would " + $0.text(isDone: false)) }
+        let plan = status.pending.sorted { $0.path < $1.path }.map {
+            Terminal.escaped("would " + $0.text(isDone: false))
+        }
         settings.say(plan.joined(separator: "\n"), report.json)
         for notice in report.notices { Terminal.say(Terminal.escaped(notice) + "\n") }
         switch status.state {

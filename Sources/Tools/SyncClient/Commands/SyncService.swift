@@ -32,10 +32,13 @@ struct SyncService {
         let service = try SyncService(RealPath(settings[SyncCommands.folder]))
         let isInstalled = RealPath(resolved: service.unitPath).exists
         if isInstalled { _ = systemctl("stop", service.name) }
+        let tokenNote: String
         do {
             // Pairing now shows mistakes to the user, instead of in the journal.
             _ = try SyncSession(folder: service.folder.description, kind: .sync, settings)
-            try service.write(settings)
+            let secret: String?
+            (secret, tokenNote) = service.chooseSecret(settings)
+            try service.write(settings, secret: secret)
         } catch {
             if isInstalled { _ = systemctl("start", service.name) }
             throw error
@@ -52,13 +55,34 @@ struct SyncService {
                 + "`systemctl --user start \(service.name)`. Without systemd, have your init "
                 + "system run `cairn sync \(service.folder.quoted)`."
         settings.say(
-            Terminal.escaped("Installed \(service.unitPath)\n\(next)", keepingLines: true),
+            Terminal.escaped(
+                "Installed \(service.unitPath)\n\(next)\(tokenNote)", keepingLines: true),
             object([("unit", .string(service.unitPath)), ("started", .boolean(isStarted))]))
+    }
+
+    /// The unit's secret variable, and a line that tells the user about it.
+    private func chooseSecret(_ settings: Settings) -> (secret: String?, note: String) {
+        if let token = settings[FileCommands.token] { return ("CAIRN_TOKEN=\(token)\n", "") }
+        let own = ServiceToken(of: state, settings)
+        if let token = own.create() {
+            return (
+                "\(ServiceToken.variable)=\(token)\n",
+                "\nIt uses the new API token \(own.name), which doesn't expire."
+            )
+        }
+        if let old = try? SmallFile.text(at: secretsPath), old.hasPrefix(ServiceToken.variable) {
+            return (old, "")
+        }
+        return (
+            nil,
+            "\nWarning: it will stop when your login expires. To give it a lasting API token, run "
+                + "`cairn login`, and then this command again within ten minutes."
+        )
     }
 
     static func remove(_ settings: Settings) throws {
         let service = try SyncService(RealPath(settings[SyncCommands.folder]))
-        guard try service.remove() else {
+        guard try service.remove(settings) else {
             throw SyncClientError("no service is installed for \(service.folder)")
         }
         settings.say(
@@ -66,9 +90,12 @@ struct SyncService {
     }
 
     /// Returns false if the unit isn't installed.
-    @discardableResult func remove() throws -> Bool {
+    @discardableResult func remove(_ settings: Settings) throws -> Bool {
         guard RealPath(resolved: unitPath).exists else { return false }
         _ = Self.systemctl("disable", "--now", name)
+        if (try? SmallFile.text(at: secretsPath))?.hasPrefix(ServiceToken.variable) == true {
+            ServiceToken(of: state, settings).revoke()
+        }
         for path in [linkPath, unitPath, secretsPath] {
             guard unsafe unlink(path) == 0 || errno == ENOENT else {
                 throw SyncClientError(cannot: "remove \(path)")
@@ -78,7 +105,7 @@ struct SyncService {
         return true
     }
 
-    private func write(_ settings: Settings) throws {
+    private func write(_ settings: Settings, secret: String?) throws {
         var variables = [
             "XDG_CONFIG_HOME=\(configHome)", "XDG_STATE_HOME=\(try RealPath(StateFolder.home))",
         ]
@@ -92,8 +119,8 @@ struct SyncService {
         }
         var environment = variables.map { "Environment=" + Self.quoted($0) }
         _ = unsafe unlink(secretsPath)
-        if let token = settings[FileCommands.token] {
-            try SmallFile.write("CAIRN_TOKEN=\(token)\n", to: secretsPath)
+        if let secret {
+            try SmallFile.write(secret, to: secretsPath)
             environment.append("EnvironmentFile=" + secretsPath.replacing("%", with: "%%"))
         }
         let arguments = (["sync", folder.description] + SyncOptions.flags(from: settings))

@@ -16,6 +16,8 @@ final class LoginFollowingServer: SyncServer {
     private let readLogin: @Sendable () throws -> Login
     private let lane: EventLoop
     private let current = Mutex<(server: RESTSyncServer, digest: String)?>(nil)
+    /// The digest of the login that the server has refused last.
+    private let refused = Mutex("")
 
     init(_ pairing: Pairing, login: @escaping @Sendable () throws -> Login) throws {
         self.pairing = pairing
@@ -29,6 +31,10 @@ final class LoginFollowingServer: SyncServer {
         root = folder.root
     }
 
+    var inFlightByteCount: Int {
+        current.withLock { $0?.server }?.connections.inFlightByteCount ?? 0
+    }
+
     private func use<Result>(_ body: (RESTSyncServer) async throws -> Result) async throws -> Result
     {
         let server =
@@ -36,6 +42,11 @@ final class LoginFollowingServer: SyncServer {
         do { return try await body(server) } catch let error as ServerError
             where error.kind == .unauthenticated || error.kind == .unavailable
         {
+            if error.kind == .unauthenticated,
+                let digest = current.withLock({ $0?.server === server ? $0?.digest : nil })
+            {
+                refused.withLock { $0 = digest }
+            }
             // Only a refused request is certain to have had no effect, so only that is repeated.
             guard let next = try? await reconnect(), next !== server,
                 error.kind == .unauthenticated
@@ -50,9 +61,20 @@ final class LoginFollowingServer: SyncServer {
         }
     }
 
+    /// A service prefers its token, which outlasts the session. It tries each if the other fails.
+    private func chooseLogin() throws -> Login {
+        let session = try readLogin()
+        guard let token = ServiceToken.current, session.name == pairing.account,
+            session.isSameCluster(as: pairing.gateway)
+        else { return session }
+        var lasting = session
+        lasting.token = token
+        return refused.withLock { $0 } == lasting.digest ? session : lasting
+    }
+
     private func connect() throws -> RESTSyncServer {
         let login: Login
-        do { login = try readLogin() } catch { throw ServerError(.unauthenticated, "\(error)") }
+        do { login = try chooseLogin() } catch { throw ServerError(.unauthenticated, "\(error)") }
         var server = current.withLock { $0?.digest == login.digest ? $0?.server : nil }
         do {
             if server == nil {
@@ -64,6 +86,7 @@ final class LoginFollowingServer: SyncServer {
             }
         } catch {
             let isRefused = error is SyncClientError || (error as? APIClient.Refused)?.status == 401
+            if isRefused { refused.withLock { $0 = login.digest } }
             throw ServerError(isRefused ? .unauthenticated : .unavailable, "\(error)")
         }
         let previous = current.withLock { exchange(&$0, with: (server!, login.digest)) }?.server

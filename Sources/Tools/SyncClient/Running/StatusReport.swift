@@ -34,7 +34,8 @@ struct StatusReport {
                 ("hashed_files", number(status.totals.hashedFileCount)),
             ])
         json = object([
-            ("folder", text(pairing.path)), ("remote", text(pairing.remote)),
+            ("folder", text(pairing.path)), ("remote", text(pairing.currentRemote)),
+            ("kind", text(pairing.kind.rawValue)),
             ("server", text(pairing.gateway)), ("account", text(pairing.account)),
             ("device", text(pairing.deviceName)), ("running", .boolean(isRunning)),
             ("state", text(state)), ("stop", text(stop)), ("reason", text(reason)),
@@ -45,6 +46,7 @@ struct StatusReport {
             ("pending", array(status.pending.map(\.json))), ("problems", array(problems)),
             ("transfers", array(transfers)), ("conflicts", array(conflicts)),
             ("excluded", array(status.excluded.map { JSONValue(.string($0)) })),
+            ("excluded_absent", array(status.absentExclusions.map { JSONValue(.string($0)) })),
             ("warnings", array(status.warnings.map { JSONValue(.string($0)) })),
             ("totals", totals.content),
         ])
@@ -69,7 +71,8 @@ struct StatusReport {
         case .stopped(.remoteFolderGone):
             (
                 "stopped", "remote_folder_gone",
-                "the remote folder \(pairing.remote) was deleted or is no longer shared with you",
+                "the remote folder \(pairing.currentRemote) was deleted or is no longer shared "
+                    + "with you",
                 "restore it with `cairn restore`, have it shared again, or run "
                     + "\(command("forget")), which keeps the local files"
             )
@@ -117,6 +120,20 @@ struct StatusReport {
             json: object(members.map { ($0.name, changed[$0.name] ?? $0.value.content) }))
     }
 
+    /// The report for an item that has nothing to sync, but isn't synced either.
+    func skipped(because reason: String) -> StatusReport {
+        guard case .object(let members) = json.content else { return self }
+        let changed: [String: JSONValue.Content] = [
+            "up_to_date": .boolean(false), "reason": .string(reason),
+        ]
+        return StatusReport(
+            json: object(members.map { ($0.name, changed[$0.name] ?? $0.value.content) }))
+    }
+
+    func isAbsent(excluded path: String) -> Bool {
+        list("excluded_absent").contains { $0.string == path }
+    }
+
     private var unlistedProblems: [JSONValue] {
         let pending = Set(list("pending").compactMap { $0["path"]?.string })
         return list("problems").filter { !pending.contains($0["path"]?.string ?? "") }
@@ -136,6 +153,7 @@ struct StatusReport {
         case "scanning": return "Scanning"
         case "syncing": return "Syncing: \(waiting) left"
         case "idle":
+            if !string("reason").isEmpty { return "Not synced: \(string("reason"))" }
             let count = list("problems").count
             if count > 0 { return "\(counted(count, "item")) could not be synced" }
             return isUpToDate ? "Up to date" : "\(waiting) not synced yet"
@@ -157,7 +175,8 @@ struct StatusReport {
     }
 
     private var pendingLines: [String] {
-        let lines = list("pending").prefix(100).compactMap { change -> String? in
+        let sorted = list("pending").sorted { $0["path"]?.string ?? "" < $1["path"]?.string ?? "" }
+        let lines = sorted.prefix(20).compactMap { change -> String? in
             guard let path = change["path"]?.string,
                 let action = SyncChange.Action.all.first(where: {
                     $0.name == change["action"]?.string
@@ -167,15 +186,16 @@ struct StatusReport {
             return "waiting to " + change.text(isDone: false)
         }
         let more = pendingCount - lines.count - unlistedProblems.count
-        return lines + (more > 0 && !lines.isEmpty ? ["and \(more) more"] : [])
+        return lines + (more > 0 && !lines.isEmpty ? ["and \(more) more; see --json"] : [])
     }
 
     var text: String {
         var lines = [headline]
         if json["running"]?.boolean != true {
+            let kind = string("kind")
             lines.append(
-                "Not running, so changes on the server are unknown; start with `cairn sync "
-                    + "\(shellWord(string("folder")))`")
+                "Not \(kind == "mount" ? "mounted" : "running"), so changes on the server are "
+                    + "unknown; start with `cairn \(kind) \(shellWord(string("folder")))`")
         }
         if let time = json["last_synced"]?.string { lines.append("Last synced: \(time)") }
         lines += list("transfers").map { transfer in
@@ -183,7 +203,10 @@ struct StatusReport {
             return "\(transfer["action"]?.string ?? "")ing \(transfer["path"]?.string ?? ""): "
                 + "\(shortByteCount(done)) of \(shortByteCount(size))"
         }
-        lines += notices + pendingLines + list("excluded").map { "excluded: \($0.string ?? "")" }
+        lines += notices + pendingLines
+        lines += list("excluded").compactMap(\.string).map {
+            "excluded: \($0)" + (isAbsent(excluded: $0) ? " (no such folder)" : "")
+        }
         let title =
             "\(string("folder")) <-> \(string("remote")) (\(string("account")) at \(string("server")))"
         return ([title] + lines.map { "  " + $0 }).map { Terminal.escaped($0) }.joined(

@@ -37,7 +37,9 @@ final class SyncOutput: Sendable {
         state.withLock { state in
             (state.isRunning, state.isWatching) = (true, isWatching)
             guard isWatching, !isQuiet else { return }
-            say("Syncing \(pairing.path) with \(pairing.remote) at \(pairing.gateway)", &state)
+            say(
+                "Syncing \(pairing.path) with \(pairing.currentRemote) at \(pairing.gateway)",
+                &state)
         }
     }
 
@@ -53,12 +55,15 @@ final class SyncOutput: Sendable {
             // A single run on a terminal shows its progress and a summary, as `put` does.
             guard !isQuiet, state.isWatching || !showsProgress else { return }
             clearProgress(&state)
-            let line = isJSON ? change.json.text : Terminal.escaped(change.text(isDone: true))
+            // A mount gets only placeholders.
+            let isListed = pairing.kind == .mount && change.action == .download
+            let text = isListed ? "listed \(change.path)" : change.text(isDone: true)
+            let line = isJSON ? change.json.text : Terminal.escaped(text)
             Terminal.put(line + "\n")
         }
     }
 
-    func show(_ status: SyncStatus) {
+    func show(_ status: SyncStatus, inFlightByteCount: Int) {
         state.withLock { state in
             guard state.isRunning else { return }
             // An idle engine may hold a change back for a moment, such as a deletion.
@@ -70,7 +75,7 @@ final class SyncOutput: Sendable {
                 state.start = nil
                 return clearProgress(&state)
             }
-            Terminal.say("\r\u{1b}[K" + progressLine(status, &state))
+            Terminal.say("\r\u{1b}[K" + progressLine(status, inFlightByteCount, &state))
             state.hasProgressLine = true
         }
     }
@@ -86,8 +91,9 @@ final class SyncOutput: Sendable {
         if !isQuiet || !report.isUpToDate { say(report.headline, &state) }
     }
 
-    private func progressLine(_ status: SyncStatus, _ state: inout State) -> String {
-        let moved = status.totals.uploadedByteCount + status.totals.downloadedByteCount
+    private func progressLine(_ status: SyncStatus, _ inFlight: Int, _ state: inout State) -> String
+    {
+        let moved = status.totals.uploadedByteCount + status.totals.downloadedByteCount + inFlight
         let start = state.start ?? (.now, moved)
         state.start = start
         let rate =
@@ -95,7 +101,7 @@ final class SyncOutput: Sendable {
         var line = "Scanning: \(counted(status.itemCount, "item"))"
         if status.state != .scanning { line = "\(counted(status.pendingCount, "item")) left" }
         if let largest = status.transfers.max(by: { $0.byteCount < $1.byteCount }) {
-            let done = status.transfers.reduce(0) { $0 + $1.doneByteCount }
+            let done = status.transfers.reduce(inFlight) { $0 + $1.doneByteCount }
             let total = status.transfers.reduce(0) { $0 + $1.byteCount }
             let filled = Int(20 * min(1, Double(done) / Double(max(1, total))))
             let bar =
@@ -117,11 +123,19 @@ final class SyncOutput: Sendable {
     }
 
     /// Prints the outcome of a single run. Throws unless both sides are equal.
-    func finish(_ status: SyncStatus) throws {
+    func finish(_ status: SyncStatus, isAnnounced: (SyncConflict) -> Bool) throws {
         let report = StatusReport(status, of: pairing, isRunning: false)
         if isJSON { Terminal.put(report.json.text + "\n") }
         state.withLock { state in
-            for notice in report.notices { say(notice, &state) }
+            var news = status
+            news.conflicts.removeAll(where: isAnnounced)
+            for notice in StatusReport(news, of: pairing, isRunning: false).notices {
+                say(notice, &state)
+            }
+            let oldCount = status.conflicts.count - news.conflicts.count
+            if oldCount > 0, !isQuiet, !isJSON {
+                say("\(counted(oldCount, "earlier conflict")); see `cairn sync conflicts`", &state)
+            }
             let summary = [report.isUpToDate ? "Up to date" : nil, status.totals.summary]
                 .compactMap(\.self).joined(separator: ": ")
             if !isQuiet, !isJSON, !summary.isEmpty { say(summary, &state) }
@@ -135,6 +149,7 @@ extension SyncChange {
     func text(isDone: Bool) -> String {
         let subject = oldPath.map { "\($0) -> \(path)" } ?? path
         if action == .keepBoth { return "\(isDone ? "kept" : "keep") both versions of \(subject)" }
+        if action == .merge, !isDone { return "merge or keep both versions of \(subject)" }
         let (planned, done, place) = action.words
         return "\(isDone ? done : planned)\(place) \(subject)"
     }
@@ -151,6 +166,9 @@ extension SyncChange.Action {
     static let all: [Self] = [
         .upload, .download, .moveLocal, .moveRemote, .deleteLocal, .deleteRemote, .merge, .keepBoth,
     ]
+
+    /// Whether the action only brings a change from the server.
+    var isIncoming: Bool { self == .download || self == .moveLocal || self == .deleteLocal }
 
     /// The action's name in JSON.
     var name: String {

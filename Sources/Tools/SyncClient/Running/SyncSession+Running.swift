@@ -15,15 +15,24 @@ extension SyncSession {
             if let answer = try await answer(request) { return answer }
             return try await self.answer(request, with: engine)
         }
+        try EventLoop(name: "remote-path", mayBlock: true).run {
+            while true {
+                self.locateRemote()
+                sleep(600)
+            }
+        }
         _ = try await run(engine, isWatching: true) {
             await engine.watch()
             return await engine.status
         }
     }
 
-    /// Carries out `command`, and then syncs until nothing is left to do.
-    func runOnce(_ engine: SyncEngine, after command: SyncCommand? = nil) async throws -> SyncStatus
+    /// Carries out `command`, and then syncs until nothing is left to do. With `syncsFirst`, it
+    /// syncs before the command too.
+    func runOnce(_ engine: SyncEngine, after command: SyncCommand? = nil, syncsFirst: Bool = false)
+        async throws -> SyncStatus
     {
+        if syncsFirst { _ = try await onLane { await engine.runOnce() } }
         if let command { try await onLane { try await engine.perform(command) } }
         try state.serve { request in
             guard request["command"]?.string == "status" else {
@@ -39,7 +48,20 @@ extension SyncSession {
         else {
             throw SyncClientError("interrupted; the next run continues from here")
         }
+        if status.state == .idle { try await onLane { self.locateRemote() } }
         return status
+    }
+
+    /// Prints the outcome of a single run, which names each conflicted copy only once.
+    func finish(_ status: SyncStatus) throws {
+        let path = state.path + "/announced-conflicts"
+        let known = Set(
+            ((try? SmallFile.text(at: path)) ?? "").split(separator: "\n").map(String.init))
+        let current = Set(status.conflicts.map { shortDigest(of: $0.copy) })
+        if current != known {
+            try? SmallFile.write(current.sorted().joined(separator: "\n"), to: path)
+        }
+        try output.finish(status) { known.contains(shortDigest(of: $0.copy)) }
     }
 
     /// Runs `work` on the lane of the engine.
@@ -76,10 +98,14 @@ extension SyncSession {
         output.start(isWatching: isWatching)
         let tasks = [
             Task(executorPreference: lane) { _ = queue.yield(.finished(await work())) },
-            Task(executorPreference: lane) { [output] in
+            Task(executorPreference: lane) { [output, server] in
                 while !Task.isCancelled {
                     // The status of a huge backlog is slow to make, and the engine waits for it.
-                    let time = await ContinuousClock().measure { await output.show(engine.status) }
+                    let time = await ContinuousClock().measure {
+                        let status = await engine.status
+                        let inFlight = (server as? LoginFollowingServer)?.inFlightByteCount ?? 0
+                        output.show(status, inFlightByteCount: inFlight)
+                    }
                     let pause = max(output.refreshInterval, min(time * 20, .seconds(5)))
                     try? await Task.sleep(for: pause)
                 }

@@ -1,15 +1,18 @@
+internal import Client
 package import CommandLine
 internal import Commands
 internal import Glibc
 internal import Platform
 package import Sync
 package import SyncDisk
+internal import Synchronization
 internal import World
 
 /// A paired folder, with all that an engine needs except the folder itself. Only one session at a
 /// time can change a folder.
 package final class SyncSession: Sendable {
-    package let pairing: Pairing
+    private let currentPairing: Mutex<Pairing>
+    private let settings: Settings
     package let state: StateFolder
     package let server: any SyncServer
     package let store: SQLiteStateStore
@@ -17,6 +20,8 @@ package final class SyncSession: Sendable {
     let lane: EventLoop
     private let engineSettings: SyncSettings
     private let locks: Locks?
+
+    package var pairing: Pairing { currentPairing.withLock { $0 } }
 
     /// The real path of the folder.
     package var path: String { pairing.path }
@@ -43,7 +48,8 @@ package final class SyncSession: Sendable {
         _ pairing: Pairing, _ state: StateFolder, _ settings: Settings, locks: Locks?,
         hasTimers: Bool = false
     ) throws {
-        (self.pairing, self.state, self.locks) = (pairing, state, locks)
+        currentPairing = Mutex(pairing)
+        (self.state, self.settings, self.locks) = (state, settings, locks)
         server =
             pairing.remoteID.isEmpty
             ? EmptyServer() : try LoginFollowingServer(pairing) { try FileCommands.login(settings) }
@@ -59,6 +65,18 @@ package final class SyncSession: Sendable {
         if !output.isQuiet { engine.onChange = { output.add($0) } }
         if hasTimers { SyncOptions.setTimers(of: &engine, from: settings) }
         engineSettings = engine
+    }
+
+    /// Updates the remote folder's path, which is only for display. This call blocks.
+    func locateRemote() {
+        var located = pairing
+        guard RemotePath(located.remote) != RemotePath("/"),
+            let login = try? FileCommands.login(settings), login.digest == located.loginDigest
+        else { return }
+        located.locateRemote(login)
+        guard located != pairing else { return }
+        currentPairing.withLock { $0 = located }
+        try? state.save(located)
     }
 
     package func makeEngine(folder: any SyncFolder) throws -> SyncEngine {

@@ -29,9 +29,29 @@ extension RESTSyncServer {
         return folder.id
     }
 
+    /// The path of a folder. Nil if it is in the trash, or in another user's drive.
+    static func path(ofOwnFolder id: String, _ login: Login) throws -> String? {
+        try withClient(login) { client in
+            let top = try client.call(API.GetItem { $0.id = "root" })
+            guard top.id != id else { return "/" }
+            let item = try client.call(API.GetItem { ($0.id, $0.includesAncestors) = (id, true) })
+            guard item.owner == top.owner, item.trashed == nil, let ancestors = item.ancestors
+            else { return nil }
+            let names = ancestors.filter { $0.id != top.id }.map(\.name) + [item.name]
+            return "/" + names.joined(separator: "/")
+        }
+    }
+
+    /// The name in the list of devices is `COMPUTER / FOLDER`. This is the part for conflicted copies.
+    static func computer(ofDevice name: String) -> String {
+        name.ranges(of: " /").last.map { String(name[..<$0.lowerBound]) } ?? name
+    }
+
     /// Adds a device to the account's list, and returns its id. A long name is cut.
-    package static func registerDevice(named name: String, _ login: Login) throws -> String {
-        var name = name
+    package static func registerDevice(named name: String, of folder: String? = nil, _ login: Login)
+        throws -> String
+    {
+        var name = folder.map { "\(name) / \($0)" } ?? name
         while name.utf8.count > 64 { name.removeLast() }
         let register = API.RegisterDevice {
             ($0.name, $0.type, $0.system) = (name, "desktop", "Linux")
@@ -42,7 +62,7 @@ extension RESTSyncServer {
         return id
     }
 
-    private static func withClient<Value>(_ login: Login, _ body: (APIClient) throws -> Value)
+    static func withClient<Value>(_ login: Login, _ body: (APIClient) throws -> Value)
         throws -> Value
     {
         do {

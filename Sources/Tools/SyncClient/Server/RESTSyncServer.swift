@@ -206,7 +206,7 @@ package final class RESTSyncServer: SyncServer {
                 else {
                     throw ServerError.invalidAnswer("a version is out of order, or has no digest")
                 }
-                let name = version.deviceName ?? version.savedByName ?? ""
+                let name = version.deviceName.map(Self.computer) ?? version.savedByName ?? ""
                 versions.append(
                     ServerVersion(
                         number: number, content: .init(digest: digest, byteCount: version.size),

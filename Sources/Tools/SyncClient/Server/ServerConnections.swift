@@ -25,6 +25,9 @@ final class ServerConnections: Sendable {
     /// The latest time at which no gateway could be reached.
     private let outage = Mutex<(time: ContinuousClock.Instant, error: ServerError)?>(nil)
 
+    private let uploadMeter = TransferMeter()
+    private let downloadMeter = TransferMeter()
+
     /// A request with more content than this uses the connections for transfers.
     private static let smallByteCountMax = 128 << 10
 
@@ -53,6 +56,9 @@ final class ServerConnections: Sendable {
             // Requests that have waited through an outage don't each wait for a timeout in turn.
             if let known = outage.withLock({ $0 }), known.time > queued { throw known.error }
             client.supervision = supervision
+            let meter = meter(for: purpose)
+            meter?.meter.begin(total: meter?.total ?? 0)
+            defer { meter?.meter.end(byteCount: meter?.byteCount ?? 0) }
             do { return try body(client, headers) } catch {
                 let converted = ServerError(error)
                 let kind = (error as? HTTPConnection.Failure)?.kind
@@ -61,6 +67,23 @@ final class ServerConnections: Sendable {
                 }
                 throw converted
             }
+        }
+    }
+
+    /// The bytes that the unfinished requests of large transfers have moved so far.
+    var inFlightByteCount: Int {
+        uploadMeter.inFlight(total: uploads.progress.sent.load(ordering: .relaxed))
+            + downloadMeter.inFlight(total: downloads.progress.received.load(ordering: .relaxed))
+    }
+
+    private func meter(for purpose: Purpose) -> (meter: TransferMeter, total: Int, byteCount: Int)?
+    {
+        switch purpose {
+        case .download(let byteCount, _) where byteCount > Self.smallByteCountMax:
+            (downloadMeter, downloads.progress.received.load(ordering: .relaxed), byteCount)
+        case .write(let byteCount) where byteCount > Self.smallByteCountMax:
+            (uploadMeter, uploads.progress.sent.load(ordering: .relaxed), byteCount)
+        default: nil
         }
     }
 
@@ -89,5 +112,25 @@ final class ServerConnections: Sendable {
             supervision.interruption = interruption
         }
         return supervision
+    }
+}
+
+/// Estimates how many of the bytes that a pool has moved in total belong to unfinished requests.
+private final class TransferMeter: Sendable {
+    private let state = Mutex((requestCount: 0, finishedByteCount: 0))
+
+    func begin(total: Int) {
+        state.withLock {
+            if $0.requestCount == 0 { $0.finishedByteCount = total }
+            $0.requestCount += 1
+        }
+    }
+
+    func end(byteCount: Int) {
+        state.withLock { $0 = ($0.requestCount - 1, $0.finishedByteCount + byteCount) }
+    }
+
+    func inFlight(total: Int) -> Int {
+        state.withLock { $0.requestCount == 0 ? 0 : max(0, total - $0.finishedByteCount) }
     }
 }

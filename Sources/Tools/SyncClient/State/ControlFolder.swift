@@ -3,7 +3,7 @@ internal import Glibc
 
 /// The folder `.cairn` at the top of a synced folder, as far as commands need it.
 ///
-/// An extended attribute on it repeats the name of the remote folder. So a folder whose state is
+/// An extended attribute on it repeats the id of the remote folder. So a folder whose state is
 /// lost, or that was moved, isn't merged with the whole drive because `--remote` was left out.
 struct ControlFolder {
     private let path: String
@@ -20,7 +20,8 @@ struct ControlFolder {
     }
 
     /// Does nothing on file systems without extended attributes.
-    func remember(remote: String) {
+    func remember(remoteID: String) {
+        let remote = "id:" + remoteID
         _ = unsafe mkdir(path, 0o700)
         _ = unsafe lsetxattr(path, Self.attribute, remote, remote.utf8.count, 0)
     }

@@ -11,19 +11,28 @@ extension Pairing {
     init(_ folder: RealPath, kind: Kind, _ settings: Settings, isDryRun: Bool) throws {
         self.init(kind: kind, path: folder.description)
         remote = try settings[SyncOptions.remote] ?? Self.defaultRemote(of: folder)
+        let isRemembered = settings[SyncOptions.remote] == nil && remote.hasPrefix("id:")
         let login = try FileCommands.login(settings)
         (gateway, loginDigest) = (login.gateway, login.digest)
         account = try FileCommands.client(settings).call(API.GetMe()).name
         deviceName = settings[SyncOptions.device] ?? hostName
         do {
             remoteID = try RESTSyncServer.resolveFolder(remote, creating: !isDryRun, login)
-        } catch let error as ServerError where error.kind == .notFound && isDryRun {
+        } catch let error as ServerError where error.kind == .notFound {
+            if isRemembered {
+                throw SyncClientError(
+                    "\(folder) was synced with a remote folder that is gone; restore that folder, "
+                        + "or name another with --remote PATH")
+            }
+            guard isDryRun else { throw error }
             return
         }
+        if isRemembered { locateRemote(login) }
         guard !isDryRun else { return }
         try folder.create(mode: 0o777)
-        deviceID = try RESTSyncServer.registerDevice(named: deviceName, login)
-        if kind == .sync { ControlFolder(in: folder).remember(remote: remote) }
+        deviceID = try RESTSyncServer.registerDevice(
+            named: deviceName, of: folder.names.last, login)
+        if kind == .sync { ControlFolder(in: folder).remember(remoteID: remoteID) }
     }
 
     private static func defaultRemote(of folder: RealPath) throws -> String {
@@ -35,6 +44,12 @@ extension Pairing {
                     + "with --remote PATH (/ is the whole drive)")
         }
         return remote
+    }
+
+    /// Notes where the remote folder is now, if the server answers. This call blocks.
+    mutating func locateRemote(_ login: Login) {
+        guard let path = try? RESTSyncServer.path(ofOwnFolder: remoteID, login) else { return }
+        movedRemote = RemotePath(path) == RemotePath(remote) ? nil : path
     }
 
     /// Refuses a folder whose items would be synced twice, or that holds the client's own files.
@@ -68,7 +83,8 @@ extension Pairing {
     mutating func update(kind: Kind, _ settings: Settings, isDryRun: Bool) throws {
         guard kind == self.kind else {
             throw SyncClientError(
-                "\(path) is used by `cairn \(self.kind)`; to change that, \(wayOut)")
+                "\(path) is used by `cairn \(self.kind)`; run `cairn \(self.kind) \(folder.quoted)`, "
+                    + "or to change that, \(wayOut)")
         }
         if let named = settings[SyncOptions.remote], RemotePath(named) != RemotePath(remote) {
             var id: String?
@@ -78,9 +94,10 @@ extension Pairing {
             } catch let error as ServerError where error.kind == .notFound {}
             guard id == remoteID else {
                 throw SyncClientError(
-                    "\(path) syncs with \(remote), not with \(named); to change that, \(wayOut)")
+                    "\(path) syncs with \(currentRemote), not with \(named); to change that, "
+                        + wayOut)
             }
-            remote = named
+            (remote, movedRemote) = (named, nil)
         }
         // Without a login or a connection the run starts anyway, and `LoginFollowingServer` checks
         // the login later.
@@ -91,7 +108,8 @@ extension Pairing {
             } catch let error as SyncClientError { throw error } catch {}
         }
         if let name = settings[SyncOptions.device], name != deviceName, !isDryRun {
-            deviceID = try RESTSyncServer.registerDevice(named: name, FileCommands.login(settings))
+            deviceID = try RESTSyncServer.registerDevice(
+                named: name, of: folder.names.last, FileCommands.login(settings))
             deviceName = name
         }
         mergesText = settings[SyncOptions.merge]
@@ -116,7 +134,8 @@ extension Pairing {
     }
 
     private var wayOut: String {
-        "run `cairn sync forget \(folder.quoted)` first, which keeps the files"
+        "run `cairn sync forget \(folder.quoted)` first"
+            + (kind == .sync ? ", which keeps the files" : "")
     }
 }
 

@@ -13,6 +13,8 @@ package struct Pairing: Equatable, Sendable {
     var loginDigest = ""
     /// The remote folder as the user named it. It may have been moved since.
     var remote = ""
+    /// Where the remote folder was last seen, if that differs from `remote`.
+    var movedRemote: String?
     var remoteID = ""
     var deviceID = ""
     var deviceName = ""
@@ -22,6 +24,8 @@ package struct Pairing: Equatable, Sendable {
     var downLimit: Int?
 
     var folder: RealPath { RealPath(resolved: path) }
+
+    var currentRemote: String { movedRemote ?? remote }
 
     private static var texts: [(String, WritableKeyPath<Pairing, String>)] {
         [
@@ -35,6 +39,7 @@ package struct Pairing: Equatable, Sendable {
         object(
             Self.texts.map { ($0, .string(self[keyPath: $1])) } + [
                 ("kind", .string(kind.rawValue)), ("merge", .boolean(mergesText)),
+                ("moved_remote", movedRemote.map { .string($0) } ?? .null),
                 ("up_limit", upLimit.map(number) ?? .null),
                 ("down_limit", downLimit.map(number) ?? .null),
             ])
@@ -53,6 +58,7 @@ extension Pairing {
             guard let text = json[name]?.string else { return nil }
             self[keyPath: field] = text
         }
+        movedRemote = json["moved_remote"]?.string
         mergesText = json["merge"]?.boolean ?? true
         (upLimit, downLimit) = (json["up_limit"]?.integer, json["down_limit"]?.integer)
     }
