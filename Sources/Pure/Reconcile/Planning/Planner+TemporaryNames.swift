@@ -6,8 +6,11 @@ internal import Names
 // rename, and the other side's place still holds. The name contains the intended one, which an
 // item gets back if it survives a deletion before its move is finished.
 extension Planner {
-    private var temporaryMark: String {
-        "(moving \(String(SlotIndex.hash(0, options.deviceID), radix: 16))-"
+    /// Other devices see a temporary name on the server, and a user may give it to another item. So
+    /// the mark there is valid for one id only. Local ids may change, but local marks never sync.
+    private func temporaryMark(of id: SyncID, on side: Side) -> String {
+        let hash = SlotIndex.hash(side == .remote ? id.rawValue : 0, options.deviceID)
+        return "(moving \(String(hash, radix: 16))-"
     }
 
     mutating func breakCycles() {
@@ -30,22 +33,24 @@ extension Planner {
         // Moving a waiting item is best, because a deleted holder then keeps its name in the trash.
         for id in cycle {
             guard let side = nameWaiters[id], let item = trees[id][side],
-                let target = trees[id].merged?.place, intendedName(of: item.place.name) == nil
+                let target = trees[id].merged?.place, intendedName(of: id, item.place.name) == nil
             else { continue }
-            move(id, to: temporaryPlace(for: target), on: side, isSynced: true)
+            move(id, to: temporaryPlace(of: id, for: target, on: side), on: side, isSynced: true)
             if busy.contains(id) { return }
         }
         for (id, holder) in zip(cycle, cycle.dropFirst() + cycle.prefix(1)) {
             guard let side = nameWaiters[id], let place = trees[holder][side]?.place else {
                 continue
             }
-            return move(holder, to: temporaryPlace(for: place), on: side, isSynced: true)
+            return move(
+                holder, to: temporaryPlace(of: holder, for: place, on: side), on: side,
+                isSynced: true)
         }
     }
 
     /// Renames an item that would otherwise keep a temporary name of this device.
     mutating func restoreName(of id: SyncID, _ merged: SyncItem) -> Bool {
-        guard let name = intendedName(of: merged.place.name) else { return false }
+        guard let name = intendedName(of: id, merged.place.name) else { return false }
         var place = Place(parent: merged.place.parent, name: name)
         let side: Side = trees[id][.remote]?.place == merged.place ? .remote : .local
         let holder = trees.occupant(of: place, on: side)
@@ -63,18 +68,27 @@ extension Planner {
         return true
     }
 
-    private func temporaryPlace(for place: Place) -> Place {
+    private func temporaryPlace(of id: SyncID, for place: Place, on side: Side) -> Place {
+        let mark = temporaryMark(of: id, on: side)
         var temporary = place
         var number = 0
         repeat {
             number += 1
-            temporary.name = Names.marked(place.name, "\(temporaryMark)\(number))")
+            temporary.name = Names.marked(place.name, "\(mark)\(number))")
         } while !trees.isFreeOnBothSides(temporary) || reserved[temporary] != nil
         return temporary
     }
 
-    private func intendedName(of name: String) -> String? {
+    private func intendedName(of id: SyncID, _ name: String) -> String? {
         guard name.utf8.contains(UInt8(ascii: "(")) else { return nil }
+        if let intended = removing(temporaryMark(of: id, on: .remote), from: name) {
+            return intended
+        }
+        guard trees[id][.remote]?.place.name != name else { return nil }
+        return removing(temporaryMark(of: id, on: .local), from: name)
+    }
+
+    private func removing(_ temporaryMark: String, from name: String) -> String? {
         let (bytes, mark) = (Array(name.utf8), " \(temporaryMark)".utf8)
         guard let start = bytes.indices.last(where: { bytes[$0...].starts(with: mark) }),
             let end = bytes[start...].firstIndex(of: UInt8(ascii: ")"))
