@@ -12,7 +12,7 @@ package final class Device: @unchecked Sendable {
 
     /// A copy of the folder, with the engine's marker, and of the state.
     package struct Backup {
-        let items: FolderSnapshot
+        package var items: FolderSnapshot
         let tables: VirtualDatabase.Tables
     }
 
@@ -64,6 +64,10 @@ package final class Device: @unchecked Sendable {
 
     package func setUnreadable(_ path: String, _ isUnreadable: Bool) {
         disk.inode(at: path)?.isUnreadable = isUnreadable
+    }
+
+    package func setHiddenByMount(_ path: String, _ isHidden: Bool) {
+        disk.inode(at: path)?.isHiddenByMount = isHidden
     }
 
     /// Makes files of a few hundred bytes have several chunks.

@@ -3,6 +3,7 @@ import Reconcile
 import Sync
 import SyncDisk
 import TestSupport
+import Synchronization
 import Testing
 import World
 
@@ -89,9 +90,10 @@ func failure(_ body: () throws -> Any?) -> FolderError.Kind? {
         try disk.shell("cd ../outside; [ $(ls) = file ]; [ $(find file -mtime -1 -perm -600) ]")
     }
 
-    @Test(arguments: [true, false]) func `a rename replaces nothing`(isNew: Bool) throws {
-        let disk = try Disk { $0.usesNewSystemCalls = isNew }
-        try disk.shell("printf 1 > a; printf 2 > b; mkdir d empty; printf 3 > d/f")
+    @Test(arguments: [(true, true), (false, true), (false, false)])
+    func `a rename replaces nothing`(isNew: Bool, hasLinks: Bool) throws {
+        let disk = try Disk { ($0.usesNewSystemCalls, $0.usesHardLinks) = (isNew, hasLinks) }
+        try disk.shell("mkdir .cairn; printf 1 > a; printf 2 > b; mkdir d empty; printf 3 > d/f")
         for (from, to) in [("a", "b"), ("d", "empty"), ("d", "a"), ("a", "empty")] {
             #expect(failure { try disk.folder.rename(path(from), to: path(to)) } == .exists)
         }
@@ -100,12 +102,37 @@ func failure(_ body: () throws -> Any?) -> FolderError.Kind? {
         try disk.folder.rename(path("d"), to: path("e"))
         #expect(try [disk.text("e/a"), disk.text("b"), disk.text("e/f")] == ["1", "2", "3"])
         #expect(try disk.status("e/a").identity == identity)
-        #expect(try disk.folder.list(.top).entries.count == 3)
+        #expect(try disk.folder.list(.top).entries.count == 4)
+        #expect(try disk.folder.list(.privateFolder).entries.isEmpty)
         let exchange = failure { try disk.folder.exchange(path("b"), path("e/a")) }
         #expect(exchange == (isNew ? nil : .unsupported))
         #expect(try disk.text("b") == (isNew ? "1" : "2"))
         #expect(failure { try disk.folder.removeFolder(path("e")) } == .notEmpty)
         #expect(failure { try disk.folder.removeFile(path("empty")) } == .wrongKind)
+    }
+
+    @Test(arguments: [1, 2])
+    func `a save to the old name during a rename in steps is kept`(step: Int) throws {
+        let disk = try Disk()
+        try disk.shell("mkdir .cairn; printf old > a; printf new > a.tmp")
+        let top = disk.scratch("top")
+        let count = Atomic(0)
+        var options = LinuxFolder.Options()
+        options.usesNewSystemCalls = false
+        options.afterRenameStep = {
+            guard count.add(1, ordering: .relaxed).newValue == step else { return }
+            _ = unsafe rename(top + "/a.tmp", top + "/a")
+        }
+        try LinuxFolder(path: top, options: options).rename(path("a"), to: path("b"))
+        #expect(try [disk.text("a"), disk.text("b")] == ["new", "old"])
+        #expect(try disk.folder.list(.privateFolder).entries.isEmpty)
+    }
+
+    @Test func `a download never writes through a hard link`() throws {
+        let disk = try Disk()
+        try disk.shell("mkdir .cairn; printf mine > f; ln f .cairn/part-1")
+        try disk.folder.openForWriting(path(".cairn/part-1")).write([120], at: 0)
+        #expect(try [disk.text("f"), disk.text(".cairn/part-1")] == ["mine", "x"])
     }
 
     @Test func `modes ignore the umask, and are never setuid`() throws {

@@ -66,6 +66,38 @@ import Testing
         ])
     }
 
+    @Test(arguments: [true, false], [true, false])
+    func anItemMayChangeItsKindOnTheServer(toLink: Bool, isEdited: Bool) throws {
+        let story = Story()
+        if toLink { story.a.user.write("f", "old") } else { story.a.user.makeLink("f", to: "old") }
+        story.converge()
+        story.world.expect("new")
+        story.world.forgive("old")
+        let id = try #require(story.server.id(at: "f"))
+        story.server.replace(id, with: toLink ? .symlink : .file, text: "new")
+        if isEdited { story.b.user.save("f", "edit") }
+        story.converge()
+        let expected = [toLink ? "-> new" : "new"] + (isEdited ? ["edit"] : [])
+        story.expect(story.a.snapshot.tree.values.sorted(), expected.sorted())
+    }
+
+    @Test(arguments: [true, false])
+    func aUserMayGiveAFileTheTemporaryNameOfAnother(isOnServer: Bool) throws {
+        let story = Story(["d/": "", "e/": ""])
+        story.a.user.swap("d", "e")
+        var temporary: String?
+        for device in [story.a, story.b] {
+            device.beforeCall = { [unowned story] _ in
+                let tree = isOnServer ? story.server.snapshot : story.b.snapshot
+                temporary = temporary ?? tree.keys.first { $0.contains("(") }
+            }
+        }
+        story.converge()
+        let name = try #require(temporary)
+        (isOnServer ? story.b : story.a).user.write(name, "mine")
+        story.converge(to: ["d/": "", "e/": "", name: "mine"])
+    }
+
     @Test func builtInNamesStayLocalAndDoNotKeepADeletedFolder() {
         let story = Story(["d/f": "f", "d/.DS_Store": "store", "d/.f.swp": "swap"])
         story.expect(story.b, has: ["d/f": "f"])

@@ -87,6 +87,26 @@ import Testing
         story.expect(story.server.snapshot.tree.count, 31)
     }
 
+    @Test func aMassDeletionThatTakesSecondsIsStoppedBeforeAnyOfItIsSent() {
+        let story = Story(Self.files(200)) { $0.settings.massDeletionCountMin = 10 }
+        story.watch(story.a)
+        for number in 0..<200 {
+            story.a.user.delete("d/\(number)")
+            story.wait(0.03)
+        }
+        story.wait(5)
+        story.expect(story.server.snapshot.tree.count, 200)
+    }
+
+    @Test func ignoredFilesDoNotHideAMassDeletion() {
+        let story = Story(Self.files(50).merging(Self.files(60, in: "build")) { $1 })
+        story.a.user.write(".cairnignore", "build/\n")
+        story.sync(story.a)
+        story.a.user.delete("d")
+        story.expect(
+            story.run(story.a)?.state, .stopped(.massDeletion(deletedCount: 50, totalCount: 51)))
+    }
+
     @Test func fewDeletionsMovesAndGitAreNoMassDeletion() {
         for (tree, path) in [
             (Self.files(49), "d"), (Self.files(50).merging(Self.files(50, in: "e")) { $1 }, "d"),
@@ -151,6 +171,39 @@ import Testing
         story.a.user.write("f", "after")
         story.converge()
         story.expect(story.a.snapshot.tree["f"], "after")
+    }
+
+    @Test func aDeviceThatIsBehindDoesNotOverwriteWhatASecondRestoreBringsBack() {
+        let story = Story(["f": "1"])
+        let older = story.server.state
+        story.b.user.write("f", "2")
+        story.sync(story.b)
+        let newer = story.server.state
+        story.server.rewind(to: older)
+        story.wait(5)
+        story.a.user.write("g", "g")
+        story.sync(story.a)
+        story.server.rewind(to: newer)
+        story.converge()
+        story.expect(story.a.snapshot.tree["f"], "2")
+    }
+
+    @Test func aRewindAfterAnInterruptedResyncDeletesNothing() {
+        let story = Story(["f": "f"])
+        let backup = story.server.state
+        story.b.user.write("new", "new")
+        story.sync(story.b)
+        story.a.user.write("other", "o")
+        story.sync(story.a)
+        story.server.truncateFeed()
+        story.before("tree", on: story.b) { story.b.network.isOffline = true }
+        story.sync(story.b)
+        story.expect(story.b.status?.isUpToDate, false)
+        story.server.rewind(to: backup)
+        story.b.network.isOffline = false
+        story.sync(story.b)
+        story.expect(story.b, has: ["f": "f", "new": "new"])
+        story.converge()
     }
 
     @Test func afterAResyncDeletionsAndEditsStillApply() {

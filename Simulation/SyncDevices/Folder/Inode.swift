@@ -27,6 +27,7 @@ final class Inode {
     var isWatched = false
     /// Reading or listing fails with an I/O error.
     var isUnreadable = false
+    var isHiddenByMount = false
     /// A user removed the last name, so later writes through an open file are rightly lost.
     var wasDeletedByUser = false
 
@@ -63,9 +64,12 @@ final class Inode {
     }
 
     var status: LocalStatus {
-        LocalStatus(
-            kind: kind, identity: identity, byteCount: bytes.count, mode: mode, modified: modified,
+        var status = LocalStatus(
+            kind: isHiddenByMount ? nil : kind, identity: identity, byteCount: bytes.count,
+            mode: mode, modified: modified,
             changeTime: changed)
+        status.isMountPoint = isHiddenByMount
+        return status
     }
 
     /// Everything below the inode, parents first.

@@ -13,6 +13,9 @@ package final class VirtualFileSystem {
         package var hasBirthTimes = true
         package var canExchange = true
         package var foldsCase = false
+        package var detectsWriters = true
+        /// If set, all items have this mode, and modification times are rounded as on FAT.
+        package var fixedMode: UInt16?
         /// The step of the clock that stamps inodes.
         package var timestampStep = Duration.milliseconds(4)
         package var watchCountMax = Int.max
@@ -78,7 +81,7 @@ package final class VirtualFileSystem {
         let index = inodes.firstIndex { !$0.isLinked && $0.openCount == 0 } ?? inodes.count
         let birth = traits.hasBirthTimes ? now : WallTime(nanosecondsSince1970: 0)
         let identity = FileIdentity(inode: UInt64(index + 1), birthTime: birth)
-        let inode = Inode(kind, identity, mode: mode, at: now)
+        let inode = Inode(kind, identity, mode: traits.fixedMode ?? mode, at: now)
         inode.isTop = isTop
         if index == inodes.count { inodes.append(inode) } else { inodes[index] = inode }
         return inode
@@ -113,6 +116,11 @@ package final class VirtualFileSystem {
     func modify(_ inode: Inode, isDurable: Bool, isSilent: Bool = false, _ change: () -> Void) {
         inode.durable = isDurable ? nil : inode.durable ?? inode.data
         change()
+        if let mode = traits.fixedMode {
+            inode.mode = mode
+            inode.modified.nanosecondsSince1970 -=
+                inode.modified.nanosecondsSince1970 % 2_000_000_000
+        }
         inode.changed = now
         if isDurable, !journal.isEmpty {
             let needed = inode.lineage.map(\.number)

@@ -44,8 +44,10 @@ final class VirtualFolder: SyncFolder, @unchecked Sendable {
 
     func hasWriter(_ path: FolderPath) throws(FolderError) -> Bool {
         try enter("hasWriter \(path)")
-        return try find(path).writerCount > 0
+        return try find(path).writerCount > 0 && disk.traits.detectsWriters
     }
+
+    func canDetectWriters(of path: FolderPath) -> Bool { disk.traits.detectsWriters }
 
     func openForWriting(_ path: FolderPath) throws(FolderError) -> any FolderFile {
         try enter("openForWriting \(path)", isChange: true)

@@ -27,6 +27,7 @@ package struct HuntPlan: CustomStringConvertible {
         case pauses, exclusions, ignoreRules, massDeletions, rejoinCommands, leavingFolders, git
         case offline, lostMessages, slowNetwork, smallPages, smallBatches, smallChunks
         case fullQuota, lostRights, truncatedFeed, droppedVersions, rewinds
+        case trustedFiles
 
         /// After these faults, deleted items may return and conflicted copies may appear.
         static let rejoins: [Fault] = [
@@ -95,6 +96,7 @@ package struct HuntPlan: CustomStringConvertible {
         if draw(.overflows) { device.disk.traits.eventCountMax = 3 }
         if draw(.fewWatches) { device.disk.traits.watchCountMax = 2 }
         if draw(.smallBatches) { device.settings.batchCountMax = 2 }
+        if draw(.trustedFiles) { device.settings.trustedByteCountMin = 30 }
         if draw(.slowNetwork) { device.network.latency = .milliseconds(1) ... .milliseconds(700) }
         if has(.silentWrites) { device.settings.fullScanInterval = .seconds(50) }
         if has(.massDeletions) { device.settings.massDeletionCountMin = 2 }

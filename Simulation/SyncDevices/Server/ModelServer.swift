@@ -254,6 +254,15 @@ package final class ModelServer {
         return id
     }
 
+    /// Saves a version of another kind under an item's id.
+    package func replace(_ id: SyncID, with kind: SyncItem.Kind, text: String) {
+        let place = state.items[id]!.state.place
+        store(
+            Self.item(kind, named: place.name, in: place.parent),
+            Self.content(of: Array(text.utf8)),
+            as: id, by: SyncDevice(id: "", name: "web"), key: nil)
+    }
+
     /// Moves an item without any check, also out of the synced folder or into itself.
     package func move(_ id: SyncID, into parent: SyncID, as name: String? = nil) {
         var item = state.items[id]!.state

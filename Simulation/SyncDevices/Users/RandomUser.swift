@@ -1,4 +1,5 @@
 internal import Reconcile
+internal import Sync
 internal import VirtualWorld
 
 /// A user who works at random, on so few names that the devices' changes collide.
@@ -50,9 +51,11 @@ final class RandomUser {
 
     private func edit() {
         guard let file = pick(.file) else { return }
+        // The engine trusts the time of a large file that it has just placed or moved.
+        let mayKeepTime = file.bytes.count < device.settings.trustedByteCountMin
         let stealth: User.Stealth =
             plan.has(.silentWrites) && random.chance(0.3)
-            ? .sendsNoEvent : random.chance(0.2) ? .keepsModificationTime : .none
+            ? .sendsNoEvent : random.chance(0.2) && mayKeepTime ? .keepsModificationTime : .none
         user.write(file.path, bytes: edited(file.bytes), stealth)
     }
 
@@ -81,10 +84,8 @@ final class RandomUser {
 
     private func setMode() {
         guard let item = pick() else { return }
-        // In a read-only folder, the engine only reports two names that are equal in NFC.
-        let folderModes: [UInt16] = [0o755, 0o700] + (plan.has(.unicodeNames) ? [] : [0o555])
         let modes: [UInt16] =
-            item.kind == .folder ? folderModes : [0o644, 0o755, 0o600, 0o444]
+            item.kind == .folder ? [0o755, 0o700, 0o555] : [0o644, 0o755, 0o600, 0o444]
         user.setMode(item.path, modes.randomElement(using: &random)!)
     }
 
@@ -94,10 +95,7 @@ final class RandomUser {
             $0.kind == .file && $0.isVisible && $0.path.hasPrefix(home!)
                 && $0.path != ".cairnignore"
         }
-        // Nobody types the temporary name under which another engine is moving an item.
-        guard let file = files.randomElement(using: &random),
-            !file.path.split(separator: " ").contains("(moving")
-        else { return }
+        guard let file = files.randomElement(using: &random) else { return }
         user.write(file.path, bytes: file.bytes)
     }
 

@@ -95,17 +95,17 @@ extension FolderError {
 
 extension LocalStatus {
     /// Whether this is the same item with the same attributes. The change time isn't compared.
-    func matches(_ local: LocalItem) -> Bool {
+    func matches(_ local: LocalItem, on disk: AttributeSupport) -> Bool {
         let item = local.item
         guard identity == local.identity, kind == item.kind else { return false }
         return kind != .file
-            || (byteCount == item.content.byteCount && modified == item.modified
-                && mode == item.mode)
+            || (byteCount == item.content.byteCount && disk.isSame(modified, as: item.modified)
+                && (mode == item.mode || !disk.hasModes))
     }
 
     /// Whether the content is certain to be the one that was hashed.
-    func vouches(for local: LocalItem) -> Bool {
-        local.changeTime != .zero && changeTime == local.changeTime && matches(local)
+    func vouches(for local: LocalItem, on disk: AttributeSupport) -> Bool {
+        local.changeTime != .zero && changeTime == local.changeTime && matches(local, on: disk)
     }
 }
 

@@ -151,7 +151,10 @@ extension SyncEngine {
         for (identity, pending) in scanner.unhashed.delayed {
             guard let backoff = pending.backoff, backoff.isProblem else { continue }
             problems += trees.ids(with: identity).map {
-                backoff.failure.problem(at: displayPath(of: $0))
+                var problem = backoff.failure.problem(at: displayPath(of: $0))
+                problem.isBeingWritten = [ItemFailure.openForWriting, .changedLocally].contains(
+                    backoff.failure)
+                return problem
             }
         }
         return problems

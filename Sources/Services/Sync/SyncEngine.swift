@@ -32,7 +32,8 @@ package import World
 /// 8. The remote tree changes by whole reads of the feed, and a commit carries the cursor that its
 ///    plan has seen.
 /// 9. The marker's pass number advances before every commit that records an intent or changes the
-///    synced tree. So a folder or a state from a backup doesn't match the other.
+///    synced tree. So a folder or a state from a backup doesn't match the other. Neither
+///    does any copy of the folder, where the file system has birth times.
 /// 10. After an error of the state or of `.cairn/`, the engine forgets what it has in memory and
 ///     starts again as after a crash.
 package actor SyncEngine {

@@ -53,6 +53,8 @@ package struct SyncProblem: Hashable, Sendable {
     package var path: String
     package var reason: String
     package var remedy: String
+    /// Whether the upload only waits for a program to finish writing, as during a slow copy.
+    package var isBeingWritten = false
 }
 
 package struct SyncChange: Hashable, Sendable {
@@ -118,6 +120,10 @@ package struct SyncSettings: Sendable {
     /// Deleting at least this many files is a stop, if they are more than half of all files.
     package var massDeletionCountMin = 50
     package var massDeletionWindow = Duration.seconds(600)
+    /// After the engine has placed or moved a file of this size, it relies on size and modification
+    /// time to notice a write in the same moment. Smaller files are read again, and so is every file
+    /// before it is removed.
+    package var trustedByteCountMin = 16 << 20
     /// The simulator lowers this limit.
     package var batchCountMax = SyncLimits.batchCountMax
     /// Content up to the smallest chunk size travels in commits. The simulator lowers the sizes.

@@ -102,7 +102,8 @@ extension LocalStatus {
     /// The status of an item in a folder that is on `device`.
     init(_ status: statx, on device: UInt64) {
         self.init(status)
-        if status.isMountPoint(on: device) { kind = nil }
+        isMountPoint = status.isMountPoint(on: device)
+        if isMountPoint { kind = nil }
     }
 }
 

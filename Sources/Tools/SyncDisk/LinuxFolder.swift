@@ -10,6 +10,11 @@ package final class LinuxFolder: SyncFolder {
     package struct Options: Sendable {
         /// Tests turn this off to run the fallbacks for `openat2` and `renameat2`.
         package var usesNewSystemCalls = true
+        /// Tests run this in place of another program, after each step of a rename without
+        /// `renameat2`.
+        package var afterRenameStep: (@Sendable () -> Void)?
+        /// Tests turn this off to act as on a file system without hard links.
+        package var usesHardLinks = true
         /// The most changes that wait for `takeEvents`. More count as an overflow.
         package var eventCountMax = 65_536
         /// How often the watcher checks whether the path still leads to the same folder.
@@ -20,9 +25,9 @@ package final class LinuxFolder: SyncFolder {
         package init() {}
     }
 
-    private let root: FolderRoot
+    let root: FolderRoot
     private let watcher: FolderWatcher
-    private let options: Options
+    let options: Options
 
     /// `path` must not end in a symbolic link.
     package init(path: String, options: Options = Options()) {
@@ -84,17 +89,27 @@ package final class LinuxFolder: SyncFolder {
     }
 
     package func hasWriter(_ path: FolderPath) throws(FolderError) -> Bool {
+        try findWriter(of: path) ?? false
+    }
+
+    package func canDetectWriters(of path: FolderPath) -> Bool {
+        (try? findWriter(of: path)) != nil
+    }
+
+    /// Whether the file has a writer, or nil if the kernel doesn't tell.
+    private func findWriter(of path: FolderPath) throws(FolderError) -> Bool? {
         let file: Descriptor
         do { file = try openFile(root.entry(path), O_RDONLY) } catch {
             // Another program holds a write lease, as Samba does for its clients.
             if error == FolderError(code: EWOULDBLOCK) { return true }
             guard error.kind == .denied || error.kind == .wrongKind else { throw error }
-            return false
+            return error.kind == .denied ? nil : false
         }
         return file.use { file in
-            // NFS and SMB refuse the lease whenever their server hasn't delegated the file.
+            // Only the file's owner gets a lease. NFS and SMB refuse it whenever their server hasn't
+            // delegated the file.
             guard set_lease(file, F_RDLCK) == 0 else {
-                return errno == EAGAIN && is_on_network(file) == 0
+                return errno == EAGAIN && is_on_network(file) == 0 ? true : nil
             }
             // A program that opens the file for writing waits while the lease is held.
             _ = set_lease(file, F_UNLCK)
@@ -105,7 +120,16 @@ package final class LinuxFolder: SyncFolder {
     // MARK: Writing
 
     package func openForWriting(_ path: FolderPath) throws(FolderError) -> any FolderFile {
-        do { return try WritableFile(openFile(root.entry(path), O_RDWR | O_CREAT)) } catch {
+        do throws(FolderError) {
+            let entry = try root.entry(path)
+            let file = try openFile(entry, O_RDWR | O_CREAT)
+            guard path.isPart, try file.status(of: [0]).stx_nlink > 1 else {
+                return WritableFile(file)
+            }
+            // A crash in `renameInSteps` has left the download linked to what is now a user's file.
+            try entry.folder.call { unsafe unlinkat($0, entry.name, 0) }
+            return try WritableFile(openFile(entry, O_RDWR | O_CREAT | O_EXCL))
+        } catch {
             throw error.asNameError
         }
     }
@@ -188,71 +212,6 @@ package final class LinuxFolder: SyncFolder {
         let (seconds, fraction) = Int(max(0, time.nanosecondsSince1970))
             .quotientAndRemainder(dividingBy: 1_000_000_000)
         return Array(repeating: timespec(tv_sec: seconds, tv_nsec: fraction), count: 2)
-    }
-
-    package func rename(_ path: FolderPath, to target: FolderPath) throws(FolderError) {
-        let (from, to) = (try root.entry(path), try root.entry(target))
-        do {
-            if try !rename(from, to, flags: rename_no_replace) { try renameInSteps(from, to) }
-        } catch {
-            throw error.asNameError
-        }
-    }
-
-    package func exchange(_ first: FolderPath, _ second: FolderPath) throws(FolderError) {
-        guard try rename(root.entry(first), root.entry(second), flags: rename_exchange) else {
-            throw FolderError(.unsupported, "The file system can't exchange two items")
-        }
-    }
-
-    /// Returns false if the kernel or the file system doesn't support the flags.
-    private func rename(
-        _ from: FolderRoot.Entry, _ to: FolderRoot.Entry, flags: Int
-    ) throws(FolderError) -> Bool {
-        guard options.usesNewSystemCalls else { return false }
-        do {
-            try from.folder.call { source in
-                to.folder.use { unsafe rename_at(source, from.name, $0, to.name, Int32(flags)) }
-            }
-            return true
-        } catch {
-            guard error.kind == .unsupported || error == FolderError(code: EINVAL) else {
-                throw error
-            }
-            return false
-        }
-    }
-
-    /// Renames without `RENAME_NOREPLACE`, by first taking the name with a call that fails if the
-    /// name exists.
-    private func renameInSteps(_ from: FolderRoot.Entry, _ to: FolderRoot.Entry) throws(FolderError)
-    {
-        let status = try from.status()
-        if status.kind == .folder {
-            try to.folder.call { unsafe mkdirat($0, to.name, 0o700) }
-            do {
-                // A folder replaces only an empty folder.
-                try from.folder.call { source in
-                    to.folder.use { unsafe renameat(source, from.name, $0, to.name) }
-                }
-                return
-            } catch {
-                _ = to.folder.use { unsafe unlinkat($0, to.name, AT_REMOVEDIR) }
-                throw error.kind == .notEmpty ? FolderError(code: EEXIST) : error
-            }
-        }
-        try from.folder.call { source in
-            to.folder.use { unsafe linkat(source, from.name, $0, to.name, 0) }
-        }
-        // A program may have saved another file under the old name meanwhile. That file stays.
-        guard let old = try? from.status(), old.identity == (try? to.status())?.identity else {
-            return
-        }
-        do { try from.folder.call { unsafe unlinkat($0, from.name, 0) } } catch {
-            if error.kind == .notFound { return }
-            _ = to.folder.use { unsafe unlinkat($0, to.name, 0) }
-            throw error
-        }
     }
 
     package func removeFile(_ path: FolderPath) throws(FolderError) {

@@ -20,6 +20,8 @@ package protocol SyncFolder: AnyObject, Sendable {
     func readLink(_ path: FolderPath) throws(FolderError) -> [UInt8]
     /// Whether any program has the file open for writing. False if the file system can't tell.
     func hasWriter(_ path: FolderPath) throws(FolderError) -> Bool
+    /// False if `hasWriter` can't tell, as for another user's file or on a network file system.
+    func canDetectWriters(of path: FolderPath) -> Bool
 
     /// Opens a file for reading and writing, and creates it with mode 0o600 if it is missing.
     func openForWriting(_ path: FolderPath) throws(FolderError) -> any FolderFile
@@ -86,6 +88,11 @@ package struct Rescue: Sendable {
     }
 }
 
+extension OnDemandFolder {
+    /// The folder serves every open file itself.
+    package func canDetectWriters(of path: FolderPath) -> Bool { true }
+}
+
 /// An open file. It is closed when it is released.
 package protocol FolderFile: AnyObject {
     func status() throws(FolderError) -> LocalStatus
@@ -141,6 +148,8 @@ package struct LocalStatus: Hashable, Sendable {
     package var mode: UInt16
     package var modified: WallTime
     package var changeTime: WallTime
+    /// Whether another mount hides the item that has this name.
+    package var isMountPoint = false
 
     package init(
         kind: SyncItem.Kind?, identity: FileIdentity, byteCount: Int, mode: UInt16,

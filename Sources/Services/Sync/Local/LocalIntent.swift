@@ -65,6 +65,14 @@ struct SwapName {
 extension FolderPath {
     static let partPrefix = "part-"
 
+    /// Whether the engine builds a new item at this path.
+    package var isPart: Bool { name.starts(with: Self.partPrefix.utf8) && parent == .privateFolder }
+
+    /// A path for a file of unknown content, which the engine returns to the user if it stays there.
+    package static func displacedFile(token: UInt64) -> FolderPath {
+        SwapName.path(of: .firstProvisional, token: token, expendable: [])
+    }
+
     /// Where an item is built. The name is the same in each run, so that downloads resume.
     static func part(of id: SyncID, _ content: SyncItem.Content) -> FolderPath {
         privateFolder.appending("\(partPrefix)\(id.rawValue)-\(content.digest.hex.prefix(16))")

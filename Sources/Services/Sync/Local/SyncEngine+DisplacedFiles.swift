@@ -48,7 +48,8 @@ extension SyncEngine {
         guard let staged = intent.staged, case let target = intent.operation.target,
             target.kind != .file || (try? folder.hasWriter(path)) == false,
             let status = try? folder.status(of: path),
-            status.matches(LocalItem(item: target, identity: staged, changeTime: .zero))
+            status.matches(
+                LocalItem(item: target, identity: staged, changeTime: .zero), on: saved.attributes)
         else { return false }
         return (try? folder.exchange(intent.swapPath, path)) != nil
     }
@@ -77,9 +78,9 @@ extension SyncEngine {
     private func isUnchanged(_ local: LocalItem, at path: FolderPath) async -> Bool {
         // A file without a writer can't change any more, because no program knows its new path.
         guard local.item.kind != .file || (try? folder.hasWriter(path)) == false,
-            let status = try? folder.status(of: path), status.matches(local)
+            let status = try? folder.status(of: path), status.matches(local, on: saved.attributes)
         else { return false }
-        if status.byteCount >= Self.trustedByteCountMin, local.changeTime != .zero { return true }
+        // The rename has replaced the change time, so only the content can reveal a last edit.
         return (try? await digest(at: path, among: [local.item.content.digest])) != nil
     }
 
@@ -113,16 +114,25 @@ extension SyncEngine {
     ///
     /// - Parameter mayRename: Whether a file whose item isn't in the trees gets a made-up name.
     func examineLeftovers(mayRename: Bool) async throws {
+        if let time = work.leftoverCheck.take() {
+            if time <= now { work.hasLeftovers = true } else { scheduleLeftoverCheck(at: time) }
+        }
         guard work.hasLeftovers, work.localIntents.isEmpty else { return }
+        let unchanged = work.retainedFiles
+        work.retainedFiles = [:]
         work.hasLeftovers = false
         work.leftoverProblems = []
         var hasRescued = false
-        for (name, _) in try folder.list(.privateFolder).entries {
+        for (name, result) in try folder.list(.privateFolder).entries {
             guard let swap = SwapName(name) else { continue }
             let path = FolderPath.privateFolder.appending(name)
             do {
-                if try await isExpendable(path, swap) {
-                    try folder.removeFile(path)
+                let status = try result.get()
+                if isRecent(status), unchanged[path] == status {
+                    retain(path, status)
+                } else if try await isExpendable(path, swap) {
+                    let mayHaveWriter = isRecent(status) && !folder.canDetectWriters(of: path)
+                    if mayHaveWriter { retain(path, status) } else { try folder.removeFile(path) }
                 } else if mayRename || swap.id.flatMap({ trees[$0].local }) != nil {
                     try rescue(path, of: swap.id)
                     hasRescued = true
@@ -141,6 +151,25 @@ extension SyncEngine {
         guard mayRename else { return }
         try await scan()
         expectWork(at: now)
+    }
+
+    /// Where writers can't be detected, a displaced file stays this long. If a program writes to it
+    /// meanwhile, it is returned to the user.
+    private static let retentionTime = Duration.seconds(3600)
+
+    private func isRecent(_ status: LocalStatus) -> Bool {
+        !lane.clock.wallTime().isLater(than: status.changeTime, by: Self.retentionTime)
+    }
+
+    private func retain(_ path: FolderPath, _ status: LocalStatus) {
+        work.retainedFiles[path] = status
+        scheduleLeftoverCheck()
+    }
+
+    func scheduleLeftoverCheck(at time: Instant? = nil) {
+        let time = time ?? work.leftoverCheck ?? now + .seconds(60)
+        work.leftoverCheck = time
+        wake(at: time)
     }
 
     private func isExpendable(_ path: FolderPath, _ swap: SwapName) async throws -> Bool {

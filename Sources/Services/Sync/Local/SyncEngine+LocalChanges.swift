@@ -6,9 +6,6 @@ internal import World
 extension SyncEngine {
     /// With more items than this, flushing the whole file system is faster than flushing each.
     static let flushCountMax = 32
-    /// After the engine has renamed a file of this size, it relies on size and modification time
-    /// to notice a write in the same moment. Smaller files are read again.
-    static let trustedByteCountMin = 16 << 20
 
     /// Carries out a batch of local operations.
     func applyLocally(_ operations: [SyncOperation]) async throws {
@@ -45,8 +42,12 @@ extension SyncEngine {
         try flush(touched + relocked, includingPrivateFolder: true)
         setIntent(nil, for: LocalIntent.key)
         try save()
-        for path in expendable where (try? folder.removeFile(path)) == nil {
-            work.hasLeftovers = true
+        for path in expendable {
+            if !folder.canDetectWriters(of: path) {
+                scheduleLeftoverCheck()
+            } else if (try? folder.removeFile(path)) == nil {
+                work.hasLeftovers = true
+            }
         }
     }
 
@@ -121,7 +122,7 @@ extension SyncEngine {
 
     /// The status of an item, after checking that it is as the scanner saw it.
     func verifiedStatus(of local: LocalItem, at path: FolderPath) throws -> LocalStatus {
-        guard let status = try folder.status(of: path), status.matches(local),
+        guard let status = try folder.status(of: path), status.matches(local, on: saved.attributes),
             local.changeTime == .zero || status.changeTime == local.changeTime
         else { throw ItemFailure.changedLocally }
         return status
@@ -176,7 +177,7 @@ extension SyncEngine {
         if (try? folder.removeFolder(path)) == nil {
             let listing = try folder.list(path)
             guard listing.identity == local.identity else { throw ItemFailure.changedLocally }
-            guard try hasOnlyLitter(listing, operation.id) else {
+            guard try hasOnlyLitter(listing, operation.id, at: path) else {
                 work.attemptCount += 1
                 return trees.keepFolder(operation.id)
             }
@@ -187,9 +188,13 @@ extension SyncEngine {
         completeDeletion(operation)
     }
 
-    /// Whether all entries have built-in ignored names. It fails if an entry could sync, since that
-    /// entry brings the folder back once it is scanned.
-    private func hasOnlyLitter(_ listing: FolderListing, _ id: SyncID) throws -> Bool {
+    /// Whether all entries have built-in ignored names, and none is a folder or in use. An editor's
+    /// open swap file holds unsaved work.
+    ///
+    /// It fails if an entry could sync, since that entry brings the folder back once it is scanned.
+    private func hasOnlyLitter(_ listing: FolderListing, _ id: SyncID, at path: FolderPath) throws
+        -> Bool
+    {
         let prefix = Array(((pathText(of: id, on: .local) ?? "") + "/").utf8)
         var isAllLitter = true
         for (name, result) in listing.entries {
@@ -200,7 +205,9 @@ extension SyncEngine {
             guard kind == nil || text == nil || reason != nil else {
                 throw ItemFailure.changedLocally
             }
-            isAllLitter = isAllLitter && reason == .builtIn
+            isAllLitter =
+                try isAllLitter && reason == .builtIn && kind != .folder
+                && !(kind == .file && folder.hasWriter(path.appending(name)))
         }
         return isAllLitter
     }
@@ -235,8 +242,8 @@ extension SyncEngine {
 
     private func complete(_ operation: SyncOperation, _ changed: LocalItem, at path: FolderPath?) {
         var local = changed
-        if local.item.content.byteCount >= Self.trustedByteCountMin, let path,
-            let status = try? folder.status(of: path), status.matches(local),
+        if local.item.content.byteCount >= settings.trustedByteCountMin, let path,
+            let status = try? folder.status(of: path), status.matches(local, on: saved.attributes),
             status.changeTime.isLater(than: status.modified, by: Self.timestampGranularityMax)
         {
             local.changeTime = status.changeTime

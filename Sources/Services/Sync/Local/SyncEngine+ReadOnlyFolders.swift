@@ -25,6 +25,21 @@ extension SyncEngine {
         return locked.map(\.key)
     }
 
+    /// Changes a folder's entries during a scan, whose trees aren't ready to be saved.
+    func whileWritable(_ id: SyncID, _ change: () throws -> Void) throws {
+        guard let local = trees[id].local, local.item.mode & 0o700 != 0o700 else {
+            return try change()
+        }
+        let unlocked = SavedState.UnlockedFolder(identity: local.identity, mode: local.item.mode)
+        saved.unlockedFolders.append(unlocked)
+        try saveUnlockedFolders()
+        unlock([id])
+        defer {
+            if (try? flush(relock([id]))) == nil { saved.unlockedFolders.append(unlocked) }
+        }
+        try change()
+    }
+
     /// A folder that stays locked fails its operations, which reports the cause.
     func unlock(_ ids: [SyncID]) {
         for id in ids {

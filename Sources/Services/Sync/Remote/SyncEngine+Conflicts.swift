@@ -20,19 +20,13 @@ extension SyncEngine {
         let current = versions.first { $0.number == remote.version }
         let base = trees[operation.id].synced?.content ?? .unknown
         if base == .unknown {
-            if let current, isLostByRewind(operation.id, current) {
-                return try saveLocalContent(operation, after: nil)
-            }
-            let earlier = versions.filter {
-                $0.number < remote.version && $0.content.byteCount == local.item.content.byteCount
-            }
-            if earlier.contains(where: { $0.content == local.item.content }) {
-                return .local(operation.overwritingLocal)
-            }
-            for version in earlier.prefix(4) {
-                guard try await localFile(operation.id, equals: version.number, version.content)
-                else { continue }
-                return .local(operation.overwritingLocal)
+            let isLost = current.map { isLostByRewind(operation.id, $0) } ?? false
+            let earlier = versions.filter { $0.number < remote.version }
+            // If both hold, either file may be the newer one, as after two restores in a row.
+            if try await localFile(operation.id, isAmong: earlier) != isLost {
+                return isLost
+                    ? try saveLocalContent(operation, after: nil)
+                    : .local(operation.overwritingLocal)
             }
         } else if let version = versions.first(where: { $0.content == base }),
             let request = try await merge(operation, local, remote, base: version)
@@ -40,6 +34,15 @@ extension SyncEngine {
             return .commit(request)
         }
         return try keepBoth(operation, local.item, remote, savedBy: current?.device)
+    }
+
+    private func localFile(_ id: SyncID, isAmong versions: [ServerVersion]) async throws -> Bool {
+        let content = trees[id].local?.item.content
+        if versions.contains(where: { $0.content == content }) { return true }
+        for version in versions.filter({ $0.content.byteCount == content?.byteCount }).prefix(4) {
+            if try await localFile(id, equals: version.number, version.content) { return true }
+        }
+        return false
     }
 
     /// Whether the local file has a version's bytes, although the two were cut differently.
@@ -57,7 +60,7 @@ extension SyncEngine {
         else { return false }
         let file = try folder.open(requirePath(of: id))
         let status = try file.status()
-        guard status.matches(local) else { throw ItemFailure.changedLocally }
+        guard status.matches(local, on: saved.attributes) else { throw ItemFailure.changedLocally }
         guard try await hash(file, status, with: chunker, jobs.epoch) == remoteChunks else {
             return false
         }

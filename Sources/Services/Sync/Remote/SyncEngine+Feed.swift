@@ -40,10 +40,11 @@ extension SyncEngine {
         feed.generation += 1
         do {
             do {
-                try await readChanges(first: first)
+                try await readChanges(since: saved.cursor, first: first)
             } catch let error as ServerError where error.kind == .resync {
-                saved.cursor = nil
-                try await readChanges(first: nil)
+                // The old cursor stays saved, because only it can reveal a rewind before the
+                // listing has succeeded.
+                try await readChanges(since: nil, first: nil)
             }
         } catch {
             feed.needsRead = true
@@ -53,10 +54,10 @@ extension SyncEngine {
     }
 
     /// Collects all pages first, so that a failure leaves the tree as it was.
-    private func readChanges(first: ChangePage?) async throws {
+    private func readChanges(since known: String?, first: ChangePage?) async throws {
         var lastSaved = saved.lastSaved
         var cursor: String
-        if let known = saved.cursor {
+        if let known {
             cursor = known
         } else {
             cursor = try await listRoot(&lastSaved)
@@ -64,7 +65,7 @@ extension SyncEngine {
         var steps: [FeedStep] = []
         var relist: [SyncID] = []
         var relistCount = 0
-        var next = saved.cursor == nil ? nil : first
+        var next = known == nil ? nil : first
         while true {
             let page: ChangePage
             if let polled = next.take() {
@@ -105,7 +106,7 @@ extension SyncEngine {
         return steps
     }
 
-    /// Replaces the remote tree page by page. The saved cursor stays nil until that has succeeded.
+    /// Replaces the remote tree page by page. Nothing is planned until that has succeeded.
     private func listRoot(_ lastSaved: inout WallTime) async throws -> String {
         var listed: Set<SyncID> = []
         let cursor = try await list(trees.root) { items in

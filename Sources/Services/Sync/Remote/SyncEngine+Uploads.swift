@@ -136,7 +136,7 @@ extension SyncEngine {
                     throw ItemFailure.changedLocally
                 }
                 let bytes = try file.read(at: range.lowerBound, count: range.count)
-                let isVouched = try file.status().vouches(for: local)
+                let isVouched = try file.status().vouches(for: local, on: saved.attributes)
                 guard (isVouched && bytes.count == range.count) || bytes.has(run) else {
                     throw ServerError(.invalid, "a chunk doesn't match its hash")
                 }

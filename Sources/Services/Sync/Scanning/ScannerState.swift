@@ -7,6 +7,8 @@ internal import World
 /// Files and folders are keyed by identity here, because their ids change when they are paired.
 struct ScannerState {
     var top: FileIdentity?
+    /// Whether `SavedState.attributes` was checked for this folder.
+    var hasProbed = false
     var needsFullScan = true
     var nextFullScan: Instant?
     var dirty: [FileIdentity: DirtyFolder] = [:]

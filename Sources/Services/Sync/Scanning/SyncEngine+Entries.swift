@@ -51,7 +51,7 @@ extension SyncEngine {
             }
             .flatMap { $0.local.item.place == entries[index].place ? $0 : nil }
             if let known, entries[index].kind != .folder,
-                entries[index].status.vouches(for: known.local),
+                entries[index].status.vouches(for: known.local, on: saved.attributes),
                 entries[index].rawName == known.local.rawName
             {
                 continue
@@ -77,7 +77,7 @@ extension SyncEngine {
             }
             if case .success(let status) = entry.status, status.kind == .file,
                 let known = trees.agreedLocalItem(at: SyncItem.Place(parent: parent, name: name)),
-                status.vouches(for: known.local)
+                status.vouches(for: known.local, on: saved.attributes)
             {
                 unchanged.append(known.id)
             } else {
@@ -106,7 +106,13 @@ extension SyncEngine {
                 if !isASCII { place.name = try normalizedName(rawName) }
                 let status = try result.get()
                 guard let kind = status.kind else {
-                    unknown += coveredFolder(at: place).map { [$0] } ?? []
+                    if let id = coveredFolder(at: place) {
+                        unknown.append(id)
+                    } else if status.isMountPoint,
+                        trees.child(named: place.name, in: parent, on: .local) != nil
+                    {
+                        throw ItemFailure.hiddenByMount
+                    }
                     continue
                 }
                 let isNormal = isASCII || place.name.utf8.elementsEqual(rawName)
@@ -171,7 +177,9 @@ extension SyncEngine {
             do {
                 guard !isReadOnly, !saved.isPaused else { throw ItemFailure.nameTaken }
                 let parent = try verifiedPath(ofFolder: entry.place.parent)
-                try renameAsCopy(parent.appending(rawName), of: entry.place, in: parent)
+                try whileWritable(entry.place.parent) {
+                    try renameAsCopy(parent.appending(rawName), of: entry.place, in: parent)
+                }
                 markDirty(entry.place.parent)
             } catch {
                 scanner.problems[identity, default: [:]][rawName] = ItemFailure(error)
@@ -257,7 +265,7 @@ extension SyncEngine {
             kind: .folder, place: entry.place, content: .empty, mode: trueMode(of: entry),
             modified: .zero)
         let isNew = trees[id].local == nil && trees.children(of: id, on: .local).isEmpty
-        trees.setLocal(
+        setScanned(
             id, LocalItem(item: item, identity: identity, changeTime: .zero, rawName: entry.rawName)
         )
         let needsWatch = isWatching && !scanner.watched.contains(identity)
@@ -279,8 +287,8 @@ extension SyncEngine {
             item.content = old.content
             if entry.kind == .symlink { item.modified = old.modified }
         }
-        let isVouched = previous.map(status.vouches) ?? false
-        trees.setLocal(
+        let isVouched = previous.map { status.vouches(for: $0, on: saved.attributes) } ?? false
+        setScanned(
             id,
             LocalItem(
                 item: item, identity: status.identity,

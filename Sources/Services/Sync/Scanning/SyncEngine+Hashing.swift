@@ -198,7 +198,7 @@ extension SyncEngine {
             if status.kind == .file { local.item.mode = status.mode }
             local.item.content = content
             local.changeTime = isRacy || hasWriter ? .zero : status.changeTime
-            trees.setLocal(id, local)
+            setScanned(id, local)
         }
         scanner.unhashed[status.identity] = nil
         scanner.mayMatchByContent = true
@@ -237,10 +237,7 @@ extension SyncEngine {
     /// Touches the marker, whose change time then has the file system's clock and granularity.
     private func readFileSystemClock() -> WallTime {
         let wallTime = lane.clock.wallTime()
-        if !isReadOnly, let marker = try? folder.status(of: .marker),
-            (try? folder.setAttributes(of: .marker, marker.identity, mode: nil, modified: wallTime))
-                != nil, let touched = try? folder.status(of: .marker)
-        {
+        if !isReadOnly, let touched = markerStatus(afterSetting: nil, wallTime) {
             return touched.changeTime
         }
         let granularity = Self.timestampGranularityMax.nanoseconds

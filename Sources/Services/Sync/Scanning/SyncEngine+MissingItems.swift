@@ -115,14 +115,14 @@ extension SyncEngine {
     private func isSameFile(_ old: LocalItem, _ new: LocalItem) -> Bool {
         old.item.kind == new.item.kind
             && (new.identity.birthTime != .zero
-                || (old.item.modified == new.item.modified
+                || (saved.attributes.isSame(new.item.modified, as: old.item.modified)
                     && old.item.content.byteCount == new.item.content.byteCount))
     }
 
     private func continueMissing(_ old: SyncID, with local: LocalItem, of new: SyncID) {
         scanner.missing.remove(old)
         trees.setLocal(new, nil)
-        trees.setLocal(old, local)
+        setScanned(old, local)
     }
 
     /// Turns new files into moves of the missing files that had their contents.
@@ -172,13 +172,21 @@ extension SyncEngine {
         guard !scanner.missing.entries.isEmpty else { return [] }
         let sizes = sizesOfUnhashedFiles()
         let now = now
+        let missing = scanner.missing.entries.filter {
+            trees[$0.key].local == nil && trees[$0.key].synced != nil
+        }
+        // A large deletion waits for its end, so that a stop comes before any of it is sent.
+        let isUnderWay =
+            missing.count >= settings.massDeletionCountMin
+            && missing.values.contains { $0.notBefore > now }
         var held: Set<SyncID> = []
-        for (id, entry) in scanner.missing.entries {
-            guard trees[id].local == nil, let synced = trees[id].synced else { continue }
+        for (id, entry) in missing {
+            guard let synced = trees[id].synced else { continue }
             if entry.notBefore > now { expectWork(at: entry.notBefore) }
             if entry.needsSecondLook { scanner.needsFullScan = true }
             guard
-                entry.notBefore > now || entry.needsSecondLook || scanner.lostScanCount > 0
+                isUnderWay || entry.notBefore > now || entry.needsSecondLook
+                    || scanner.lostScanCount > 0
                     || sizes.contains(synced.content.byteCount)
             else { continue }
             var next = id

@@ -2,7 +2,7 @@ internal import Chunking
 internal import World
 
 /// The reason why one item couldn't be synced. The other items aren't affected.
-struct ItemFailure: Error {
+struct ItemFailure: Error, Equatable {
     enum Kind {
         /// The local tree is out of date. A scan and a new plan are likely to succeed.
         case localRace
@@ -34,6 +34,9 @@ struct ItemFailure: Error {
         kind: .localRace,
         reason: "another local item has this name, or one that differs only in case",
         remedy: "Rename one of the two.")
+    static let hiddenByMount = ItemFailure(
+        kind: .lasting, reason: "a mount hides this file",
+        remedy: "Unmount it, or add it to .cairnignore.")
     static let invalidRemoteItem = ItemFailure(
         kind: .lasting, reason: "the server lists it with an invalid name or place",
         remedy: "Rename or move it on the server.")

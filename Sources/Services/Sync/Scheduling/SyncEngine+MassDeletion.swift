@@ -59,12 +59,18 @@ extension SyncEngine {
             && !deletions.time.isLater(than: time, by: window)
     }
 
-    /// Counts the synced files in a remote subtree without `.git`, until the count reaches `limit`.
+    /// Counts the synced files in a remote subtree, apart from `.git` and ignored items, until the count reaches `limit`.
     private func countSyncedFiles(below top: SyncID, limit: Int, except: Set<SyncID> = []) -> Int {
         var count = 0
         var stack = [top]
         while count < limit, let id = stack.popLast() {
             let record = trees[id]
+            if !scanner.ignoreText.isEmpty, id != trees.root,
+                let path = pathText(of: id, on: .remote),
+                scanner.ignoreRules.skips(path, isFolder: record.remote?.item.kind == .folder)
+            {
+                continue
+            }
             if id == trees.root || record.remote?.item.kind == .folder {
                 guard record.remote?.item.place.name != ".git" else { continue }
                 stack += trees.children(of: id, on: .remote).filter { $0 != top }

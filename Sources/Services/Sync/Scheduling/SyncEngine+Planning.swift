@@ -25,6 +25,9 @@ struct WorkState {
     var hasLeftovers = true
     var hasPartialFiles = true
     var leftoverProblems: [SyncProblem] = []
+    /// The displaced files that are unchanged but may have a writer, and when to look at them again.
+    var retainedFiles: [FolderPath: LocalStatus] = [:]
+    var leftoverCheck: Instant?
     /// Whether the excluded folders may still have local files to remove.
     var mustRevisitExclusions = true
     /// Whether a full scan has run since the unused chunk lists were last removed.

@@ -35,7 +35,7 @@ struct Marker: Equatable {
 
 extension FolderPath {
     static let privateName = ".cairn"
-    static let privateFolder = top.appending(privateName)
+    package static let privateFolder = top.appending(privateName)
     static let marker = privateFolder.appending("marker")
 }
 

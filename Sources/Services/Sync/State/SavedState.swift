@@ -56,6 +56,9 @@ struct SavedState: Equatable {
     var problems: [Problem] = []
     /// The stop that the server caused in the last run. It is one of `refusals`.
     var refusal: SyncStop?
+    /// The birth time of `.cairn/`, which no copy of the folder has. Zero if it is unknown.
+    var folderBirthTime = WallTime.zero
+    var attributes = AttributeSupport()
 
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone]
 }
@@ -72,6 +75,11 @@ extension SavedState: StateValue {
             unlockedFolders: reader.take(), problems: reader.take())
         guard reader.remainingCount > 0 else { return }
         refusal = Self.refusals.dropFirst(try reader.takeNumber()).first
+        // The first clients didn't save the remaining fields.
+        guard reader.remainingCount > 0 else { return }
+        folderBirthTime = try reader.take()
+        attributes.hasModes = try reader.takeNumber() != 0
+        attributes.hasExactTimes = try reader.takeNumber() != 0
     }
 
     func write(to writer: inout StateWriter) {
@@ -89,9 +97,10 @@ extension SavedState: StateValue {
         writer.put(confirmedDeletions)
         writer.put(unlockedFolders)
         writer.put(problems)
-        if let index = refusal.flatMap(Self.refusals.firstIndex) {
-            writer.put(number: UInt64(index))
-        }
+        writer.put(number: UInt64(refusal.flatMap(Self.refusals.firstIndex) ?? .max))
+        writer.put(folderBirthTime)
+        writer.put(number: attributes.hasModes ? 1 : 0)
+        writer.put(number: attributes.hasExactTimes ? 1 : 0)
     }
 }
 

@@ -11,7 +11,9 @@ extension SyncEngine {
         } else if !storage.isMarkerUnwritten {
             guard let bytes = try readMarker() else { return false }
             let marker = Marker.parse(bytes)
-            if marker == saved.marker.next {
+            if try isCopy() {
+                try rejoin()
+            } else if marker == saved.marker.next {
                 // The last run ended between writing the marker and committing the state.
                 if !isReadOnly { try flushMarker() }
                 saved.marker = saved.marker.next
@@ -24,8 +26,19 @@ extension SyncEngine {
             scanner.top = top
             scanner.watched = []
             scanner.needsFullScan = true
+            scanner.hasProbed = false
         }
+        probeAttributes()
         return true
+    }
+
+    /// Whether the folder was copied or restored together with its marker. A copy may be incomplete,
+    /// so the files that it lacks weren't deleted, and those that it has cut short weren't edited.
+    private func isCopy() throws -> Bool {
+        let birthTime = try existingStatus(of: .privateFolder)?.identity.birthTime ?? .zero
+        guard birthTime != .zero, onDemandFolder == nil else { return false }
+        if saved.folderBirthTime == .zero { saved.folderBirthTime = birthTime }
+        return birthTime != saved.folderBirthTime
     }
 
     /// Throws if the folder was unmounted or restored since `checkPairing`.
@@ -56,7 +69,7 @@ extension SyncEngine {
             root: server.root, isPaused: old.isPaused,
             exclusions: old.exclusions.map { SavedState.Exclusion(path: $0.path) },
             rewind: old.marker.pairing == 0 ? old.rewind : nil,
-            unlockedFolders: old.unlockedFolders)
+            unlockedFolders: old.unlockedFolders, attributes: old.attributes)
         guard !isReadOnly else {
             saved.marker.pairing = 1
             storage.isMarkerUnwritten = true
@@ -75,6 +88,7 @@ extension SyncEngine {
         try flushMarker()
         try folder.sync(.privateFolder)
         try folder.sync(.top)
+        saved.folderBirthTime = try folder.status(of: .privateFolder)?.identity.birthTime ?? .zero
         saved.marker = marker
         try save(isDurable: true)
     }

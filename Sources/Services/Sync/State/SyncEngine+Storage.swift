@@ -128,6 +128,14 @@ extension SyncEngine {
         work.changedSources?.formUnion(ids)
     }
 
+    /// Commits only the list of the unlocked folders.
+    func saveUnlockedFolders() throws {
+        var state = storage.stored
+        state.unlockedFolders = saved.unlockedFolders
+        try store.commit([row(state)], isDurable: true)
+        storage.stored = state
+    }
+
     private func row(_ state: SavedState) -> StateWrite {
         StateWrite(.settings, key: SavedState.key, value: state.encoded)
     }

@@ -63,7 +63,15 @@ final class SyncOutput: Sendable {
         }
     }
 
-    func show(_ status: SyncStatus, inFlightByteCount: Int) {
+    func show(_ current: SyncStatus, inFlightByteCount: Int) {
+        // A file that is still being written is ordinary work. `cairn sync status` lists it.
+        var status = current
+        status.problems.removeAll(where: \.isBeingWritten)
+        if status.problems.count < current.problems.count, status.state == .idle,
+            status.problems.isEmpty
+        {
+            status.state = .syncing
+        }
         state.withLock { state in
             guard state.isRunning else { return }
             // An idle engine may hold a change back for a moment, such as a deletion.
