@@ -106,6 +106,12 @@ def test_the_winning_edit_keeps_the_id_of_its_file(laptop, desktop, other, order
     assert file_id() == before
 
 
+def test_the_output_has_the_new_name_of_a_file_that_yields(laptop, desktop):
+    make_changes(laptop, desktop, "", "echo x > a", "mkdir a")
+    laptop.sync()
+    assert "moved remotely a -> a (conflicted copy, " in desktop.sync()
+
+
 @pytest.mark.parametrize("kept, text", [("copy", "y\n2\n3"), ("original", "1\n2\nx")])
 def test_both_devices_list_a_conflict_and_either_resolves_it(laptop, desktop, kept, text):
     make_changes(laptop, desktop, "seq 3 > a", "sed -i s/3/x/ a", f"sed -i s/1/y/ a; {OLDER} a")
