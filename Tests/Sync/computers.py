@@ -49,7 +49,8 @@ class Computer:
 
     def __init__(self, home, user, remote):
         self.home, self.folder, self.state = home, home / "Cairn", home / ".local/state/cairn"
-        self.name, self.process, self.identity = home.name, None, {}
+        self.name, self.identity = home.name, {}
+        self.process, self.synced_path = None, None
         self.environment = {
             **user.login, "PATH": f"{home}/bin:{os.environ['PATH']}", "HOME": str(home),
             "REMOTE": remote, "LC_ALL": "C.UTF-8"}

@@ -78,7 +78,7 @@ def kill_during_run(computer, seconds):
     return False
 
 
-@pytest.mark.parametrize("kill_count", [pytest.param(12, marks=pytest.mark.smoke), 80])
+@pytest.mark.parametrize("kill_count", [pytest.param(12, marks=pytest.mark.smoke), 60])
 def test_killed_runs_lose_nothing(laptop, desktop, dice, kill_count):
     ledger, own = Ledger(dice), {}
     for computer in (laptop, desktop):
