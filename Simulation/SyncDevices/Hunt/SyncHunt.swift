@@ -144,6 +144,7 @@ package final class SyncHunt: @unchecked Sendable {
         // An excluded folder may move before it is included, so that takes several attempts.
         for _ in 0..<3 where needsUndoing { await undoCommands() }
         await round()
+        if plan.has(.ignoreRules) { await releaseHeldItems() }
         await round()
         guard world.flaw == nil else { return }
         world.checkConverged()
@@ -165,6 +166,20 @@ package final class SyncHunt: @unchecked Sendable {
     }
 
     private var needsUndoing: Bool { plan.has(.pauses) || plan.has(.exclusions) }
+
+    /// Uploads the items that were ignored until the rules were deleted on another device.
+    private func releaseHeldItems() async {
+        await round()
+        for device in world.devices where world.flaw == nil {
+            if device.isRunning {
+                device.settle(after: [.confirm])
+            } else {
+                device.start(.once, after: [.confirm])
+            }
+            await wait(for: device) { device.status != nil || !device.isRunning }
+        }
+        await round()
+    }
 
     /// Resumes each device, and includes all that it has excluded.
     private func undoCommands() async {

@@ -46,6 +46,8 @@ package final class ModelServer {
     package var pageSize = 1000
     /// The most bytes that the current versions may have together.
     package var quota = Int.max
+    /// The numbers of further pages without items that the feed and the listings send.
+    package var idlePageCounts = (feed: 0, tree: 0)
     package var isWritable = true {
         didSet { relist(Self.root) }
     }
@@ -87,12 +89,23 @@ package final class ModelServer {
         }
         let parts = page?.split(separator: " ").map(String.init) ?? [cursor(state.log.count), "0"]
         _ = try position(of: parts[0])
+        if idlePageCounts.tree > 0 {
+            idlePageCounts.tree -= 1
+            let next = "\(parts[0]) \(parts[1]) \(idlePageCounts.tree)"
+            return TreePage(items: [], nextPage: next, cursor: parts[0])
+        }
         let rest = ids(below: folder).filter { $0.rawValue > UInt64(parts[1])! }
         let next = rest.count > pageSize ? "\(parts[0]) \(rest[pageSize - 1].rawValue)" : nil
         return TreePage(items: rest.prefix(pageSize).map(item), nextPage: next, cursor: parts[0])
     }
 
     func changes(since cursor: String) throws -> ChangePage {
+        let cursor = String(cursor.prefix { $0 != "+" })
+        if idlePageCounts.feed > 0 {
+            idlePageCounts.feed -= 1
+            let next = "\(cursor)+\(idlePageCounts.feed)"
+            return ChangePage(items: [], gone: [], cursor: next, hasMore: true)
+        }
         let start = try position(of: cursor)
         guard start >= logStart else { throw ServerError(.resync, "the cursor is too old") }
         let end = min(start + pageSize, state.log.count)

@@ -17,14 +17,26 @@ package struct SyncID: Hashable, Comparable, Sendable {
 
 /// The state of a file, folder or symbolic link in one tree.
 package struct SyncItem: Hashable, Sendable {
-    package enum Kind: UInt8, Sendable { case file, folder, symlink }
+    package enum Kind: UInt8, Sendable {
+        case file, folder, symlink
+
+        /// The mode that stands for `mode` on both sides. The server can neither open an item to
+        /// all local users for writing, nor keep its owner from reading it.
+        package func syncedMode(_ mode: UInt16) -> UInt16 {
+            switch self {
+            case .file: mode & 0o775 | 0o400
+            case .folder: mode & 0o775 | 0o500
+            case .symlink: 0o777
+            }
+        }
+    }
 
     package var place: Place
     /// The content of a file, or the target of a symbolic link. Folders have `.empty`.
     package var content: Content
     /// Folders have zero, because their modification times don't sync.
     package var modified: WallTime
-    /// The nine permission bits. Symbolic links have 0o777.
+    /// The permission bits. In the trees, they have passed `Kind.syncedMode`.
     package var mode: UInt16
     package var kind: Kind
 

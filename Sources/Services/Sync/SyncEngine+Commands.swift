@@ -37,7 +37,9 @@ extension SyncEngine {
         case .rejoin:
             try rejoin()
             schedule.state = .scanning
-        case .confirm: try await confirmDeletions()
+        case .confirm:
+            releaseHolds()
+            try await confirmDeletions()
         case .exclude(let path): try exclude(normalized(path))
         case .include(let path): try include(normalized(path))
         case .resolveConflict(let copy, let keepsCopy):

@@ -30,6 +30,7 @@ extension SyncEngine {
         }
         status.conflicts = trees.conflictedCopies.compactMap(conflict).sorted { $0.copy < $1.copy }
         status.problems = problems().sorted { ($0.path, $0.reason) < ($1.path, $1.reason) }
+        status.warnings = repositories.warnings
         if scanner.isPolling {
             status.warnings.append(
                 "Not every folder can be watched, so changes are found by scanning. "
@@ -94,6 +95,7 @@ extension SyncEngine {
         let failed = isReadOnly ? saved.problems.filter { trees[$0.id].differs } : failedItems
         var problems = failed.map(\.problem) + work.leftoverProblems + scanProblems()
         problems += rescueProblems + exclusionProblems()
+        problems += ignoreProblems
         for (id, reason) in work.blocked where trees[id].differs {
             let path = displayPath(of: id)
             if reason == .inconsistent {

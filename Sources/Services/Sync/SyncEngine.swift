@@ -36,6 +36,8 @@ package import World
 ///    does any copy of the folder, where the file system has birth times.
 /// 10. After an error of the state or of `.cairn/`, the engine forgets what it has in memory and
 ///     starts again as after a crash.
+/// 11. No change from the server causes the upload of an item that was ignored, or keeps the engine
+///     from applying the change that undoes it.
 package actor SyncEngine {
     enum Mode { case once, watching, dryRun, inspecting }
 
@@ -51,6 +53,7 @@ package actor SyncEngine {
     var schedule = Schedule()
     var jobs = Jobs()
     var totals = SyncTotals()
+    var repositories = RepositoryChanges()
     var trees: SyncTrees
     var saved = SavedState()
     var storage = StorageState()

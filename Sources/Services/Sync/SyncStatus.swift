@@ -20,7 +20,8 @@ package struct SyncStatus: Hashable, Sendable {
     /// The first of those items, up to 1,000.
     package var pending: [SyncChange] = []
     package var problems: [SyncProblem] = []
-    /// Conditions that only slow syncing down, such as too few inotify watches.
+    /// What the user should know although it doesn't keep items from syncing, such as too few
+    /// inotify watches, or a change to a repository's hooks.
     package var warnings: [String] = []
     package var transfers: [TransferProgress] = []
     /// The conflicted copies in the folder, whichever device made them.
@@ -97,7 +98,8 @@ package struct SyncTotals: Hashable, Sendable {
 /// A request of the user. Its effect is durable when `SyncEngine.perform` returns.
 package enum SyncCommand: Hashable, Sendable {
     case pause, resume
-    /// Ends a stop by deleting the files on the server too.
+    /// Ends a stop by deleting the files on the server too, and uploads the items that were
+    /// ignored until a change came from the server.
     case confirm
     /// Ends a stop by pairing both sides again, which deletes nothing.
     case rejoin

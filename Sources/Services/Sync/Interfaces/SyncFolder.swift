@@ -144,7 +144,7 @@ package struct LocalStatus: Hashable, Sendable {
     package var kind: SyncItem.Kind?
     package var identity: FileIdentity
     package var byteCount: Int
-    /// The nine permission bits.
+    /// The permission bits, as `SyncItem.Kind.syncedMode` presents them.
     package var mode: UInt16
     package var modified: WallTime
     package var changeTime: WallTime
@@ -158,7 +158,7 @@ package struct LocalStatus: Hashable, Sendable {
         self.kind = kind
         self.identity = identity
         self.byteCount = byteCount
-        self.mode = mode
+        self.mode = kind?.syncedMode(mode) ?? mode
         self.modified = modified
         self.changeTime = changeTime
     }

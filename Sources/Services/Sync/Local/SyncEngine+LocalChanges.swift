@@ -11,6 +11,15 @@ extension SyncEngine {
     func applyLocally(_ operations: [SyncOperation]) async throws {
         guard !operations.isEmpty else { return }
         var intents = flushStaged(try await stage(operations))
+        intents.removeAll { intent in
+            do {
+                try holdIgnoredItems(before: intent.operation)
+                return false
+            } catch {
+                fail(intent.operation.id, error)
+                return true
+            }
+        }
         guard !intents.isEmpty else { return }
         let locked = noteReadOnlyFolders(for: intents)
         // After a crash, a new mode would look like the temporary one, so it waits for a later batch.
@@ -56,10 +65,7 @@ extension SyncEngine {
         let staged = intents.filter { $0.staged != nil }
         guard !staged.isEmpty else { return intents }
         do {
-            // Flushing a single file means opening it, which needs the right to read it.
-            if staged.count > Self.flushCountMax
-                || staged.contains(where: { $0.operation.target.mode & 0o400 == 0 })
-            {
+            if staged.count > Self.flushCountMax {
                 try folder.syncAll()
                 return intents
             }
@@ -202,7 +208,9 @@ extension SyncEngine {
             let text = String(validating: name, as: UTF8.self).flatMap { try? Names.validated($0) }
             let reason = scanner.ignoreRules.reason(
                 for: prefix + (text.map { Array($0.utf8) } ?? name), isFolder: kind == .folder)
-            guard kind == nil || text == nil || reason != nil else {
+            let isHeld = text.map { SyncItem.Place(parent: id, name: $0) }
+                .map { self.isHeld($0, at: pathText(of: $0)) }
+            guard kind == nil || text == nil || reason != nil || isHeld == true else {
                 throw ItemFailure.changedLocally
             }
             isAllLitter =
@@ -258,7 +266,7 @@ extension SyncEngine {
     }
 
     private func noteIfIgnoreFile(_ operation: SyncOperation) {
-        let place = SyncItem.Place(parent: trees.root, name: IgnoreRules.fileName)
+        let place = ignoreFilePlace
         if operation.target.place == place || operation.local?.item.place == place {
             markDirty(trees.root)
         }

@@ -19,6 +19,22 @@ struct FeedState {
     }
 }
 
+/// Counts the pages of one read that name no new item, which a server could send for ever.
+private struct PageBudget {
+    static let idleCountMax = 1000
+
+    private var seen: Set<SyncID> = []
+    private var idleCount = 0
+
+    /// Returns false once the budget is spent.
+    mutating func admits(_ ids: [SyncID]) -> Bool {
+        let count = seen.count
+        seen.formUnion(ids)
+        if seen.count == count { idleCount += 1 }
+        return idleCount <= Self.idleCountMax
+    }
+}
+
 extension SyncEngine {
     private enum FeedStep {
         case page(ChangePage)
@@ -65,6 +81,7 @@ extension SyncEngine {
         var steps: [FeedStep] = []
         var relist: [SyncID] = []
         var relistCount = 0
+        var budget = PageBudget()
         var next = known == nil ? nil : first
         while true {
             let page: ChangePage
@@ -75,6 +92,10 @@ extension SyncEngine {
             }
             try checkNotStopping()
             guard !page.hasMore || page.cursor != cursor else { throw ServerError.endlessPages }
+            // An honest feed may also be this long. A listing then gets past it.
+            guard budget.admits(page.items.map(\.id) + page.gone + page.relist) else {
+                throw ServerError(.resync, ServerError.endlessPages.description)
+            }
             steps.append(.page(page))
             cursor = page.cursor
             relist += page.relist
@@ -122,6 +143,7 @@ extension SyncEngine {
     private func list(_ folder: SyncID, _ body: ([ServerItem]) -> Void) async throws -> String {
         var (token, cursor): (String?, String?)
         var failureCount = 0
+        var budget = PageBudget()
         while true {
             try checkNotStopping()
             do {
@@ -129,7 +151,9 @@ extension SyncEngine {
                 body(page.items)
                 cursor = cursor ?? page.cursor
                 guard let next = page.nextPage else { return cursor ?? page.cursor }
-                guard next != token else { throw ServerError.endlessPages }
+                guard next != token, budget.admits(page.items.map(\.id)) else {
+                    throw ServerError.endlessPages
+                }
                 (token, failureCount) = (next, 0)
             } catch let error as ServerError where error.kind == .unavailable {
                 // A long listing is worth a few attempts, since it would start again otherwise.
@@ -184,7 +208,7 @@ extension SyncEngine {
             ((record.remote?.item ?? record.synced ?? item).kind == .folder)
                 == (item.kind == .folder)
         else { return nil }
-        result.item.mode = item.kind == .symlink ? 0o777 : item.mode & 0o777
+        result.item.mode = item.kind.syncedMode(item.mode)
         if item.kind == .folder {
             result.item.content = .empty
             result.item.modified = .zero
@@ -246,5 +270,6 @@ extension ChangePage {
 }
 
 extension ServerError {
-    fileprivate static let endlessPages = ServerError(.invalid, "the server repeats the same page")
+    fileprivate static let endlessPages = ServerError(
+        .invalid, "the server sends pages without end")
 }

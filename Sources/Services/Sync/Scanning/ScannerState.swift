@@ -20,6 +20,10 @@ struct ScannerState {
     var isPolling = false
     var ignoreText: [UInt8] = []
     var ignoreRules = IgnoreRules()
+    /// False if the file with the rules is too large or couldn't be read.
+    var hasCurrentRules = true
+    /// The held items that exist.
+    var heldPaths: [String] = []
     /// The folders whose entries are unknown. Everything below them stays as it is.
     var unreadable: Set<FileIdentity> = []
     /// The entries that can't sync, by folder and name. The empty name is the folder itself.

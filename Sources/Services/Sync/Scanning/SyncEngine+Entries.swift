@@ -201,6 +201,7 @@ extension SyncEngine {
             }
             return
         }
+        guard !isHeld(entry.place, at: path) else { return }
         if let known, known.local.item.kind == entry.kind {
             guard entry.kind == .folder else { return recordFile(entry, as: known.id, known.local) }
             if known.local.identity == entry.status.identity {
@@ -280,7 +281,7 @@ extension SyncEngine {
         let status = entry.status
         var item = SyncItem(
             kind: entry.kind, place: entry.place, content: .unhashed(byteCount: status.byteCount),
-            mode: entry.kind == .symlink ? 0o777 : status.mode, modified: status.modified)
+            mode: status.mode, modified: status.modified)
         // The old content stays until the file is hashed, so that an unchanged file never looks
         // edited.
         if let old = previous?.item, old.content.byteCount == status.byteCount {

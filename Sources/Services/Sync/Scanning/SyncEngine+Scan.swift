@@ -1,4 +1,3 @@
-internal import IgnoreRules
 internal import Reconcile
 internal import World
 
@@ -24,6 +23,7 @@ extension SyncEngine {
         guard scanner.needsFullScan || !scanner.dirty.isEmpty else { return }
         forgetSettledItems()
         try readIgnoreRules()
+        let isFull = scanner.needsFullScan
         var scan = Scan()
         do {
             // Without events, only another full scan shows whether a missing item has just moved.
@@ -42,6 +42,7 @@ extension SyncEngine {
         }
         finishDepartures(&scan)
         confirmDoubtfulChanges()
+        reviewHolds(afterFullScan: isFull)
         work.attemptCount += 1
         try verifyMarker()
     }
@@ -220,29 +221,5 @@ extension SyncEngine {
     func markDirty(_ id: SyncID) {
         guard let identity = identity(of: id) else { return }
         scanner.dirty[identity, default: DirtyFolder()].needsListing = true
-    }
-
-    // MARK: Ignore rules
-
-    private func readIgnoreRules() throws {
-        let top = scanner.top.flatMap { scanner.dirty[$0] }
-        let name = Array(IgnoreRules.fileName.utf8)
-        guard scanner.needsFullScan || top?.needsListing == true || top?.names[name] != nil else {
-            return
-        }
-        var text: [UInt8] = []
-        do {
-            text = try folder.open(FolderPath.top.appending(name)).read(at: 0, count: 1 << 20)
-        } catch {
-            // Syncing without the rules could upload files that the user wants to keep private.
-            guard error.isAbsence else {
-                if onDemandFolder != nil { return }
-                throw Interruption.cannotWrite("cannot read \(IgnoreRules.fileName): \(error)")
-            }
-        }
-        guard text != scanner.ignoreText else { return }
-        scanner.ignoreText = text
-        scanner.ignoreRules = IgnoreRules(text)
-        scanner.needsFullScan = true
     }
 }

@@ -156,6 +156,7 @@ extension SyncEngine {
         guard !isReadOnly else { return }
         removePartialFiles()
         rescueOutdatedPlaceholders()
+        repositories.arriving = []
         if work.isCleanupDue {
             work.isCleanupDue = false
             try removeUnusedChunkLists()

@@ -98,7 +98,7 @@ extension SyncEngine {
         if isReadOnly { options.limit = .max }
         storage.unsavedIDs += trees.takeUnsaved()
         let (rules, exclusions) = (scanner.ignoreRules, saved.exclusions)
-        let unreadable = scanner.unreadable
+        let (unreadable, holds) = (scanner.unreadable, saved.holds)
         let plan = trees.plan(options) { trees, id, side in
             let record = trees[id]
             guard let path = trees.path(of: id, on: side)?.joined(separator: "/"), !path.isEmpty
@@ -107,6 +107,11 @@ extension SyncEngine {
                 return .skipped
             }
             if rules.skips(path, isFolder: record[side]?.kind == .folder) { return .skipped }
+            if !holds.isEmpty, let place = record[side]?.place,
+                holds.contains(path, named: place.name, in: trees[place.parent].local?.identity)
+            {
+                return .skipped
+            }
             return exclusions.contains { $0.id == id || $0.path == path } ? .excluded : .included
         }
         let changed = trees.takeUnsaved()
@@ -157,7 +162,7 @@ extension SyncEngine {
 
     /// Leaves out the operations that must wait for new ignore rules or for git's objects.
     private func prioritized(_ operations: [SyncOperation]) -> [SyncOperation] {
-        let rulesPlace = SyncItem.Place(parent: trees.root, name: IgnoreRules.fileName)
+        let rulesPlace = ignoreFilePlace
         let rules = operations.first {
             $0.action.side == .local && $0.target.place == rulesPlace && $0.changesContent
         }
@@ -240,6 +245,7 @@ extension SyncEngine {
         work.failures[operation.id] = nil
         feed.isReportDue = true
         storage.advancesPass = true
+        noteIfRepositoryChanges(operation)
         var change = change(action, of: operation.id)
         if change.path == change.oldPath {
             // Only one side has the item, which gives way to another item of its name.

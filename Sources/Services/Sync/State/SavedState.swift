@@ -59,6 +59,7 @@ struct SavedState: Equatable {
     /// The birth time of `.cairn/`, which no copy of the folder has. Zero if it is unknown.
     var folderBirthTime = WallTime.zero
     var attributes = AttributeSupport()
+    var holds = Holds()
 
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone]
 }
@@ -80,6 +81,7 @@ extension SavedState: StateValue {
         folderBirthTime = try reader.take()
         attributes.hasModes = try reader.takeNumber() != 0
         attributes.hasExactTimes = try reader.takeNumber() != 0
+        if reader.remainingCount > 0 { holds = Holds(try reader.take()) }
     }
 
     func write(to writer: inout StateWriter) {
@@ -101,6 +103,7 @@ extension SavedState: StateValue {
         writer.put(folderBirthTime)
         writer.put(number: attributes.hasModes ? 1 : 0)
         writer.put(number: attributes.hasExactTimes ? 1 : 0)
+        writer.put(holds.all)
     }
 }
 

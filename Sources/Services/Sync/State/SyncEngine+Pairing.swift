@@ -69,7 +69,7 @@ extension SyncEngine {
             root: server.root, isPaused: old.isPaused,
             exclusions: old.exclusions.map { SavedState.Exclusion(path: $0.path) },
             rewind: old.marker.pairing == 0 ? old.rewind : nil,
-            unlockedFolders: old.unlockedFolders, attributes: old.attributes)
+            unlockedFolders: old.unlockedFolders, attributes: old.attributes, holds: old.holds)
         guard !isReadOnly else {
             saved.marker.pairing = 1
             storage.isMarkerUnwritten = true

@@ -67,7 +67,7 @@ package enum SyncCommands {
             ], arguments: [copy],
             sections: [HelpSection("Options", [keep]), FileCommands.connection],
             action: CommandAction { try await FolderCommands($0).conflicts() }),
-        control("confirm", "Confirm a mass deletion, and delete the files everywhere.", folder) {
+        control("confirm", "Confirm a mass deletion, or the upload of held items.", folder) {
             try await $0.endStop(.confirm)
         },
         control(

@@ -1,0 +1,188 @@
+internal import IgnoreRules
+internal import Names
+internal import Reconcile
+internal import World
+
+// A change from the server must never make the engine upload an ignored item, or any editor of a
+// shared folder could take such items. So before the engine changes the rules or moves a folder, it
+// holds all ignored items that could be affected. The next scan releases those that are still
+// ignored. A user's own changes add no holds.
+extension SyncEngine {
+    /// Every name is matched against every rule, so larger files would slow scans down too much.
+    static let ignoreByteCountMax = 64 << 10
+
+    var ignoreFilePlace: SyncItem.Place {
+        SyncItem.Place(parent: trees.root, name: IgnoreRules.fileName)
+    }
+
+    /// Reads the rules, if they may have changed.
+    func readIgnoreRules() throws {
+        let top = scanner.top.flatMap { scanner.dirty[$0] }
+        let name = Array(IgnoreRules.fileName.utf8)
+        guard
+            scanner.needsFullScan || top?.needsListing == true || top?.names[name] != nil
+                || !saved.holds.isEmpty
+        else { return }
+        var text: [UInt8] = []
+        do {
+            text = try folder.open(FolderPath.top.appending(name))
+                .read(at: 0, count: Self.ignoreByteCountMax + 1)
+        } catch {
+            // Syncing without the rules could upload files that the user wants to keep private.
+            guard error.isAbsence else {
+                scanner.hasCurrentRules = false
+                if onDemandFolder != nil { return }
+                throw Interruption.cannotWrite("cannot read \(IgnoreRules.fileName): \(error)")
+            }
+        }
+        scanner.hasCurrentRules = text.count <= Self.ignoreByteCountMax
+        guard text != scanner.ignoreText else { return }
+        scanner.ignoreText = text
+        // A file that is too large ignores everything but itself, so that its repair still arrives.
+        scanner.ignoreRules = IgnoreRules(scanner.hasCurrentRules ? text : Array("*".utf8))
+        scanner.needsFullScan = true
+    }
+
+    var ignoreProblems: [SyncProblem] {
+        var problems = scanner.heldPaths.prefix(SyncStatus.listCountMax).map {
+            SyncProblem(
+                path: $0, reason: "it was ignored until a change came from the server",
+                remedy: "Add it to .cairnignore again, or upload it with `cairn sync confirm`.")
+        }
+        if scanner.ignoreText.count > Self.ignoreByteCountMax {
+            problems.append(
+                SyncProblem(
+                    path: IgnoreRules.fileName,
+                    reason: "it is larger than \(Self.ignoreByteCountMax >> 10) KiB, "
+                        + "so no other item syncs",
+                    remedy: "Shorten it, or restore an earlier version."))
+        }
+        return problems
+    }
+
+    func isHeld(_ place: SyncItem.Place, at path: String) -> Bool {
+        !saved.holds.isEmpty
+            && saved.holds.contains(path, named: place.name, in: identity(of: place.parent))
+    }
+
+    // MARK: Holding
+
+    /// Holds the ignored items that a local operation could bring out from under the rules.
+    func holdIgnoredItems(before operation: SyncOperation) throws {
+        guard !scanner.ignoreText.isEmpty else { return }
+        let (source, target) = (operation.local?.item.place, operation.target.place)
+        let top: SyncID
+        if source == ignoreFilePlace || target == ignoreFilePlace {
+            guard operation.action != .updateLocal || operation.changesContent else { return }
+            top = trees.root
+        } else {
+            guard operation.local?.item.kind == .folder, source != target else { return }
+            top = operation.id
+        }
+        let found = try ignoredItems(below: top)
+        if !found.isEmpty { saved.holds = Holds(saved.holds.all + found) }
+        markDirty(target.parent)
+    }
+
+    /// The items that the user's rules ignore, and that the server doesn't have as they are.
+    private func ignoredItems(below top: SyncID) throws -> [Holds.Hold] {
+        typealias Visit = (id: SyncID?, path: FolderPath, isIgnored: Bool, hold: Holds.Hold?)
+        var found: [Holds.Hold] = []
+        var stack: [Visit] = [(top, try verifiedPath(ofFolder: top), false, nil)]
+        while let visit = stack.popLast() {
+            let listing: FolderListing
+            do {
+                listing = try folder.list(visit.path)
+            } catch {
+                // A folder that can't be read may contain ignored items.
+                guard error.kind == .denied, let hold = visit.hold else { throw error }
+                found.append(hold)
+                continue
+            }
+            for (rawName, result) in listing.entries {
+                guard let name = String(validating: rawName, as: UTF8.self) else { continue }
+                let path = visit.path.appending(rawName)
+                let hold = Holds.Hold(folder: listing.identity, path: path.description)
+                guard path != .privateFolder, hold.path != IgnoreRules.fileName,
+                    !saved.holds.contains(hold.path, named: name, in: hold.folder)
+                else { continue }
+                let status = try? result.get()
+                let isFolder = status == nil || status?.kind == .folder
+                let isIgnored =
+                    visit.isIgnored
+                    || scanner.ignoreRules.reason(for: hold.rulePath, isFolder: isFolder)
+                        == .userRule
+                let id = visit.id.flatMap { trees.child(named: name, in: $0, on: .local) }
+                if isIgnored, !isSynced(id, as: status) {
+                    found.append(hold)
+                } else if isFolder {
+                    stack.append((id, path, isIgnored, hold))
+                }
+            }
+        }
+        return found.sorted { $0.path < $1.path }
+    }
+
+    private func isSynced(_ id: SyncID?, as status: LocalStatus?) -> Bool {
+        guard let id, let local = trees[id].local, trees[id].remote != nil else { return false }
+        return status?.matches(local, on: saved.attributes) == true
+            && trees[id].synced?.content == local.item.content
+    }
+
+    // MARK: Releasing
+
+    /// Follows the held items' moves, and releases those that are ignored again or gone. Call it
+    /// after a scan. Only a full scan releases a missing item, since an editor may be replacing it.
+    func reviewHolds(afterFullScan isFull: Bool) {
+        guard !saved.holds.isEmpty, scanner.lostScanCount == 0, scanner.hasCurrentRules else {
+            return
+        }
+        var kept: [Holds.Hold] = []
+        var present: [String] = []
+        for old in saved.holds.all {
+            var hold = old
+            let names = old.names
+            let parent =
+                folderID(with: old.folder).flatMap(path)
+                ?? names.dropLast().reduce(FolderPath.top) { $0.appending($1) }
+            let path = parent.appending(names[names.count - 1])
+            hold.path = path.description
+            // An error releases nothing.
+            let status = Result { try existingStatus(of: path) }
+            switch status {
+            case .success(let status?):
+                let reason = scanner.ignoreRules.reasonIncludingParents(
+                    for: hold.rulePath, isFolder: status.kind == .folder)
+                guard reason == nil, status.kind != nil else { continue }
+                present.append(hold.path)
+            case .success(nil):
+                guard !isFull, find(hold.path, on: .remote) == nil else { continue }
+            case .failure: present.append(hold.path)
+            }
+            if folderID(with: old.folder) == nil, let status = try? folder.status(of: parent) {
+                hold.folder = status.identity
+            }
+            // The scan may have passed over another item at the old path.
+            if hold.path != old.path { scanner.needsFullScan = true }
+            kept.append(hold)
+        }
+        scanner.heldPaths = present
+        guard kept != saved.holds.all else { return }
+        saved.holds = Holds(kept)
+        trees.reconsiderScope()
+    }
+
+    func releaseHolds() {
+        guard !saved.holds.isEmpty else { return }
+        saved.holds = Holds()
+        scanner.heldPaths = []
+        scanner.needsFullScan = true
+    }
+}
+
+extension Holds.Hold {
+    /// The path as the rules see it.
+    fileprivate var rulePath: [UInt8] {
+        Array((path.utf8.allSatisfy { $0 < 0x80 } ? path : Names.normalized(path)).utf8)
+    }
+}

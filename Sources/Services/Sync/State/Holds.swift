@@ -1,0 +1,52 @@
+internal import Reconcile
+
+/// The local items that stay ignored on this device, whatever the rules say.
+///
+/// A hold names a place and not a file, so it outlasts an editor that replaces the file.
+struct Holds: Equatable {
+    struct Hold: Equatable {
+        /// Lets the hold follow the moves of the folders above the item.
+        var folder: FileIdentity
+        /// The names as they are on disk. The path finds the item if the folder's identity changes.
+        var path: String
+
+        var names: [String] {
+            path.utf8.split(separator: UInt8(ascii: "/")).map {
+                String(decoding: $0, as: UTF8.self)
+            }
+        }
+    }
+
+    let all: [Hold]
+    // Strings are equal if they are equal in NFC, so these also find normalized names.
+    private let paths: Set<String>
+    private var names: [FileIdentity: Set<String>] = [:]
+
+    init(_ all: [Hold] = []) {
+        self.all = all
+        paths = Set(all.map(\.path))
+        for hold in all { names[hold.folder, default: []].insert(hold.names.last ?? "") }
+    }
+
+    var isEmpty: Bool { all.isEmpty }
+
+    func contains(_ path: String, named name: String, in folder: FileIdentity?) -> Bool {
+        !isEmpty && (paths.contains(path) || folder.flatMap { names[$0]?.contains(name) } == true)
+    }
+
+    static func == (left: Holds, right: Holds) -> Bool { left.all == right.all }
+}
+
+extension Holds.Hold: StateValue {
+    init(from reader: inout StateReader) throws {
+        try self.init(folder: reader.take(), path: reader.take())
+        guard !names.isEmpty, names.allSatisfy({ FolderPath.isValid(name: $0.utf8) }) else {
+            throw StateError.malformed
+        }
+    }
+
+    func write(to writer: inout StateWriter) {
+        writer.put(folder)
+        writer.put(path)
+    }
+}
