@@ -151,8 +151,8 @@ def test_the_server_knows_when_each_device_last_synced(new_computer, new_user):
     laptop.sync()
     desktop.watch()
     devices = new_user.api("GET", "devices")["items"]
-    assert sorted(device["device_name"] for device in devices) == ["desktop / Cairn", "laptop / Cairn"]
+    assert sorted(device["device_name"] for device in devices) == ["desktop: Cairn", "laptop: Cairn"]
     for device in devices:
         assert start - 1 <= datetime.datetime.fromisoformat(device["last_sync_at"]).timestamp() <= time.time()
     laptop.run("cairn sync forget Cairn")
-    assert [device["device_name"] for device in new_user.api("GET", "devices")["items"]] == ["desktop / Cairn"]
+    assert [device["device_name"] for device in new_user.api("GET", "devices")["items"]] == ["desktop: Cairn"]

@@ -42,16 +42,22 @@ extension RESTSyncServer {
         }
     }
 
-    /// The name in the list of devices is `COMPUTER / FOLDER`. This is the part for conflicted copies.
+    /// The name in the list of devices is `COMPUTER: FOLDER`. This is the part for conflicted copies.
     static func computer(ofDevice name: String) -> String {
-        name.ranges(of: " /").last.map { String(name[..<$0.lowerBound]) } ?? name
+        name.firstRange(of: ": ").map { String(name[..<$0.lowerBound]) } ?? name
     }
 
     /// Adds a device to the account's list, and returns its id. A long name is cut.
     package static func registerDevice(named name: String, of folder: String? = nil, _ login: Login)
         throws -> String
     {
-        var name = folder.map { "\(name) / \($0)" } ?? name
+        if let folder {
+            // The server refuses some characters that a local folder's name can have.
+            do {
+                return try registerDevice(named: "\(name): \(folder)", login)
+            } catch let error as ServerError where error.kind == .invalid {}
+        }
+        var name = name
         while name.utf8.count > 64 { name.removeLast() }
         let register = API.RegisterDevice {
             ($0.name, $0.type, $0.system) = (name, "desktop", "Linux")
