@@ -84,6 +84,35 @@ import Testing
         #expect(try send([trash(folder)], since: seen).codes == [nil])
     }
 
+    @Test(arguments: ["moved in", "renamed", "saved", "given a mode", "restored"])
+    mutating func `every unseen change below a folder keeps it from the trash`(kind: String) throws
+    {
+        let folder = try shard.folder("folder", in: top)
+        let inner = try shard.folder("inner", in: folder)
+        let file = try shard.file("f", in: kind == "moved in" ? top : inner)
+        var change = create(kind == "renamed" ? "g" : "f", restoring: file)
+        change.state?.parent = inner
+        if kind == "restored" {
+            #expect(try send([trash(file)]).codes == [nil])
+        } else {
+            let entry = try #require(try shard.stat(file)).info.entry
+            (change.action, change.revision) = (.update, entry.revision)
+            change.state?.mode = kind == "given a mode" ? 0o755 : entry.mode ?? 0o644
+            change.state?.modified = entry.modified
+            if kind != "saved" { change.content = nil }
+        }
+        let seen = try cursor()
+        if kind == "moved in" {
+            // A commit could set the file's details too, which would hide the move.
+            _ = try shard.done(
+                .move(MoveItem(item: .item(file), parent: .item(inner), onClash: .refuse)))
+        } else {
+            #expect(try send([change]).codes == [nil])
+        }
+        #expect(try send([trash(folder)], since: seen).codes == [.changedBelow])
+        #expect(try send([trash(folder)], since: cursor()).codes == [nil])
+    }
+
     @Test mutating func `an editor restores only what was deleted while it was shared`() throws {
         let (earlier, secret) = (try shard.file("earlier", in: top), try shard.file("secret"))
         let folder = try shard.folder("folder", in: top)
