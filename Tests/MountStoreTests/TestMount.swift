@@ -59,8 +59,7 @@ final class TestMount: @unchecked Sendable {
         (scratch, self.settings) = (try ScratchFolder(), settings)
         try FileManager.default.createDirectory(
             atPath: scratch("0"), withIntermediateDirectories: false)
-        store = try MountStore(
-            folder: scratch("0"), server: server, clock: SystemClock.shared, settings: settings)
+        store = try Self.makeStore(in: scratch("0"), server, settings)
         try folder.createFolder(path(".cairn"), mode: 0o700)
         try folder.watch(.top)
     }
@@ -71,8 +70,34 @@ final class TestMount: @unchecked Sendable {
         restartCount += 1
         try FileManager.default.copyItem(atPath: old, toPath: new)
         try damage(new)
-        store = try MountStore(
-            folder: new, server: server, clock: SystemClock.shared, settings: settings)
+        store = try Self.makeStore(in: new, server, settings)
+    }
+
+    /// Continues after a power cut that loses the table's unsynced commits, but no write to the cache.
+    func cutPowerAndRestart() throws {
+        try killAndRestart { folder in
+            unsafe unlink(folder + "/inodes.db-shm")
+            for name in Self.tableFiles {
+                unsafe rename("\(folder)/durable-\(name)", "\(folder)/\(name)")
+            }
+        }
+    }
+
+    private static let tableFiles = ["inodes.db", "inodes.db-wal"]
+
+    private static func makeStore(
+        in folder: String, _ server: FakeServer, _ settings: MountStore.Settings
+    ) throws -> MountStore {
+        var settings = settings
+        settings.onTableSync = {
+            // Closing a file of the table would release SQLite's locks, which no test relies on.
+            for name in tableFiles {
+                try? FileManager.default.contents(atPath: "\(folder)/\(name)")?
+                    .write(to: URL(filePath: "\(folder)/durable-\(name)"))
+            }
+        }
+        return try MountStore(
+            folder: folder, server: server, clock: SystemClock.shared, settings: settings)
     }
 
     /// The space that the cache takes on the disk.

@@ -95,6 +95,33 @@ import Testing
         }
     }
 
+    @Test(arguments: ["write", "truncate", "rewrite"])
+    func afterAPowerCutAFileThatCountsAsSyncedHasItsVersionsBytes(change: String) async throws {
+        try await withMount { mount in
+            try mount.place(pattern(1000), at: "a")
+            _ = try mount.read("a")
+            try mount.store.maintain()
+            switch change {
+            case "write": try mount.write(mount.open("a", O_WRONLY), [2])
+            case "truncate": _ = try mount.store.setAttributes(of: mount.number("a"), byteCount: 10)
+            default: try mount.write(mount.open("a", O_WRONLY | O_TRUNC), [2])
+            }
+            let changed = try mount.read("a")
+            try mount.cutPowerAndRestart()
+            let expected = try mount.isSynced("a") ? Data(pattern(1000)) : changed
+            #expect(try mount.read("a") == expected)
+        }
+    }
+
+    @Test func aFileSurvivesAPowerCutOnceItIsFlushed() async throws {
+        try await withMount { mount in
+            try mount.create("flushed", pattern(100))
+            try mount.folder.sync(path("flushed"))
+            try mount.cutPowerAndRestart()
+            #expect(try mount.read("flushed") == Data(pattern(100)))
+        }
+    }
+
     @Test func cacheFilesAreNotDeletedWhenTheirTableIsLost() async throws {
         try await withMount { mount in
             try mount.create("a", [1])

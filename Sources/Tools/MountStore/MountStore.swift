@@ -27,6 +27,8 @@ package final class MountStore: @unchecked Sendable {
         package var timeout = Duration.seconds(7)
         /// Receives messages that explain errors, since programs get only an error number.
         package var log: @Sendable (String) -> Void = { _ in }
+        /// Runs whenever the table has become durable. Tests use it to simulate power cuts.
+        package var onTableSync: @Sendable () -> Void = {}
 
         package init(cacheByteCountMax: Int) { self.cacheByteCountMax = cacheByteCountMax }
     }
@@ -193,6 +195,7 @@ package final class MountStore: @unchecked Sendable {
         try commit()
         if keepingLock { try table.log.sync() } else { try monitor.unlocked(table.log.sync) }
         lastDurableChange = max(lastDurableChange, change)
+        settings.onTableSync()
     }
 
     /// Makes all written content durable. It releases the lock meanwhile.
