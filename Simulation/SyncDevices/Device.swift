@@ -23,6 +23,8 @@ package final class Device: @unchecked Sendable {
     package var network = NetworkFaults()
     /// The probability that a call of the engine to the folder fails with an I/O error.
     package var diskErrorRate = 0.0
+    /// Whether a read counts as two calls, so that a user's write between them tears it.
+    package var splitsReads = false
     /// Runs before each call of the engine to its folder, state or server.
     package var beforeCall: ((_ call: String) -> Void)?
 

@@ -184,6 +184,17 @@ struct Conflict: Sendable, CustomTestStringConvertible {
                 a: { $0.write("g", "first") }, b: { $0.move("f", to: "g") },
                 gives: ["g": "first", copy("g", of: "B"): "moved"]),
             Conflict(
+                "a new file and one of its size that has moved to its name are both kept",
+                from: ["f": "1"], a: { $0.move("f", to: "g") }, b: { $0.write("g", "2") },
+                gives: ["g": "2", copy("g", of: "B"): "1"]),
+            Conflict(
+                "a new folder joins one that has moved to its name, and only equal files become one",
+                from: ["d/same": "s", "d/f": "1"], a: { $0.move("d", to: "e") },
+                b: {
+                    $0.write("e/same", "s")
+                    $0.write("e/f", "2")
+                }, gives: ["e/same": "s", "e/f": "1", copy("e/f", of: "B"): "2"]),
+            Conflict(
                 "of two folders that move into each other, the first holds",
                 from: ["p/x": "x", "q/y": "y"], isKey: true, a: { $0.move("p", to: "q/p") },
                 b: { $0.move("q", to: "p/q") }, gives: ["q/p/x": "x", "q/y": "y"]),

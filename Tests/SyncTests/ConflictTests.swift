@@ -35,6 +35,24 @@ import VirtualWorld
         story.converge(to: conflict.outcome)
     }
 
+    @Test(arguments: Conflict.all)
+    func aPowerCutAfterARunUndoesNothingThatTheUserHadNotFlushed(_ conflict: Conflict) {
+        let story = conflict.begin { $0.disk.flushesUsersChanges = $0.name != "B" }
+        story.sync(story.b)
+        story.b.cutPower()
+        story.converge(to: conflict.outcome)
+    }
+
+    @Test func aMergeStartsFromTheSyncedVersionHoweverManyHaveFollowed() {
+        let story = Story(["f": "1\n2\n3\n4\n5\n"])
+        for text in ["a\n2\n3\n4\n5\n", "a\n2\nA\n4\n5\n"] {
+            story.a.user.write("f", text)
+            story.sync(story.a)
+        }
+        story.b.user.write("f", "1\n2\n3\n4\nb\n")
+        story.converge(to: ["f": "a\n2\nA\n4\nb\n"])
+    }
+
     @Test func aModeMergesWithAnEditAndAMove() {
         let story = Story(["f": "old"])
         story.a.user.setMode("f", 0o755)

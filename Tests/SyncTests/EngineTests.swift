@@ -74,6 +74,19 @@ import VirtualWorld
         story.expect(story.b.snapshot.tree["d/f"], "f")
     }
 
+    @Test func anExclusionKeepsNewFilesAndForgetsDeletions() {
+        let story = Story(["d/edited": "old"])
+        story.world.isExempt = { _ in true }
+        story.b.user.write("d/edited", "edit")
+        story.b.user.write("d/new", "new")
+        story.run(story.b, after: .exclude(path: "d"))
+        story.expect(story.b, has: ["d/edited": "edit", "d/new": "new"])
+        story.b.user.delete("d/edited")
+        story.sync(story.b)
+        story.run(story.b, after: .include(path: "d"))
+        story.expect(story.server.snapshot.tree, ["d/edited": "old", "d/new": "new"])
+    }
+
     @Test func aLargeUploadDoesNotHoldUpASmallChange() {
         let story = Story { $0.useSmallChunks() }
         story.watch(story.a)

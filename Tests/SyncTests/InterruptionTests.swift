@@ -71,7 +71,8 @@ import Testing
         }
     }
 
-    @Test func aFileThatIsChangedAgainAfterAKillMakesNoCopy() {
+    @Test(arguments: [true, false])
+    func aFileThatIsChangedAgainAfterAKillMakesNoCopy(isKeyExpired: Bool) {
         let upload = Conflict(
             "", from: ["f": "1", "g": "g"], a: { _ in },
             b: {
@@ -83,7 +84,69 @@ import Testing
             $0.b.user.write("f", "5")
             $0.b.user.move("new", to: "moved")
             $0.b.user.delete("brief")
+            if isKeyExpired { $0.wait(2 * 86400) }
             $0.converge(to: ["f": "5", "g": "g", "moved": "3"])
+        }
+    }
+
+    @Test func aMoveThatIsUndoneAfterAKillStaysUndone() {
+        let move = Conflict(
+            "", from: ["f": "f"], a: { _ in }, b: { $0.move("f", to: "g") }, gives: [:])
+        atEveryCall(of: move, { $0.b.kill() }) {
+            $0.b.user.move("g", to: "f")
+            $0.converge(to: ["f": "f"])
+        }
+    }
+
+    @Test(arguments: [true, false])
+    func aWriteInTheMiddleOfAnyReadTearsNoVersion(isLarge: Bool) {
+        let (old, new) = (Self.binary("1", isLarge: isLarge), Self.binary("2", isLarge: isLarge))
+        // The server has the old chunks, so it doesn't ask for them and can't notice a mixture.
+        let preparation = Preparation { story in
+            story.b.useSmallChunks()
+            story.b.user.write("f", old)
+            story.sync(story.b)
+            story.b.user.touch("f")
+            story.b.user.write("g", old + "g")
+            story.wait(3)
+            story.b.splitsReads = true
+        }
+        atEveryCall(of: Self.nothing, isCrash: false, after: preparation) {
+            $0.b.user.write("f", new)
+            $0.b.user.write("g", new + "g")
+        } then: {
+            $0.converge(to: ["f": new, "g": new + "g"])
+        }
+    }
+
+    @Test func aPowerCutDuringALargeDownloadLeavesNoWrongChunk() {
+        let text = Self.binary("1", isLarge: true)
+        let preparation = Preparation { story in
+            for device in [story.a, story.b] { device.useSmallChunks() }
+            story.a.user.write("f", text)
+            story.sync(story.a)
+            // The name of the partial file survives, but its bytes may not.
+            story.b.disk.survivalRate = 0.5
+        }
+        atEveryCall(of: Self.nothing, after: preparation, { $0.b.cutPower() }) {
+            $0.converge(to: ["f": text])
+        }
+    }
+
+    @Test func aFileThatChangesWhileItsChunksAreReusedSpoilsNoDownload() {
+        let (old, theirs) = (Self.binary("1", isLarge: true), Self.binary("2", isLarge: true))
+        let preparation = Preparation { story in
+            for device in [story.a, story.b] { device.useSmallChunks() }
+            story.a.user.write("f", old)
+            story.sync(story.a, story.b)
+            story.a.user.write("twin", old)
+            story.a.user.write("f", theirs)
+            story.sync(story.a)
+        }
+        atEveryCall(of: Self.nothing, isCrash: false, after: preparation) {
+            $0.b.user.write("f", old.uppercased())
+        } then: {
+            $0.converge()
         }
     }
 
@@ -100,6 +163,13 @@ import Testing
             $0.converge(to: ["d/f": "2"])
             $0.expect($0.a.snapshot["d"]?.mode, 0o755)
         }
+    }
+
+    private static let nothing = Conflict("", from: [:], a: { _ in }, b: { _ in }, gives: [:])
+
+    /// A content with `mark` at both ends. A large one has several small chunks.
+    private static func binary(_ mark: String, isLarge: Bool) -> String {
+        "\0\(mark)\n\(isLarge ? WritingTests.large.prefix(400) : "")\n\(mark)"
     }
 
     private struct Preparation {

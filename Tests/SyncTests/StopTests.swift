@@ -77,6 +77,33 @@ import Testing
         story.expect(story.server.snapshot.tree, Self.files(50, in: "e"))
     }
 
+    @Test func aConfirmationDoesNotCoverDeletionsThatFollowBeforeItIsCarriedOut() {
+        let story = Story(Self.files(60).merging(Self.files(60, in: "e")) { $1 }) {
+            $0.settings.massDeletionCountMin = 10
+        }
+        story.a.user.delete("d")
+        story.a.user.delete("e/0")
+        story.sync(story.a)
+        story.a.network.isOffline = true
+        story.run(story.a, after: .confirm)
+        story.a.network.isOffline = false
+        story.a.user.delete("e")
+        story.sync(story.a)
+        story.expect(story.server.snapshot.tree["e/1"], "e 1")
+    }
+
+    @Test func largeFilesThatWereCopiedAndDeletedAreNoMassDeletion() {
+        let texts = (0..<4).map { "\($0)\(WritingTests.large.prefix(200))" }
+        let story = Story(Story.Tree(uniqueKeysWithValues: zip(["0", "1", "2", "3"], texts))) {
+            $0.useSmallChunks()
+            $0.settings.massDeletionCountMin = 2
+        }
+        for (number, text) in texts.enumerated() { story.a.user.write("d/\(number)", text) }
+        for number in texts.indices { story.a.user.delete("\(number)") }
+        story.expect(story.run(story.a)?.isUpToDate, true)
+        story.expect(story.server.trash, [])
+    }
+
     @Test func aSlowMassDeletionStopsAWatchingDevice() {
         let story = Story(Self.files(80))
         story.watch(story.a)
@@ -204,6 +231,25 @@ import Testing
         story.sync(story.b)
         story.expect(story.b, has: ["f": "f", "new": "new"])
         story.converge()
+    }
+
+    @Test func aRewindDoesNotOverwriteAVersionThatADeviceHadNotDownloadedYet() {
+        let story = Story(["f": "1"])
+        story.a.user.write("f", "2")
+        let file = story.b.user.open("f")
+        story.sync(story.a, story.b)
+        story.server.rewind(to: story.server.state)
+        file?.close()
+        story.converge(to: ["f": "2"])
+    }
+
+    @Test func aRejoinKeepsAnEditThatIsOlderThanTheRemoteVersion() {
+        let story = Story(["f": "1"])
+        story.b.user.write("f", "b")
+        story.wait(3)
+        story.a.user.write("f", "a")
+        story.b.database.erase()
+        story.converge(to: ["f": "a", copy("f", of: "B"): "b"])
     }
 
     @Test func afterAResyncDeletionsAndEditsStillApply() {

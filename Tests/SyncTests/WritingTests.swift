@@ -13,8 +13,9 @@ import World
     func aFileWithAWriterIsNeitherReplacedNorDeleted(isDeleted: Bool) {
         let story = Story(["f": "1\n2\n3\n"])
         if isDeleted { story.a.user.delete("f") } else { story.a.user.write("f", "a\n2\n3\n") }
-        let file = story.b.user.open("f")
+        let (file, changeCount) = (story.b.user.open("f"), story.b.changeCount)
         story.sync(story.a, story.b)
+        story.expect(story.b.changeCount, changeCount)
         story.expect(story.b.status?.problems.map(\.path), ["f"])
         story.expect(story.b, has: ["f": "1\n2\n3\n"])
         file?.append("b\n")
@@ -145,6 +146,29 @@ import World
         story.a.user.setMode(path, mode)
         story.a.setUnreadable(path, false)
         story.converge(to: ["d/f": "new", "other": "o"])
+    }
+
+    @Test func anEntryWithoutAStatusIsNoDeletion() {
+        let story = Story(["d/f": "f", "d/e/g": "g"])
+        story.a.user.setMode("d", 0o600)
+        story.sync(story.a, story.a)
+        story.expect(story.server.snapshot.tree, ["d/f": "f", "d/e/g": "g"])
+        story.a.user.setMode("d", 0o755)
+        story.converge(to: ["d/f": "f", "d/e/g": "g"])
+    }
+
+    @Test func aLargeBatchIsDurableBeforeItGetsItsNames() {
+        let (story, files) = (Story(), StopTests.files(40))
+        story.a.user.makeFolder("d")
+        story.sync(story.a, story.b)
+        for (path, text) in files.sorted(by: <) { story.a.user.write(path, text) }
+        story.b.disk.survivalRate = 0.5
+        story.before("rename .cairn", on: story.b) {
+            story.before("sync", on: story.b) { story.b.cutPower() }
+        }
+        story.sync(story.a)
+        story.expect(story.run(story.b), nil)
+        story.converge(to: files)
     }
 
     @Test func aFullDiskIsNoDeletion() {

@@ -6,7 +6,7 @@ internal import World
 /// The file system that holds a device's synced folder. It outlives the engine's processes.
 ///
 /// 1. A new item gets the lowest free inode number, so numbers are reused at once, as on ext4.
-/// 2. A user's changes are durable at once. The engine's changes are durable once it syncs them.
+/// 2. A user's changes are normally durable at once. The engine's are durable once it syncs them.
 /// 3. A power cut undoes any of the other changes, unless a surviving change depends on it.
 package final class VirtualFileSystem {
     package struct Traits {
@@ -28,6 +28,8 @@ package final class VirtualFileSystem {
     package var traits = Traits()
     /// The engine can't create items or write bytes. Users still can.
     package var isFull = false
+    /// Whether the user's changes are durable at once. The ledger assumes that they are.
+    package var flushesUsersChanges = true
     /// The probability that a power cut spares a change that wasn't synced.
     package var survivalRate = 0.0
 

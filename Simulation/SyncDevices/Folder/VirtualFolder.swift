@@ -26,10 +26,16 @@ final class VirtualFolder: SyncFolder, @unchecked Sendable {
         let folder = try find(path, .folder, needing: 0o400)
         guard !folder.isUnreadable else { throw .inputOutput }
         let entries = folder.sortedChildren.shuffled(using: &disk.random).map { child in
-            (child.name, folder.mode & 0o100 == 0 ? .failure(.denied) : .success(child.status))
-                as FolderListing.Entry
+            (child.name, status(ofEntry: child, in: folder))
         }
         return FolderListing(identity: folder.identity, entries: entries)
+    }
+
+    private func status(ofEntry entry: Inode, in folder: Inode) -> Result<LocalStatus, FolderError>
+    {
+        guard folder.mode & 0o100 != 0 else { return .failure(.denied) }
+        return failsAtRandom("status \(entry.path)")
+            ? .failure(.inputOutput) : .success(entry.status)
     }
 
     func open(_ path: FolderPath) throws(FolderError) -> any FolderFile {
@@ -165,9 +171,15 @@ final class VirtualFolder: SyncFolder, @unchecked Sendable {
         guard process.enter(call(), isChange: isChange) else {
             throw FolderError(.other, "The process has ended")
         }
-        guard device.diskErrorRate > 0, disk.random.chance(device.diskErrorRate) else { return }
+        if failsAtRandom(call()) { throw .inputOutput }
+    }
+
+    private func failsAtRandom(_ call: @autoclosure () -> String) -> Bool {
+        guard device.diskErrorRate > 0, disk.random.chance(device.diskErrorRate) else {
+            return false
+        }
         device.note("gets an I/O error from \(call())")
-        throw .inputOutput
+        return true
     }
 
     private func find(_ path: FolderPath, _ kind: SyncItem.Kind? = nil, needing bits: UInt16 = 0)
@@ -246,7 +258,14 @@ final class VirtualFolder: SyncFolder, @unchecked Sendable {
             try folder.enter("read \(inode.path) at \(offset)")
             guard !inode.isUnreadable else { throw .inputOutput }
             if inode.isVisible { folder.device.readCount += 1 }
-            return Array(inode.bytes.dropFirst(offset).prefix(count))
+            let bytes = inode.bytes.dropFirst(offset).prefix(count)
+            guard folder.device.splitsReads, inode.isVisible, bytes.count > 1 else {
+                return Array(bytes)
+            }
+            let half = bytes.count / 2
+            try folder.enter("read \(inode.path) on from \(offset + half)")
+            return Array(bytes.prefix(half))
+                + inode.bytes.dropFirst(offset + half).prefix(count - half)
         }
 
         func write(_ bytes: [UInt8], at offset: Int) throws(FolderError) {

@@ -92,6 +92,7 @@ package struct HuntPlan: CustomStringConvertible {
         device.disk.traits.hasBirthTimes = !draw(.noBirthTimes)
         device.disk.traits.canExchange = !draw(.noExchange)
         device.disk.survivalRate = [0, 0.5].randomElement(using: &device.random)!
+        device.splitsReads = has(.racingUsers)
         if draw(.coarseTimes) { device.disk.traits.timestampStep = .seconds(1) }
         if draw(.overflows) { device.disk.traits.eventCountMax = 3 }
         if draw(.fewWatches) { device.disk.traits.watchCountMax = 2 }

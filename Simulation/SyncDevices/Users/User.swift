@@ -6,6 +6,7 @@ internal import World
 package struct User {
     let device: Device
     private var disk: VirtualFileSystem { device.disk }
+    private var isDurable: Bool { disk.flushesUsersChanges }
 
     /// How a write tries to escape the scanner.
     package enum Stealth { case none, keepsModificationTime, sendsNoEvent }
@@ -87,7 +88,7 @@ package struct User {
     package func write(rawName: [UInt8], _ text: String) {
         act("writes \(rawName)") {
             let inode = disk.makeInode(.file, mode: 0o644)
-            disk.apply([.link(inode, in: disk.top, as: rawName)], isDurable: true)
+            disk.apply([.link(inode, in: disk.top, as: rawName)], isDurable: isDurable)
             replaceBytes(of: inode, with: Array(text.utf8))
         }
     }
@@ -110,7 +111,8 @@ package struct User {
             let (parent, name) = target.parentAndName
             guard let folder = folder(at: parent) else { return }
             if let old { unlink(old, for: inode.bytes) }
-            disk.apply([.unlink(inode), .link(inode, in: folder, as: name.utf8)], isDurable: true)
+            disk.apply(
+                [.unlink(inode), .link(inode, in: folder, as: name.utf8)], isDurable: isDurable)
         }
     }
 
@@ -124,14 +126,14 @@ package struct User {
                 [
                     .unlink(one), .unlink(other), .link(one, in: other.parent!, as: other.name),
                     .link(other, in: one.parent!, as: one.name),
-                ], isDurable: true)
+                ], isDurable: isDurable)
         }
     }
 
     package func setMode(_ path: String, _ mode: UInt16) {
         guard let inode = disk.inode(at: path), inode.kind != .symlink else { return }
         act("sets the mode of \(path) to \(String(mode, radix: 8))") {
-            disk.modify(inode, isDurable: true) { inode.mode = mode }
+            disk.modify(inode, isDurable: isDurable) { inode.mode = mode }
         }
     }
 
@@ -139,7 +141,7 @@ package struct User {
     package func touch(_ path: String, offset: Duration = .zero) {
         guard let inode = disk.inode(at: path) else { return }
         act("touches \(path)") {
-            disk.modify(inode, isDurable: true) {
+            disk.modify(inode, isDurable: isDurable) {
                 inode.modified = disk.now
                 inode.modified.nanosecondsSince1970 += offset.nanoseconds
             }
@@ -155,7 +157,7 @@ package struct User {
 
     private func replaceBytes(of inode: Inode, with bytes: [UInt8], _ stealth: Stealth = .none) {
         device.world.ledger.record(bytes, replacing: inode.bytes)
-        disk.modify(inode, isDurable: true, isSilent: stealth == .sendsNoEvent) {
+        disk.modify(inode, isDurable: isDurable, isSilent: stealth == .sendsNoEvent) {
             inode.bytes = bytes
             if stealth != .keepsModificationTime { inode.modified = disk.now }
         }
@@ -164,7 +166,7 @@ package struct User {
     private func unlink(_ inode: Inode, for replacement: [UInt8]?) {
         device.world.ledger.record(replacement, replacing: inode.bytes)
         inode.wasDeletedByUser = true
-        disk.apply([.unlink(inode)], isDurable: true)
+        disk.apply([.unlink(inode)], isDurable: isDurable)
     }
 
     private func folder(at path: String) -> Inode? {
@@ -176,7 +178,7 @@ package struct User {
         let (parent, name) = path.parentAndName
         guard disk.inode(at: path) == nil, let folder = folder(at: parent) else { return nil }
         let inode = disk.makeInode(kind, mode: mode)
-        disk.apply([.link(inode, in: folder, as: name.utf8)], isDurable: true)
+        disk.apply([.link(inode, in: folder, as: name.utf8)], isDurable: isDurable)
         return inode
     }
 }
