@@ -13,7 +13,9 @@ extension SyncEngine {
         let pendingCount = pendingDeletions().count { !confirmed.contains($0) }
         let deletedCount = pendingCount + recentCount
         guard pendingCount > 0, deletedCount >= settings.massDeletionCountMin else { return nil }
-        let totalCount = recentCount + countSyncedFiles(below: trees.root, limit: 2 * deletedCount)
+        let totalCount =
+            recentCount
+            + countSyncedFiles(below: trees.root, limit: 2 * deletedCount, except: confirmed)
         return 2 * deletedCount > totalCount
             ? .massDeletion(deletedCount: deletedCount, totalCount: totalCount) : nil
     }
