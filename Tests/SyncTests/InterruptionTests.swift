@@ -119,14 +119,17 @@ import Testing
         }
     }
 
-    @Test func aPowerCutDuringALargeDownloadLeavesNoWrongChunk() {
-        let text = Self.binary("1", isLarge: true)
+    /// Local chunks are copied first, so the partial file has holes.
+    @Test(arguments: [0.5, 1])
+    func aPowerCutDuringALargeDownloadLeavesNoWrongChunk(survivalRate: Double) {
+        let text = Self.binary("2", isLarge: true)
         let preparation = Preparation { story in
             for device in [story.a, story.b] { device.useSmallChunks() }
+            story.a.user.write("f", Self.binary("1", isLarge: true))
+            story.sync(story.a, story.b)
             story.a.user.write("f", text)
             story.sync(story.a)
-            // The name of the partial file survives, but its bytes may not.
-            story.b.disk.survivalRate = 0.5
+            story.b.disk.survivalRate = survivalRate
         }
         atEveryCall(of: Self.nothing, after: preparation, { $0.b.cutPower() }) {
             $0.converge(to: ["f": text])
@@ -134,13 +137,12 @@ import Testing
     }
 
     @Test func aFileThatChangesWhileItsChunksAreReusedSpoilsNoDownload() {
-        let (old, theirs) = (Self.binary("1", isLarge: true), Self.binary("2", isLarge: true))
+        let old = Self.binary("1", isLarge: true)
         let preparation = Preparation { story in
             for device in [story.a, story.b] { device.useSmallChunks() }
             story.a.user.write("f", old)
             story.sync(story.a, story.b)
             story.a.user.write("twin", old)
-            story.a.user.write("f", theirs)
             story.sync(story.a)
         }
         atEveryCall(of: Self.nothing, isCrash: false, after: preparation) {

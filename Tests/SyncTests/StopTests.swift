@@ -97,6 +97,8 @@ import Testing
         let story = Story(Story.Tree(uniqueKeysWithValues: zip(["0", "1", "2", "3"], texts))) {
             $0.useSmallChunks()
             $0.settings.massDeletionCountMin = 2
+            // Hashing waits for the next tick, so the first plan doesn't know the copies' contents.
+            $0.disk.traits.timestampStep = .seconds(2)
         }
         for (number, text) in texts.enumerated() { story.a.user.write("d/\(number)", text) }
         for number in texts.indices { story.a.user.delete("\(number)") }
