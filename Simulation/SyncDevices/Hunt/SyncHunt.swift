@@ -183,7 +183,8 @@ package final class SyncHunt: @unchecked Sendable {
 
     /// Resumes each device, and includes all that it has excluded.
     private func undoCommands() async {
-        for device in world.devices {
+        // After a flaw nothing is awaited, so a device may still be running.
+        for device in world.devices where world.flaw == nil {
             device.start(.inspect)
             await wait(for: device) { !device.isRunning }
             guard let excluded = device.status?.excluded else { return }
