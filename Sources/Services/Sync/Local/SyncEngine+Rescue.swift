@@ -23,19 +23,23 @@ extension SyncEngine {
         return true
     }
 
+    /// Not async, because Swift 6.3 crashes when it optimizes this code in an async function.
+    private func isRescuing(where isAffected: (Rescue) -> Bool) throws -> Bool {
+        guard let onDemandFolder else { return false }
+        try onDemandFolder.finishRescues()
+        guard let first = onDemandFolder.rescues.first(where: isAffected) else { return false }
+        guard let reason = first.failure else { return true }
+        throw ItemFailure(
+            kind: .lasting,
+            reason: "\(first.path) needs its content, which can't be downloaded: \(reason)",
+            remedy: "Check the connection and the free space, or delete that file.")
+    }
+
     private func waitForRescues(where isAffected: (Rescue) -> Bool, _ epoch: Int) async throws {
-        while true {
-            try checkEpoch(epoch)
-            try onDemandFolder?.finishRescues()
-            let rest = onDemandFolder?.rescues.filter(isAffected) ?? []
-            guard let first = rest.first else { return }
-            if let reason = first.failure {
-                throw ItemFailure(
-                    kind: .lasting,
-                    reason: "\(first.path) needs its content, which can't be downloaded: \(reason)",
-                    remedy: "Check the connection and the free space, or delete that file.")
-            }
+        try checkEpoch(epoch)
+        while try isRescuing(where: isAffected) {
             await lane.sleep(.milliseconds(100))
+            try checkEpoch(epoch)
         }
     }
 
