@@ -153,6 +153,7 @@ import Testing
 
     @Test func noModeFromTheServerLocksTheOwnerOutOrLetsEverybodyWrite() {
         let story = Story()
+        story.world.expect("")
         story.server.plant(.file, named: ".cairnignore", mode: 0)
         story.server.plant(.file, named: "open", mode: 0o777)
         let folder = story.server.plant(.folder, named: "d", mode: 0o002)
