@@ -32,6 +32,18 @@ import World
         story.converge(to: ["f": "new\n", copy("f", of: "B"): "old\nlate\n"])
     }
 
+    @Test func aKeptFileWithTheCutsOfAnEarlierVersionIsNoConflict() {
+        func text(_ range: Range<Int>) -> String { range.map { "line \($0)\n" }.joined() }
+
+        let story = Story(["f": text(0..<50)]) { $0.disk.traits.detectsWriters = false }
+        for end in 51...56 {
+            story.a.user.write("f", text(0..<end))
+            story.sync(story.a, story.b)
+        }
+        story.wait(3700)
+        story.converge(to: ["f": text(0..<56)])
+    }
+
     @Test(arguments: [true, false])
     func anIncompleteCopyOfTheFolderDeletesNothing(withState: Bool) {
         let story = Story(["kept": "k", "d/skipped": "s"])

@@ -61,6 +61,21 @@ import Testing
         story.converge()
     }
 
+    @Test func confirmingDeletionsUploadsNoIgnoredItems() {
+        let story = secrets()
+        for number in 0..<60 { story.a.user.write("many/\(number)", "file \(number)") }
+        story.sync(story.a, story.b)
+        Attack.deletesRules.play(story)
+        story.sync(story.b)
+        story.run(story.a)
+        for number in 0..<60 { story.a.user.delete("many/\(number)") }
+        story.expect(story.run(story.a)?.state == .idle, false)
+        story.expect(heldNames(story.run(story.a, after: .confirm)), [".env", "keys"])
+        story.expect(stolen(story), [])
+        story.run(story.a, after: .confirm)
+        story.expect(stolen(story), ["secret 1", "secret 2"])
+    }
+
     @Test(arguments: [Attack.editsRules, .deletesRules, .renamesFolder])
     func noKillUncoversIgnoredItems(attack: Attack) {
         for count in 1...200 {
