@@ -38,8 +38,10 @@ extension SyncEngine {
             try rejoin()
             schedule.state = .scanning
         case .confirm:
-            releaseHolds()
+            // A user who confirms deletions may not know about the held items.
+            let confirmed = Set(saved.confirmedDeletions)
             try await confirmDeletions()
+            if saved.confirmedDeletions.allSatisfy(confirmed.contains) { releaseHolds() }
         case .exclude(let path): try exclude(normalized(path))
         case .include(let path): try include(normalized(path))
         case .resolveConflict(let copy, let keepsCopy):

@@ -98,8 +98,8 @@ package struct SyncTotals: Hashable, Sendable {
 /// A request of the user. Its effect is durable when `SyncEngine.perform` returns.
 package enum SyncCommand: Hashable, Sendable {
     case pause, resume
-    /// Ends a stop by deleting the files on the server too, and uploads the items that were
-    /// ignored until a change came from the server.
+    /// Ends a stop by deleting the files on the server too. If no deletion is waiting, it uploads
+    /// the items that were ignored until a change came from the server.
     case confirm
     /// Ends a stop by pairing both sides again, which deletes nothing.
     case rejoin

@@ -184,6 +184,9 @@ extension SyncEngine {
                 unused.remove(item.content.digest)
             }
         }
+        // A displaced file is compared with its expected content before it is removed.
+        guard let displaced = try? folder.list(.privateFolder).entries else { return }
+        for (name, _) in displaced { unused.subtract(SwapName(name)?.expendable ?? []) }
         storage.writes += unused.sorted().map { StateWrite(.chunks, key: $0.array, value: nil) }
         storage.hasNewChunkLists = false
     }
