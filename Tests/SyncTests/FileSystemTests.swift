@@ -33,15 +33,17 @@ import World
     }
 
     @Test func aKeptFileWithTheCutsOfAnEarlierVersionIsNoConflict() {
-        func text(_ range: Range<Int>) -> String { range.map { "line \($0)\n" }.joined() }
+        func text(_ round: Int) -> String {
+            (0..<100).map { "\($0 % 20 < round ? "edit" : "line") \($0 * 7919)\n" }.joined()
+        }
 
-        let story = Story(["f": text(0..<50)]) { $0.disk.traits.detectsWriters = false }
-        for end in 51...56 {
-            story.a.user.write("f", text(0..<end))
+        let story = Story(["f": text(0)]) { $0.disk.traits.detectsWriters = false }
+        for round in 1...10 {
+            story.a.user.write("f", text(round))
             story.sync(story.a, story.b)
         }
         story.wait(3700)
-        story.converge(to: ["f": text(0..<56)])
+        story.converge(to: ["f": text(10)])
     }
 
     @Test(arguments: [true, false])

@@ -93,13 +93,13 @@ import Testing
                 return run.output
             }
             let made = try back(up: ["--new"])
-            #expect(made.contains(#""chunks_new":3"#), "\(made)")
+            #expect(made.contains(#""chunk_bytes_new":9000000,"#), "\(made)")
             let moment = try value(of: "backup", in: made)
             let second = try write(5_000_000, to: "film")
             #expect(try anna.cairn("rm", "/photos/2026/note", "--permanent").code == 0)
             try FileManager.default.removeItem(atPath: photos + "/note")
             let log = try back(up: ["--log-only"])
-            #expect(log.contains(#""chunks_new":2"#), "\(log)")
+            #expect(log.contains(#""chunk_bytes_new":5000000,"#), "\(log)")
             #expect(try back().contains(#""chunks_new":0"#))
             let whole = try Run(["admin", "backup", "verify", "--backups", backups])
             #expect(whole.code == 0, "\(whole.output)")
