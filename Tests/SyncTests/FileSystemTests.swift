@@ -1,3 +1,4 @@
+import Chunking
 import Reconcile
 import Sync
 import SyncDevices
@@ -32,18 +33,21 @@ import World
         story.converge(to: ["f": "new\n", copy("f", of: "B"): "old\nlate\n"])
     }
 
-    @Test func aKeptFileWithTheCutsOfAnEarlierVersionIsNoConflict() {
+    @Test func aKeptFileWithTheCutsOfAnotherClientIsNoConflict() {
         func text(_ round: Int) -> String {
             (0..<100).map { "\($0 % 20 < round ? "edit" : "line") \($0 * 7919)\n" }.joined()
         }
 
-        let story = Story(["f": text(0)]) { $0.disk.traits.detectsWriters = false }
-        for round in 1...10 {
+        let story = Story(["f": text(0)]) {
+            $0.disk.traits.detectsWriters = false
+            if $0.name == "A" { $0.settings.chunkSizes = ChunkSizes(minimum: 64) }
+        }
+        for round in 1...3 {
             story.a.user.write("f", text(round))
             story.sync(story.a, story.b)
         }
         story.wait(3700)
-        story.converge(to: ["f": text(10)])
+        story.converge(to: ["f": text(3)])
     }
 
     @Test(arguments: [true, false])
