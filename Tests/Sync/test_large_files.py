@@ -61,7 +61,7 @@ def test_an_edit_during_the_download_of_a_large_file_is_not_lost(laptop, desktop
 @pytest.mark.parametrize("direction", ["upload", "download"])
 def test_a_killed_transfer_resumes(laptop, desktop, proxy, direction):
     source = desktop if direction == "upload" else laptop
-    source.work("head -c 60M /dev/urandom > big")
+    source.work("head -c 80M /dev/urandom > big")
     files = source.files()
     laptop.sync()
     proxy.byte_count_max = 30 * MIB
@@ -71,7 +71,7 @@ def test_a_killed_transfer_resumes(laptop, desktop, proxy, direction):
     assert (desktop.folder / "big").exists() == (direction == "upload")
     proxy.release()
     # The chunks that were on their way may be transferred again.
-    assert 0 < desktop.totals()[f"{direction}ed_bytes"] <= 50 * MIB
+    assert 0 < desktop.totals()[f"{direction}ed_bytes"] <= 70 * MIB
     assert converge(laptop, desktop) == files
 
 

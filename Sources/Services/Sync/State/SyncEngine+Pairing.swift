@@ -11,7 +11,7 @@ extension SyncEngine {
         } else if !storage.isMarkerUnwritten {
             guard let bytes = try readMarker() else { return false }
             let marker = Marker.parse(bytes)
-            if try isCopy() {
+            if try isIncompleteCopy() {
                 try rejoin()
             } else if marker == saved.marker.next {
                 // The last run ended between writing the marker and committing the state.
@@ -32,13 +32,23 @@ extension SyncEngine {
         return true
     }
 
-    /// Whether the folder was copied or restored together with its marker. A copy may be incomplete,
-    /// so the files that it lacks weren't deleted, and those that it has cut short weren't edited.
-    private func isCopy() throws -> Bool {
+    /// Whether the folder was copied or restored together with its marker, and something is missing.
+    /// The files that such a copy lacks weren't deleted, and those that it cut short weren't edited.
+    private func isIncompleteCopy() throws -> Bool {
         let birthTime = try existingStatus(of: .privateFolder)?.identity.birthTime ?? .zero
         guard birthTime != .zero, onDemandFolder == nil else { return false }
-        if saved.folderBirthTime == .zero { saved.folderBirthTime = birthTime }
-        return birthTime != saved.folderBirthTime
+        guard birthTime != saved.folderBirthTime else { return false }
+        if saved.folderBirthTime != .zero, trees.allIDs.contains(where: isMissingOrShort) {
+            return true
+        }
+        saved.folderBirthTime = birthTime
+        return false
+    }
+
+    private func isMissingOrShort(_ id: SyncID) -> Bool {
+        guard let item = trees[id].local?.item, let path = path(of: id) else { return false }
+        guard let status = try? folder.status(of: path) else { return true }
+        return item.kind == .file && status.byteCount < item.content.byteCount
     }
 
     /// Throws if the folder was unmounted or restored since `checkPairing`.
