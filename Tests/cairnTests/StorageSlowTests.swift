@@ -1,3 +1,4 @@
+import Client
 import Foundation  // Folders and files.
 import TestSupport
 import Testing
@@ -30,7 +31,8 @@ import Testing
         let source = try #require(FileHandle(forReadingAtPath: "/dev/urandom"))
         let content = try source.read(upToCount: 9_000_000) ?? Data()
         try content.write(to: URL(filePath: folder + "/film"))
-        #expect(try person.cairn("put", folder + "/film").code == 0)
+        // The gateway cuts three chunks. With `put`, their number would depend on the content.
+        _ = try person.client().send("PUT", "folders/root/files/film", .bytes(Array(content)))
         try waitForCopies(cluster)
         return content
     }

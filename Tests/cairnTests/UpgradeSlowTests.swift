@@ -75,7 +75,7 @@ import Testing
             let nodes = try RunningCluster(1, in: folder)
             #expect(try nodes.cairn("kv", "put", "key", "value").code == 0)
             #expect(nodes.servers[0].stop() == 0)
-            let path = folder + "/1/node.json"
+            let path = folder + "/1/data/node.json"
             let pattern = #/"clusterVersion": ?(\d+)/#
             func record() throws -> String { try String(contentsOfFile: path, encoding: .utf8) }
             try record().replacing(pattern, with: #""clusterVersion":1"#)
