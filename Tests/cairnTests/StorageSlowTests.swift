@@ -30,9 +30,9 @@ import Testing
     ) throws -> Data {
         let source = try #require(FileHandle(forReadingAtPath: "/dev/urandom"))
         let content = try source.read(upToCount: 9_000_000) ?? Data()
-        try content.write(to: URL(filePath: folder + "/film"))
         // The gateway cuts three chunks. With `put`, their number would depend on the content.
         _ = try person.client().send("PUT", "folders/root/files/film", .bytes(Array(content)))
+        try content.write(to: URL(filePath: folder + "/film"))
         try waitForCopies(cluster)
         return content
     }
