@@ -45,6 +45,7 @@ import Testing
         #"PUT me/two-factor {"secret":"{secret}","code":"{otp}","password":"{own}"}"#
     private static let removeFactor =
         #"POST me/two-factor/remove {"password":"{own}","code":"{next_otp}"}"#
+    private static let continuation = "POST transfers/continue"
     private static let form =
         "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"{name}\"\r\n\r\n"
         + "text\r\n--cut--\r\n"
@@ -139,7 +140,6 @@ import Testing
                 send: #"PUT files/upload/{upload_id}/pages/{page} {"chunk_hashes":["{hash}"]}"#),
             200
         ),
-        (Case(send: #"POST transfers/continue {"token":"{transfer}"}"#), 200),
         (Case(send: "POST logout"), 401),
     ]
 
@@ -150,7 +150,7 @@ import Testing
             try checkOtherContent(fixture)
             try checkRefusals(fixture)
             for item in Self.cases { try check(item, fixture) }
-            try fixture.beginTransfer()
+            try checkTransfer(fixture)
             for (item, status) in Self.casesWithoutKey {
                 let request = try fixture.prepare(item)
                 #expect(try fixture.send(request, key: "same").status < 300, "\(request)")
@@ -160,7 +160,7 @@ import Testing
             #expect(try fixture.routes(withKey: true) == Set(Self.cases.map(Self.route)))
             #expect(
                 try fixture.routes(withKey: false)
-                    == Set(Self.casesWithoutKey.map { Self.route(of: $0.0) }))
+                    == Set(Self.casesWithoutKey.map { Self.route(of: $0.0) } + [Self.continuation]))
         }
     }
 
@@ -185,6 +185,23 @@ import Testing
         let other = try fixture.send(words.joined(separator: " "), key: key, headers: headers)
         #expect(other.isKeyReused, "\(request): \(other)")
         #expect(try fixture.state() == state, "\(request)")
+    }
+
+    /// Checks that a transfer's last token can be sent again. How much one request does depends on
+    /// the time that it takes, so the retry may need further tokens.
+    private func checkTransfer(_ fixture: Fixture) throws {
+        func finish(_ token: String, node: Int) throws -> (lastToken: String, copy: String) {
+            let answer = try fixture.send(
+                Self.continuation + #" {"token":"\#(token)"}"#, key: "same", node: node)
+            let next = try answer.json["token"]?.string
+            try #require(answer.status == (next == nil ? 200 : 202), "\(answer)")
+            if let next { return try finish(next, node: node) }
+            return (token, try #require(answer.json["item"]?["id"]?.string))
+        }
+        let first = try finish(fixture.beginTransfer(), node: 0)
+        let state = try fixture.state()
+        #expect(try finish(first.lastToken, node: 1).copy == first.copy)
+        #expect(try fixture.state() == state)
     }
 
     /// Checks that the secret in a retry's response is valid, and that no node stores it on disk.
@@ -316,8 +333,8 @@ import Testing
             return filled(item.request)
         }
 
-        /// Begins a copy that is too large for one request, and continues it up to its last token.
-        func beginTransfer() throws {
+        /// Begins a copy that is too large for one request, and returns its first token.
+        func beginTransfer() throws -> String {
             var item = try send("PUT folders/root/files/copied text").json["id"]?.string ?? ""
             for name in ["inner", "outer"] {
                 let folder = try send(#"POST folders {"name":"\#(name)"}"#).json["id"]?.string ?? ""
@@ -326,11 +343,7 @@ import Testing
                 }
                 item = folder
             }
-            var answer = try send("POST files/\(item)/copy {}")
-            while let token = try answer.json["token"]?.string {
-                values["transfer"] = token
-                answer = try send(#"POST transfers/continue {"token":"\#(token)"}"#)
-            }
+            return try #require(send("POST files/\(item)/copy {}").json["token"]?.string)
         }
 
         func run(_ request: String) throws {
