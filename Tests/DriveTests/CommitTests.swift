@@ -48,6 +48,17 @@ import Testing
                 commit: part))
     }
 
+    @Test func `a backup learns which chunks a commit lists`() throws {
+        var change = create("a")
+        change.content?.source = .inlineChunks(ShortContent(chunks: ContentTests.chunk(7)))
+        let part = CommitPart(
+            folder: top, sequence: 0, head: FeedPosition(sequence: 0), changeCount: 1, first: 0,
+            changes: [change])
+        let commit = DriveTransaction(drive: Shard.drive, actor: shard.actor, commit: part)
+        let command = try DriveCommand(body: .transaction(commit)).encoded()
+        #expect(Drive.chunks(in: command[...]) == ContentTests.id(7))
+    }
+
     @Test mutating func `a refusal affects only the changes that are joined to it`() throws {
         var joined = create("d", size: 2_000)
         joined.isJoined = true

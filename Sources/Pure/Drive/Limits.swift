@@ -4,7 +4,7 @@ internal import Names
 /// schema, and their error is `malformed`.
 ///
 /// All replicas must use the same limits, so changing one is like changing a stored format. Only
-/// tests set other values, in order to reach them.
+/// tests and the simulator set other values, in order to reach them.
 package struct Limits: Sendable {
     // MARK: Names
 
@@ -55,7 +55,7 @@ package struct Limits: Sendable {
     package var linkCountMax = 100
     /// The maximum number of collaborators that are listed with an item's metadata. Further ones
     /// are left out.
-    package static let collaboratorCountMax = 100
+    package var collaboratorCountMax = 100
 
     /// The maximum number of grants that one transaction examines to move and copy items. Exceeding
     /// the limit fails with `transactionTooLarge`.
@@ -131,7 +131,7 @@ package struct Limits: Sendable {
     /// it hasn't stored yet.
     package var reservationTime: UInt64 = Limits.hour / 12
     /// The maximum number of uploads that one query examines.
-    static let examinedUploadCountMax = 1_000
+    package var examinedUploadCountMax = 1_000
     /// Within `abandonedTime` nanoseconds, failed uploads and removed versions may leave behind
     /// this many times the drive's quota, and at least `abandonedByteCountMin` bytes. Exceeding the
     /// limit fails with `tooManyAbandoned`.
@@ -244,6 +244,10 @@ package struct Limits: Sendable {
     package var examinedChangeCountMax: UInt64 = 2_000
     /// The maximum number of items in one page. Larger requests are capped.
     package var pageCountMax = 1_000
+    /// A page of changes or search results ends early once its item paths total this many bytes.
+    package var pathsByteCountMax = 512 << 10
+    /// The maximum number of reference rows that one page of referenced chunks reads.
+    package var listedReferenceCountMax = 2_000
     /// The maximum number of folder entries that one listing query skips before its page. This
     /// bounds how long other queries wait.
     package static let skippedCountMax: UInt32 = 10_000

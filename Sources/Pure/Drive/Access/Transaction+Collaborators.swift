@@ -20,7 +20,7 @@ extension Transaction {
             let prefix = keys.grants(on: place.number)
             try scan(prefix) { (rest, value) throws(Failure) in
                 examinedCount += 1
-                list.isCut = examinedCount > Limits.collaboratorCountMax
+                list.isCut = examinedCount > limits.collaboratorCountMax
                 guard !list.isCut else { return false }
                 let principal = try decode(GrantRow.self, value, at: prefix + rest).principal
                 if seen.insert(Array(rest)).inserted, let role = try role(of: principal, on: walk) {

@@ -40,7 +40,7 @@ extension Drive {
                 let id = [UInt8](copying: key.extracting(1..<(1 + ChunkList.idByteCount)))
                 if !chunks.suffix(ChunkList.idByteCount).elementsEqual(id) { chunks += id }
                 rowCount += 1
-                return rowCount < 2_000
+                return rowCount < limits.listedReferenceCountMax
             }
         }
         return ReferencedChunksAnswer(chunks: chunks)
@@ -102,7 +102,8 @@ extension Drive {
         guard let command = decoded(DriveCommand.self, operation),
             case .transaction(let transaction) = command.body
         else { return [] }
-        return transaction.operations.flatMap { operation in
+        let inCommit = (transaction.commit?.changes ?? []).flatMap { ids(of: $0.content) }
+        let inOperations = transaction.operations.flatMap { operation in
             switch operation.action {
             case .create(let create): ids(of: create.content)
             case .save(let save): ids(of: save.content)
@@ -111,6 +112,7 @@ extension Drive {
             default: [UInt8]()
             }
         }
+        return inCommit + inOperations
     }
 
     private static func ids(of content: Content?) -> [UInt8] {

@@ -14,7 +14,7 @@ extension Transaction {
         var last: [UInt8] = []
         var examinedCount = 0
         try scan(keys.table(.expiring), after: query.cursor?[...]) { (rest, _) throws(Failure) in
-            guard answer.uploads.count < countMax, examinedCount < Limits.examinedUploadCountMax
+            guard answer.uploads.count < countMax, examinedCount < limits.examinedUploadCountMax
             else {
                 answer.cursor = last
                 return false

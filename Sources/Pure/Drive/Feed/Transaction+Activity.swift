@@ -14,7 +14,7 @@ extension Transaction {
         var (savedFiles, paths) = ([] as Set<UInt64>, [:] as [UInt64: String])
         while next > drive.changeFirst {
             guard answer.changes.count < countMax, seenCount < limits.searchedRowCountMax,
-                pathByteCount < Self.pathsByteCountMax, seenCount == 0 || hasPageBudget
+                pathByteCount < limits.pathsByteCountMax, seenCount == 0 || hasPageBudget
             else {
                 answer.before = next
                 return answer

@@ -106,7 +106,7 @@ extension Transaction {
         var sequence = query.after + 1
         var (paths, pathByteCount) = ([:] as [UInt64: String], 0)
         while changes.count < countMax, sequence < drive.changeNext,
-            sequence - query.after <= limits.pageCountMax, pathByteCount < Self.pathsByteCountMax,
+            sequence - query.after <= limits.pageCountMax, pathByteCount < limits.pathsByteCountMax,
             sequence == query.after + 1 || hasPageBudget
         {
             let key = keys.change(sequence)
@@ -124,9 +124,6 @@ extension Transaction {
             changes: changes, sequenceSeen: sequence - 1, sequenceLast: last,
             timeSeen: try timeOfChange(sequence - 1))
     }
-
-    /// A page of changes or search results ends early once its item paths total this many bytes.
-    static let pathsByteCountMax = 512 << 10
 
     private func path(of change: ChangeRow, _ known: inout [UInt64: String]) throws(Failure)
         -> String?

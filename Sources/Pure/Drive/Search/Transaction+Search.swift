@@ -53,7 +53,7 @@ extension Transaction {
         var paths: [UInt64: String] = [:]
         var byteCount = 0
         for place in answer.items.indices {
-            guard byteCount < Self.pathsByteCountMax else {
+            guard byteCount < limits.pathsByteCountMax else {
                 answer.items = Array(answer.items.prefix(place))
                 answer.cursor = cursors[place - 1]
                 break
