@@ -235,7 +235,7 @@ let package = Package(
             "cairn-sim", at: "Simulation/cairn-sim",
             uses: [
                 "Cases", "CommandLine", "JSON", "RaftCluster", "Scenarios", "Scripts",
-                "StorageMachines", "SyncDevices",
+                "StorageMachines", "SyncDevices", "Timeline",
             ]),
         support(
             "Cases", at: "Simulation/Cases", uses: ["Histories", "Raft", "RaftCluster", "Scripts"]),
@@ -275,6 +275,7 @@ let package = Package(
         support(
             "SyncDevices", at: "Simulation/SyncDevices",
             uses: ["Chunking", "Crypto", "Reconcile", "Sync", "VirtualWorld", "World"]),
+        support("Timeline", at: "Simulation/Timeline", rules: outerRules),
         support(
             "VirtualWorld", at: "Simulation/VirtualWorld",
             uses: ["CEscapes", "RandomDraws", "World"]),
@@ -402,6 +403,7 @@ let package = Package(
         tests(of: "Sync", uses: ["Chunking", "Reconcile", "SyncDevices", "VirtualWorld", "World"]),
         tests(of: "Telemetry", uses: ["World"]),
         tests(of: "TextMerge"),
+        tests(of: "Timeline"),
         tests(of: "VirtualWorld", uses: ["World"]),
         tests(of: "World"),
     ]

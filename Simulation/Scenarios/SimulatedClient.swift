@@ -250,7 +250,7 @@ final class SimulatedClient: @unchecked Sendable {
             if failure.outcome == .unknown { close() }
         default: flaw = "\(name): \(answer) in answer to \(action)"
         }
-        simulator.note("\(name): \(action) \(answer)")
+        simulator.annotate("\(name): \(action) \(answer)", calledAt: Instant(nanoseconds: calledAt))
         self.action = nil
         if let healedAt = cluster.healedAt {
             let waitedFrom = max(Instant(nanoseconds: calledAt), healedAt)

@@ -39,14 +39,17 @@ extension SimulatedCluster {
     }
 
     /// Deletes a segment file from the middle of the node's journal. A missing first or last
-    /// segment could be obsolete or never created, and so can't be detected.
+    /// segment could be obsolete or never created, and so can't be detected. So the fault waits
+    /// until there are three.
     func loseSegment(_ node: Node, for downtime: Duration) {
-        kill(node, for: downtime)
         let disk = node.machine.disk
         let names = ((try? disk.list("journal")) ?? []).filter { !$0.hasPrefix("spare") }.sorted()
         guard let name = names.dropFirst().dropLast().randomElement(using: &node.random) else {
-            return
+            return continueFault(after: .milliseconds(50)) { [self] in
+                loseSegment(node, for: downtime)
+            }
         }
+        kill(node, for: downtime)
         simulator.note("disk of \(node.machine.name) loses journal/\(name)")
         try? disk.remove("journal/\(name)")
         try? disk.syncFolder("journal")

@@ -14,6 +14,8 @@ extension SimulatedOperator {
         let lost: [SimulatedCluster.Node]
         let left: [SimulatedCluster.Node]
         let comeBack: Bool
+        /// Whether a node that comes back becomes a member again.
+        let rejoins: Bool
         /// The members' latest statuses, by group.
         var statuses: [UInt64: [NodeID: GroupStatus]] = [:]
         var reports: [UInt64: [NodeID: RecoveryReport]] = [:]
@@ -27,6 +29,7 @@ extension SimulatedOperator {
             lost = Array(rotated[..<(nodes.count / 2 + 1)])
             left = rotated[(nodes.count / 2 + 1)...].sorted { $0.id < $1.id }
             comeBack = choice % 2 == 1
+            rejoins = choice % 4 == 3
         }
     }
 
@@ -164,18 +167,41 @@ extension SimulatedOperator {
         let spares = cluster.nodes.filter { node in
             !cluster.founders.contains { $0 === node }
         }
+        if loss.rejoins { return rejoin(loss, beside: loss.left + spares) }
         for _ in cluster.groupNumbers { reshape(0, to: loss.left + spares) }
         guard loss.comeBack else { return }
         simulator.schedule(after: .seconds(2)) { [self] in
             for node in loss.lost { cluster.find(node) }
-            for group in cluster.groupNumbers {
-                insistOfAll("leave group \(group)", at: loss.lost) {
-                    $0.removeGroup(group, evenIfMember: true, whenDone: $1)
-                } isDone: {
-                    $0 == nil
-                } then: {
-                }
+            for group in cluster.groupNumbers { remove(group, from: loss.lost) }
+        }
+    }
+
+    /// Lets the lost nodes elect a leader among themselves, so that they commit entries which the
+    /// recovered groups don't have. One of them then becomes a member again, and has to discard
+    /// its state.
+    private func rejoin(_ loss: QuorumLoss, beside others: [SimulatedCluster.Node]) {
+        let separation = Duration.milliseconds(1_500)
+        for node in loss.lost {
+            cluster.find(node)
+            for other in others {
+                cluster.network.cut(node, other, for: separation)
+                cluster.network.cut(other, node, for: separation)
             }
+        }
+        simulator.schedule(after: separation) { [self] in
+            for group in cluster.groupNumbers {
+                remove(group, from: Array(loss.lost[1...]))
+                reshape(0, to: others + [loss.lost[0]])
+            }
+        }
+    }
+
+    private func remove(_ group: UInt64, from nodes: [SimulatedCluster.Node]) {
+        insistOfAll("leave group \(group)", at: nodes) {
+            $0.removeGroup(group, evenIfMember: true, whenDone: $1)
+        } isDone: {
+            $0 == nil
+        } then: {
         }
     }
 }

@@ -62,6 +62,7 @@ package struct SimulationRun {
     ) -> Report {
         let run = SimulationRun(plan, keepsTimeline: keepsTimeline)
         prepare(run.cluster)
+        if keepsTimeline { run.markFirstViolation() }
         return run.go()
     }
 
@@ -92,6 +93,15 @@ package struct SimulationRun {
         auditor = SimulatedClient(auditing: cluster, keyCount: plan.keyCount)
     }
 
+    /// Shows in the timeline when a checker first complains. The run itself only asks at its end.
+    private func markFirstViolation() {
+        simulator.afterEachEvent = {
+            guard let flaw = immediateFlaw else { return }
+            simulator.annotate("violation: \(flaw)")
+            simulator.afterEachEvent = nil
+        }
+    }
+
     private var callers: [any SimulatedCaller] { clients as [any SimulatedCaller] + users + people }
 
     private func go() -> Report {
@@ -120,6 +130,7 @@ package struct SimulationRun {
         simulator.run(for: plan.endAt - plan.stopAt - restDuration)
         var report = Report(plan: plan)
         report.flaw = findFlaw() ?? restFlaw ?? storageFlaw
+        if let flaw = report.flaw { simulator.annotate("violation: \(flaw)") }
         report.digest = simulator.trace.digest
         report.eventCount = simulator.eventCount
         report.nanoseconds = simulator.now.nanoseconds
@@ -163,14 +174,20 @@ package struct SimulationRun {
         return report
     }
 
-    private func findFlaw() -> CheckFailure? {
-        let progress = progressFlaw
-        for client in clients { client.close() }
+    /// The first failure of the checks that run during the simulation.
+    private var immediateFlaw: CheckFailure? {
         let told = callers.compactMap(\.flaw).first ?? auditor.flaw
         if let flaw = invariantFlaw ?? cluster.record.flaw { return flaw }
         if let told { return CheckFailure(.answers, told) }
         if let flaw = cluster.record.control.flaw { return CheckFailure(.control, flaw) }
         if let flaw = cluster.record.shards.flaw { return CheckFailure(.drives, flaw) }
+        return nil
+    }
+
+    private func findFlaw() -> CheckFailure? {
+        let progress = progressFlaw
+        for client in clients { client.close() }
+        if let flaw = immediateFlaw { return flaw }
         if let flaw = devices?.flaw { return CheckFailure(.sync, flaw) }
         return linearizabilityFlaw ?? progress ?? changesFlaw ?? digestFlaw ?? drivesFlaw
             ?? sweepsFlaw ?? backupsFlaw

@@ -21,7 +21,11 @@ package struct SimulationTrace {
         let what = what()
         mix(time.nanoseconds)
         for byte in what.utf8 { mix(byte) }
-        if keepsLines { lines.append("\(Self.text(of: time)) \(what)") }
+        annotate(at: time) { what }
+    }
+
+    mutating func annotate(at time: Instant, _ what: () -> String) {
+        if keepsLines { lines.append("\(Self.text(of: time)) \(what())") }
     }
 
     private mutating func mix(_ number: UInt64) {

@@ -23,6 +23,9 @@ package final class Simulator: @unchecked Sendable {
     /// any escape can't be trusted.
     package private(set) var escapeCount = 0
 
+    /// Lets a replay look at the world after each event, without adding events of its own.
+    package var afterEachEvent: (() -> Void)?
+
     /// The simulated thread whose job is running.
     var runningLane: VirtualLane?
 
@@ -37,6 +40,7 @@ package final class Simulator: @unchecked Sendable {
     /// its simulator.
     package func end() {
         events = EventQueue()
+        afterEachEvent = nil
     }
 
     /// A generator for one part of the world. Each part needs a unique name.
@@ -72,12 +76,23 @@ package final class Simulator: @unchecked Sendable {
             eventCount += 1
             trace.passed(now)
             next.action()
+            afterEachEvent?()
         }
         now = max(now, end)
     }
 
     package func run(for duration: Duration) {
         run(until: now + duration)
+    }
+
+    /// Adds a line to the timeline, and leaves the run's digest as it is.
+    package func annotate(_ what: @autoclosure () -> String) {
+        trace.annotate(at: time, what)
+    }
+
+    /// Shows the answer to a request in the timeline, with the time that the caller has waited.
+    package func annotate(_ answer: @autoclosure () -> String, calledAt: Instant) {
+        annotate("\(answer()) after \((time.nanoseconds - calledAt.nanoseconds) / 1000) µs")
     }
 
     /// Records an event in the run's digest, and as a line of its timeline.

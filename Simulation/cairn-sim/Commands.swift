@@ -48,6 +48,9 @@ enum SimulatorFlags {
     static let digests = Key(
         "digests", Kind<Bool>.boolean, default: false,
         help: "Print each run's hash, as `digest` does.", reach: .flag)
+    static let html = Key(
+        "html", Kind<Bool>.boolean, default: false,
+        help: "Print a web page with a lane for each machine and caller.", reach: .flag)
     static let json = Key(
         "json", Kind<Bool>.boolean, default: false, help: "Print one JSON object.", reach: .flag)
 
@@ -235,12 +238,14 @@ let program = Program<SimulatorSubcommand>(
             examples: [
                 Example("cairn-sim replay 17", "The timeline of seed 17."),
                 Example("cairn-sim replay found.scenario", "The timeline of a scenario file."),
+                Example("cairn-sim replay 17 --html > 17.html", "The same timeline as a chart."),
             ],
             arguments: [SimulatorFlags.subject],
             sections: [
+                HelpSection("Output", [SimulatorFlags.html]),
                 HelpSection(
                     "Runs",
-                    [SimulatorFlags.scenario, SimulatorFlags.isBrief, SimulatorFlags.files])
+                    [SimulatorFlags.scenario, SimulatorFlags.isBrief, SimulatorFlags.files]),
             ],
             action: .replay),
         Command(

@@ -5,6 +5,7 @@ internal import Scenarios
 internal import Scripts
 internal import StorageMachines
 internal import SyncDevices
+internal import Timeline
 
 func put(_ line: String) { Terminal.put(line + "\n") }
 
@@ -101,9 +102,14 @@ func subject() -> NamedSimulationPlan {
 func replay() -> Bool {
     let run = subject()
     let report = SimulationRun.report(of: run.plan, keepsTimeline: true)
-    put("# seed \(run.plan.seed) of \(run.scenario)")
-    for line in report.lines { put(line) }
-    put(report.flaw?.description ?? "clean")
+    let title = "seed \(run.plan.seed) of \(run.scenario)"
+    if settings[SimulatorFlags.html] {
+        Terminal.put(Timeline(report.lines).page(title: title))
+    } else {
+        for line in ["# " + title] + report.lines + [report.flaw?.description ?? "clean"] {
+            put(line)
+        }
+    }
     return report.flaw == nil
 }
 

@@ -139,6 +139,7 @@ final class NodeObserver: ReplicaObserver, @unchecked Sendable {
                 note(.snapshotResumed)
             }
             before.pulledFrom = (id, message.to)
+            if offset > 0 { record.whenSnapshotContinues.take()?(node) }
         case .missSnapshot: note(.snapshotMissed)
         case .propose: note(.proposalForwarded)
         default: break

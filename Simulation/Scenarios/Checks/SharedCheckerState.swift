@@ -20,6 +20,8 @@ final class SharedCheckerState: @unchecked Sendable {
     /// The time since which each node has been reporting a bad disk.
     private var unfitSince: [NodeID: Instant] = [:]
     var isMended = false
+    /// Called once, when a node next asks for a later piece of a snapshot.
+    var whenSnapshotContinues: ((NodeID) -> Void)?
     /// The leadership transfers of each group since the cluster was healed.
     private var handoverCounts: [UInt64: Int] = [:]
     private let simulator: Simulator
@@ -69,6 +71,8 @@ final class SharedCheckerState: @unchecked Sendable {
         leading[group, default: []].insert(node)
         if leading[group]?.count ?? 0 > 1 { coverage.note(.twoLeaders) }
     }
+
+    func leader(of group: UInt64) -> NodeID? { leading[group]?.min() }
 
     func leadsNoMore(_ node: NodeID, _ group: UInt64) {
         leading[group]?.remove(node)

@@ -29,6 +29,11 @@ package struct Fault: Equatable, Sendable {
         case isolate
         /// A node can receive but not send for a while.
         case mute
+        /// The leader of a group is isolated with a longer log than the others will have.
+        case strand
+        /// The next node that has received part of a snapshot is killed or, if `amount` is odd,
+        /// loses power.
+        case interruptSnapshot = "interrupt-snapshot"
         /// From now on the monotonic clock runs fast by `amount` parts per million.
         case drift
         /// The wall clock jumps by `amount` milliseconds.
@@ -84,7 +89,7 @@ package struct Fault: Equatable, Sendable {
         case transfer
         /// A majority of the initial nodes is lost, once the survivors have every acknowledged
         /// entry. The Raft groups are recovered without the lost nodes. If `amount` is odd, these
-        /// nodes come back.
+        /// nodes come back, and for every other such amount one of them rejoins with its old data.
         case lose
         /// A member of a Raft group is isolated for a while. Then the other members are lost, and
         /// the group rolls back to this member's data. If `amount` is odd, the same happens to
@@ -119,6 +124,9 @@ package struct Fault: Equatable, Sendable {
             case .blackout: ParameterShape(nodes: 0, for: .milliseconds(5)...(.seconds(3)))
             case .cut, .cutOneWay: ParameterShape(nodes: 2, for: .milliseconds(50)...(.seconds(4)))
             case .isolate, .mute: ParameterShape(nodes: 1, for: .milliseconds(50)...(.seconds(4)))
+            case .strand: ParameterShape(nodes: 0)
+            case .interruptSnapshot:
+                ParameterShape(nodes: 0, for: .milliseconds(5)...(.milliseconds(80)), by: 0...1)
             case .drift: ParameterShape(nodes: 1, by: -20_000...20_000)
             case .jump: ParameterShape(nodes: 1, by: -60_000...60_000)
             case .leap: ParameterShape(nodes: 1, by: 61...180)
@@ -230,6 +238,9 @@ package struct Fault: Equatable, Sendable {
             for other in cluster.nodes where other !== named[0] {
                 network.cut(named[0], other, for: duration)
             }
+        case .strand: cluster.strandLeader()
+        case .interruptSnapshot:
+            cluster.interruptNextSnapshot(for: duration, losesPower: amount % 2 == 1)
         case .drift: named[0].machine.clock.setDrift(amount)
         case .jump: named[0].machine.clock.wallOffset += .milliseconds(amount)
         case .leap: named[0].machine.clock.wallOffset += .seconds(60 * amount)
@@ -274,7 +285,7 @@ package struct Fault: Equatable, Sendable {
 }
 
 extension VirtualNetwork {
-    fileprivate func cut(
+    func cut(
         _ source: SimulatedCluster.Node, _ target: SimulatedCluster.Node, for duration: Duration
     ) {
         let (source, target) = (source.machine.name, target.machine.name)

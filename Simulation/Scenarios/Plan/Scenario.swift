@@ -277,6 +277,9 @@ extension Plan {
                 random.duration(in: .milliseconds(800)...(.seconds(2)))
                 .roundedToMicroseconds
             faults.append(cut)
+            if random.chance(0.6) {
+                faults.append(.draw(.interruptSnapshot, at: time, nodeCount: nodeCount, &random))
+            }
             time += cut.duration
             for _ in 0..<Int.random(in: 1...3, using: &random) {
                 let at = time + random.duration(in: .zero...(.milliseconds(700)))
@@ -380,6 +383,10 @@ extension Plan {
                 to: [Int.random(in: 1...nodeCount, using: &random)], &random)
         case .full:
             if random.chance(0.5) { groupCount = 2 }
+            if random.chance(0.4) {
+                faults.append(Fault(at: .seconds(4), .strand))
+                return
+            }
             if random.chance(0.3) {
                 // All disks fill up at once, for a while.
                 for node in 1...nodeCount {
