@@ -26,7 +26,7 @@ TESTED_FLAGS = $(SWIFT_FLAGS) --traits Tests -c release --scratch-path .build/te
 	-Xswiftc -assert-config -Xswiftc Debug -Xswiftc -gline-tables-only \
 	-Xswiftc -no-emit-module-separately-wmo
 
-.PHONY: help deps build cairn test test-slow test-module sim-check fuzz kill sim mutants chaos trial bench up down deb deb-test \
+.PHONY: help deps build cairn test test-slow test-module sim-check fuzz kill sim sim-coverage mutants chaos trial bench up down deb deb-test \
 	web-deps web-test sync-test screenshots deployment-check schema schema-check format lint
 
 help: ## List the commands
@@ -135,6 +135,20 @@ sim: deps ## Hunt with new seeds in the simulator (COUNT=500; SEEDS=… repeats 
 	.build/release/cairn-sim chunks --seeds $(SEEDS)
 	.build/release/cairn-sim devices --seeds $(SEEDS)
 	.build/release/cairn-sim run --seeds $(SEEDS)
+
+# The seeds are fixed, so that a change of the figures is a change of the code.
+COVERED = .build/coverage
+COVERAGE_HUNTS = 'run --seeds 1..200 --brief' 'run --seeds 1..20 --scenario files' 'raft --seeds 1..30' \
+	'chunks --seeds 1..60' 'devices --seeds 1..200'
+
+sim-coverage: deps ## List the lines and branches that no seed reaches (WORDS="Files/Uploads" picks some)
+	swift build -c release $(SWIFT_FLAGS) --scratch-path $(COVERED) --product cairn-sim \
+	    -Xswiftc -profile-generate -Xswiftc -profile-coverage-mapping
+	@rm -f $(COVERED)/*.profraw
+	printf '%s\n' $(COVERAGE_HUNTS) | LLVM_PROFILE_FILE=$(COVERED)/%p.profraw \
+	    xargs -L 1 -P $$(nproc) $(COVERED)/release/cairn-sim
+	@llvm-profdata merge -sparse $(COVERED)/*.profraw -o $(COVERED)/all.profdata
+	@Simulation/Coverage/report $(COVERED)/release/cairn-sim $(COVERED)/all.profdata $(WORDS)
 
 # Simulation/Mutants/hunt says how; a mutant is a patch beside it.
 mutants: SEEDS = 2000
