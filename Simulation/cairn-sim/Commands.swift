@@ -13,6 +13,7 @@ enum SimulatorSubcommand: Sendable {
     case explore
     case run
     case scenarios
+    case hunts
     case replay
     case shrink
     case digest
@@ -232,6 +233,11 @@ let program = Program<SimulatorSubcommand>(
             examples: [Example("cairn-sim scenarios", "Their names and descriptions.")],
             sections: [HelpSection("Files", [SimulatorFlags.files])],
             action: .scenarios),
+        Command(
+            "hunts",
+            summary: "List the ways to search for bugs with seeds, one per line.",
+            examples: [Example("cairn-sim hunts", "The arguments of each, without --seeds.")],
+            action: .hunts),
         Command(
             "replay",
             summary: "Show what happens in a run.",

@@ -35,6 +35,7 @@ do throws(TextFileError) {
                 print: put)
         case .run: run()
         case .scenarios: list()
+        case .hunts: listHunts()
         case .replay: replay()
         case .shrink: shrink()
         case .digest: digest()
@@ -84,6 +85,16 @@ func run() -> Bool {
 
 func list() -> Bool {
     do throws(ScenarioCatalogError) { Terminal.put(try catalog().text) } catch { refuse(error) }
+    return true
+}
+
+/// Lists each command that takes seeds, and `run` once for each scenario.
+func listHunts() -> Bool {
+    for command in program.root.commands where command.name != "run" {
+        let names = command.keys.map(\.name)
+        if names.contains(SimulatorFlags.seeds.declaration.name) { put(command.name) }
+    }
+    for scenario in Scenario.allCases { put("run --scenario \(scenario.rawValue)") }
     return true
 }
 
