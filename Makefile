@@ -141,6 +141,8 @@ COVERED = .build/coverage
 COVERAGE_HUNTS = 'run --seeds 1..200 --brief' 'run --seeds 1..20 --scenario files' 'raft --seeds 1..30' \
 	'chunks --seeds 1..60' 'devices --seeds 1..200'
 
+# The system's LLVM tools may be too old for the counters of Swift's compiler.
+sim-coverage: export PATH := $(dir $(realpath $(shell command -v swiftc))):$(PATH)
 sim-coverage: deps ## List the lines and branches that no seed reaches (WORDS="Files/Uploads" picks some)
 	swift build -c release $(SWIFT_FLAGS) --scratch-path $(COVERED) --product cairn-sim \
 	    -Xswiftc -profile-generate -Xswiftc -profile-coverage-mapping

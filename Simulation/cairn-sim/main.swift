@@ -41,7 +41,8 @@ do throws(TextFileError) {
         case .digest: digest()
         case .speed: speed()
         }
-    Terminal.exit(isPassed ? .done : .failed)
+    // A passed run ends normally, so that a build with coverage counters writes them.
+    if !isPassed { Terminal.exit(.failed) }
 } catch {
     Terminal.say("cairn-sim: \(error)\n")
     Terminal.exit(.failed)
