@@ -278,7 +278,9 @@ let package = Package(
         support("Timeline", at: "Simulation/Timeline", rules: outerRules),
         support(
             "VirtualWorld", at: "Simulation/VirtualWorld",
-            uses: ["CEscapes", "RandomDraws", "World"]),
+            uses: ["CEscapes", "RandomDraws", "World"],
+            // Exclusivity checks of the event loop alone would take a twentieth of a run.
+            rules: rules + [.unsafeFlags(["-enforce-exclusivity=unchecked"])]),
 
         .target(name: "AllocationCounter", path: "Tests/AllocationCounter"),
         .target(name: "BareEpoll", path: "Tests/BareEpoll"),

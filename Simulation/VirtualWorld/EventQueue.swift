@@ -5,6 +5,13 @@ internal import World
 /// The heap holds only numbers, which move without reference counting. The actions stay in place
 /// until their turn.
 struct EventQueue {
+    /// Lanes and timers cause most events. Their own cases save allocating a closure for each.
+    enum Action {
+        case call(() -> Void)
+        case wake(VirtualLane)
+        case expire(VirtualTimer.State, arming: Int)
+    }
+
     private struct Entry {
         let time: UInt64
         let number: UInt64
@@ -17,11 +24,11 @@ struct EventQueue {
 
     /// A binary heap with the next event at its root.
     private var entries: [Entry] = []
-    private var actions: [(() -> Void)?] = []
+    private var actions: [Action?] = []
     private var freePlaces: [Int] = []
     private var lastNumber: UInt64 = 0
 
-    mutating func add(_ action: @escaping () -> Void, at time: Instant) {
+    mutating func add(_ action: consuming Action, at time: Instant) {
         lastNumber += 1
         let place: Int
         if let free = freePlaces.popLast() {
@@ -42,7 +49,7 @@ struct EventQueue {
     }
 
     /// Removes and returns the next event; nil if no event is due by `end`.
-    mutating func removeFirst(until end: Instant) -> (time: Instant, action: () -> Void)? {
+    mutating func removeFirst(until end: Instant) -> (time: Instant, action: Action)? {
         guard let first = entries.first, first.time <= end.nanoseconds,
             let last = entries.popLast()
         else { return nil }

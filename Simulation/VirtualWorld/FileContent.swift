@@ -165,6 +165,8 @@ final class FileContent {
         }
     }
 
+    func discard() { (bytes, dirty, unwritten) = ([], [:], [:]) }
+
     func flipBit(_ bit: Int) {
         guard bit / 8 < bytes.count else { return }
         bytes[bit / 8] ^= 1 << UInt8(bit % 8)

@@ -33,6 +33,7 @@ package final class Machine: @unchecked Sendable {
             whenRandomCrash()
             crash()
         }
+        simulator.whenEnded.append { [weak disk = self.disk] in disk?.discard() }
     }
 
     package var isUp: Bool { process != nil }

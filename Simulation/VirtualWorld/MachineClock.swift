@@ -20,13 +20,13 @@ package final class MachineClock: Clock, @unchecked Sendable {
     }
 
     package func now() -> Instant {
-        let passed = (simulator.time - anchor.time).nanoseconds
-        return anchor.reading + .nanoseconds(passed + passed / 1_000_000 * Int64(drift))
+        let passed = Int64(bitPattern: simulator.time.nanoseconds &- anchor.time.nanoseconds)
+        return anchor.reading.adding(nanoseconds: passed + passed / 1_000_000 * Int64(drift))
     }
 
     package func wallTime() -> WallTime {
         let passed = Int64(simulator.time.nanoseconds)
-        return WallTime(nanosecondsSince1970: Self.epoch + passed + wallOffset.nanoseconds)
+        return WallTime(nanosecondsSince1970: Self.epoch + passed + wallOffset.wholeNanoseconds)
     }
 
     package func setDrift(_ partsPerMillion: Int) {
@@ -36,7 +36,7 @@ package final class MachineClock: Clock, @unchecked Sendable {
 
     /// How much virtual time passes while this clock counts `duration`.
     func virtualDuration(of duration: Duration) -> Duration {
-        let nanoseconds = duration.nanoseconds
-        return .nanoseconds(nanoseconds - nanoseconds / 1_000_000 * Int64(drift))
+        let nanoseconds = duration.wholeNanoseconds
+        return Duration(wholeNanoseconds: nanoseconds - nanoseconds / 1_000_000 * Int64(drift))
     }
 }

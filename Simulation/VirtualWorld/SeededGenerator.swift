@@ -1,5 +1,4 @@
 internal import RandomDraws
-internal import World
 
 /// The random numbers of a simulated run, all determined by the run's seed.
 package struct SeededGenerator: RandomNumberGenerator, Sendable {
@@ -29,7 +28,7 @@ package struct SeededGenerator: RandomNumberGenerator, Sendable {
     }
 
     package mutating func duration(in range: ClosedRange<Duration>) -> Duration {
-        let nanoseconds = range.lowerBound.nanoseconds...range.upperBound.nanoseconds
-        return .nanoseconds(Int64.random(in: nanoseconds, using: &self))
+        let nanoseconds = range.lowerBound.wholeNanoseconds...range.upperBound.wholeNanoseconds
+        return Duration(wholeNanoseconds: Int64.random(in: nanoseconds, using: &self))
     }
 }

@@ -26,8 +26,15 @@ package final class Simulator: @unchecked Sendable {
     /// Lets a replay look at the world after each event, without adding events of its own.
     package var afterEachEvent: (() -> Void)?
 
+    /// Periodic timers fire no sooner than this after they were armed, as on a system that saves
+    /// power. Clocks are unaffected, so a cluster at rest passes the same time with fewer events.
+    package var tickIntervalMin: Duration = .zero
+
     /// The simulated thread whose job is running.
     var runningLane: VirtualLane?
+
+    /// Called when the run ends.
+    var whenEnded: [() -> Void] = []
 
     private var events = EventQueue()
 
@@ -37,10 +44,12 @@ package final class Simulator: @unchecked Sendable {
     }
 
     /// Drops all pending events. This breaks a reference cycle: actions hold the world, which holds
-    /// its simulator.
+    /// its simulator. Disks lose their contents, because suspended tasks would hold them forever.
     package func end() {
         events = EventQueue()
         afterEachEvent = nil
+        for action in whenEnded { action() }
+        whenEnded = []
     }
 
     /// A generator for one part of the world. Each part needs a unique name.
@@ -59,12 +68,16 @@ package final class Simulator: @unchecked Sendable {
     }
 
     package func schedule(at time: Instant, _ action: @escaping () -> Void) {
+        schedule(.call(action), at: time)
+    }
+
+    func schedule(_ action: consuming EventQueue.Action, at time: Instant) {
         precondition(time >= now, "nothing is scheduled in the past")
         events.add(action, at: time)
     }
 
     package func schedule(after delay: Duration, _ action: @escaping () -> Void) {
-        schedule(at: time + max(delay, .zero), action)
+        schedule(at: time.adding(nanoseconds: max(delay.wholeNanoseconds, 0)), action)
     }
 
     /// Runs events up to and including those at `end`, or until none is left.
@@ -75,7 +88,11 @@ package final class Simulator: @unchecked Sendable {
             now = next.time
             eventCount += 1
             trace.passed(now)
-            next.action()
+            switch next.action {
+            case .call(let action): action()
+            case .wake(let lane): lane.wake()
+            case .expire(let timer, let arming): timer.expire(arming)
+            }
             afterEachEvent?()
         }
         now = max(now, end)

@@ -56,6 +56,11 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
         if tree.files.contains(where: { $0.content.isDirty }) { count("killed before a sync") }
     }
 
+    /// Frees the memory of all files, including those that are still open.
+    func discard() {
+        for (_, content) in tree.files { content.discard() }
+    }
+
     package func wipe() {
         simulator.note("disk of \(name) is wiped")
         count("wiped")

@@ -7,14 +7,15 @@ package final class VirtualLane: Lane, @unchecked Sendable {
     package let name: String
     package let mayBlock: Bool
     package let process: Process
-    package var clock: any Clock { process.machine.clock }
+    package var clock: any Clock { machine.clock }
 
     private enum Job {
         case task(UnownedJob)
         case work(@Sendable () -> Void)
     }
 
-    private var simulator: Simulator { process.machine.simulator }
+    fileprivate let machine: Machine
+    fileprivate let simulator: Simulator
     /// Jobs ordered by their earliest start time. `next` is the index of the first pending job.
     private var jobs: [(job: Job, from: Instant)] = []
     private var next = 0
@@ -26,12 +27,14 @@ package final class VirtualLane: Lane, @unchecked Sendable {
     private(set) var timeWithinJob = Instant(nanoseconds: 0)
 
     /// The duration of a job without operations: a microsecond, so that time always passes.
-    private static let jobDuration: Duration = .microseconds(1)
+    private static let jobNanoseconds: Int64 = 1_000
 
     init(name: String, mayBlock: Bool, process: Process) {
         self.name = name
         self.mayBlock = mayBlock
         self.process = process
+        machine = process.machine
+        simulator = process.machine.simulator
     }
 
     package func enqueue(_ job: consuming ExecutorJob) {
@@ -56,12 +59,17 @@ package final class VirtualLane: Lane, @unchecked Sendable {
 
     /// Adds `duration` to the running job, as when a thread waits for its disk.
     func pass(_ duration: Duration) {
-        timeWithinJob = timeWithinJob + duration * process.machine.slowness
+        pass(nanoseconds: duration.wholeNanoseconds)
+    }
+
+    private func pass(nanoseconds: Int64) {
+        let slowed = Int64(Double(nanoseconds) * machine.slowness)
+        timeWithinJob = timeWithinJob.adding(nanoseconds: slowed)
     }
 
     /// Adds `duration` to the running job, without scaling it by the machine's slowness.
     func stall(_ duration: Duration) {
-        timeWithinJob = timeWithinJob + duration
+        timeWithinJob = timeWithinJob.adding(duration)
     }
 
     /// Drops all jobs. A task that waits for a dropped job never resumes, as when a real process
@@ -77,25 +85,30 @@ package final class VirtualLane: Lane, @unchecked Sendable {
         let time = simulator.time
         var place = jobs.count
         while place > next, jobs[place - 1].from > time { place -= 1 }
-        jobs.insert((job, time), at: place)
-        scheduleNext()
+        if place == jobs.count {
+            jobs.append((job, time))
+        } else {
+            jobs.insert((job, time), at: place)
+        }
+        // A running job schedules its successor when it ends, since only then is the lane free.
+        if simulator.runningLane !== self { scheduleNext() }
     }
 
     private func scheduleNext() {
         guard next < jobs.count else { return }
-        let time = max(jobs[next].from, freeFrom, simulator.now, process.machine.frozenUntil)
+        let time = max(max(jobs[next].from, freeFrom), max(simulator.now, machine.frozenUntil))
         if let wakesAt, wakesAt <= time { return }
         wakesAt = time
-        simulator.schedule(at: time) { [self] in
-            if wakesAt == time { runNext() }
-        }
+        simulator.schedule(.wake(self), at: time)
     }
 
-    private func runNext() {
+    /// Runs the next job, if it is scheduled for now.
+    func wake() {
+        guard wakesAt == simulator.now else { return }
         wakesAt = nil
         guard process.endedAt == nil else { return }
         // The machine froze after this event was scheduled.
-        guard simulator.now >= process.machine.frozenUntil else { return scheduleNext() }
+        guard simulator.now >= machine.frozenUntil else { return scheduleNext() }
         let job = jobs[next].job
         next += 1
         if next == jobs.count || next == 1024 {
@@ -109,7 +122,7 @@ package final class VirtualLane: Lane, @unchecked Sendable {
         case .task(let job): unsafe job.runSynchronously(on: asUnownedSerialExecutor())
         case .work(let work): work()
         }
-        pass(Self.jobDuration)
+        pass(nanoseconds: Self.jobNanoseconds)
         freeFrom = timeWithinJob
         simulator.runningLane = nil
         scheduleNext()
@@ -117,35 +130,53 @@ package final class VirtualLane: Lane, @unchecked Sendable {
 }
 
 /// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
-private final class VirtualTimer: LaneTimer, @unchecked Sendable {
-    private let lane: VirtualLane
-    private let fire: @Sendable () -> Void
-    /// Counts how often the timer was armed. Events scheduled by an earlier arming are ignored.
-    private var arming = 0
+final class VirtualTimer: LaneTimer, @unchecked Sendable {
+    /// The part of a timer that its events hold, so that they don't keep the timer alive.
+    final class State: @unchecked Sendable {
+        fileprivate let lane: VirtualLane
+        fileprivate var fire: (@Sendable () -> Void)?
+        /// Counts how often the timer was armed. Events of an earlier arming are ignored.
+        fileprivate var arming = 0
 
-    init(lane: VirtualLane, fire: @escaping @Sendable () -> Void) {
-        self.lane = lane
-        self.fire = fire
-    }
+        fileprivate init(lane: VirtualLane) { self.lane = lane }
 
-    func arm(after delay: Duration) {
-        lane.checkIsolated()
-        arming += 1
-        let machine = lane.process.machine
-        let delay = machine.clock.virtualDuration(of: max(delay, .zero))
-        machine.simulator.schedule(after: delay) { [weak self, arming] in
-            guard let self, self.arming == arming else { return }
-            self.lane.run { [weak self] in
-                // The timer may have been disarmed or rearmed while this job waited for its
-                // simulated thread.
-                guard let self, self.arming == arming else { return }
-                self.fire()
+        func expire(_ arming: Int) {
+            guard self.arming == arming else { return }
+            lane.run { [self] in
+                // The timer may have been disarmed or rearmed while this job waited for its lane.
+                if self.arming == arming { fire?() }
             }
         }
     }
 
+    private let state: State
+
+    /// Shorter timers batch the work of a request, and aren't subject to `tickIntervalMin`.
+    private static let tickNanosecondsMin: Int64 = 20_000_000
+
+    init(lane: VirtualLane, fire: @escaping @Sendable () -> Void) {
+        state = State(lane: lane)
+        state.fire = fire
+    }
+
+    deinit {
+        state.arming += 1
+        state.fire = nil
+    }
+
+    func arm(after delay: Duration) {
+        disarm()
+        let simulator = state.lane.simulator
+        var delay = max(0, state.lane.machine.clock.virtualDuration(of: delay).wholeNanoseconds)
+        if delay >= Self.tickNanosecondsMin {
+            delay = max(delay, simulator.tickIntervalMin.wholeNanoseconds)
+        }
+        simulator.schedule(
+            .expire(state, arming: state.arming), at: simulator.time.adding(nanoseconds: delay))
+    }
+
     func disarm() {
-        lane.checkIsolated()
-        arming += 1
+        state.lane.checkIsolated()
+        state.arming += 1
     }
 }

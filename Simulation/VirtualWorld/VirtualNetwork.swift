@@ -54,7 +54,8 @@ package final class VirtualNetwork: @unchecked Sendable {
     }
 
     package func isCut(from source: Machine, to target: Machine) -> Bool {
-        cuts.contains(DirectedMachinePair(source: source.name, target: target.name))
+        !cuts.isEmpty
+            && cuts.contains(DirectedMachinePair(source: source.name, target: target.name))
     }
 
     // MARK: Listening and connecting
@@ -101,12 +102,8 @@ package final class VirtualNetwork: @unchecked Sendable {
 
     // MARK: Messages
 
-    /// Delivers `message` to the other end after a delay, unless a fault hits it. `settle` is
-    /// called when the message is no longer in flight.
-    fileprivate func carry(
-        _ message: [UInt8], from near: VirtualLink, to far: VirtualLink,
-        settle: @escaping () -> Void
-    ) {
+    /// Delivers `message` to the other end after a delay, unless a fault hits it.
+    fileprivate func carry(_ message: [UInt8], from near: VirtualLink, to far: VirtualLink) {
         let sentAt = simulator.time
         if happens(settings.breakProbability, "break") {
             near.breakOff(.reset)
@@ -114,13 +111,12 @@ package final class VirtualNetwork: @unchecked Sendable {
         }
         var copies = happens(settings.lossProbability, "loss") ? 0 : 1
         if copies == 1, happens(settings.doubleProbability, "double") { copies = 2 }
-        simulator.schedule(after: settings.delay.lowerBound, settle)
         for _ in 0..<copies {
             let arrival: Instant
             if happens(settings.lateProbability, "late") {
                 arrival = sentAt + random.duration(in: settings.lateDelay)
             } else {
-                arrival = max(sentAt + drawDelay(), near.lastArrival)
+                arrival = max(sentAt.adding(drawDelay()), near.lastArrival)
                 near.lastArrival = arrival
             }
             simulator.schedule(at: arrival) { [self] in
@@ -242,7 +238,6 @@ private final class VirtualLink: MessageConnection, @unchecked Sendable {
     let lane: any Lane
     let remote: Endpoint
     private(set) var peer = PeerName("")
-    private(set) var byteCountUnsent = 0
     var handler: (any ConnectionHandler)?
     var expected: PeerName?
     /// The arrival time of this end's last message that wasn't late. It keeps messages in order.
@@ -253,6 +248,8 @@ private final class VirtualLink: MessageConnection, @unchecked Sendable {
     private var state = State.connecting
     private var other: VirtualLink?
     private var isPaused = false
+    /// The messages that were sent recently, and when each leaves the send buffer.
+    private var buffered: [(byteCount: Int, until: Instant)] = []
 
     init(
         network: VirtualNetwork, process: Process, lane: any Lane, remote: Endpoint,
@@ -281,6 +278,11 @@ private final class VirtualLink: MessageConnection, @unchecked Sendable {
 
     var isConnecting: Bool { state == .connecting }
 
+    var byteCountUnsent: Int {
+        let now = network.simulator.now
+        return buffered.reduce(0) { $1.until > now ? $0 + $1.byteCount : $0 }
+    }
+
     func open() {
         guard state == .connecting else { return }
         state = .open
@@ -290,19 +292,20 @@ private final class VirtualLink: MessageConnection, @unchecked Sendable {
     func send(_ head: RawSpan, _ body: RawSpan) -> WriteOutcome {
         lane.checkIsolated()
         let byteCount = head.byteCount + body.byteCount
+        let byteCountBefore = byteCountUnsent
         guard state == .open, let other, byteCount <= settings.byteCountMessageMax,
-            byteCountUnsent + byteCount <= settings.stream.byteCountUnsentMax
+            byteCountBefore + byteCount <= settings.stream.byteCountUnsentMax
         else { return .refused }
         var message: [UInt8] = []
         message.reserveCapacity(byteCount)
         unsafe head.withUnsafeBytes { unsafe message.append(contentsOf: $0) }
         unsafe body.withUnsafeBytes { unsafe message.append(contentsOf: $0) }
-        byteCountUnsent += byteCount
-        network.carry(message, from: self, to: other) { [weak self] in
-            self?.settle(byteCount)
-        }
-        guard byteCountUnsent >= settings.stream.highWatermark else { return .accepted }
-        isPaused = true
+        if byteCountBefore == 0 { buffered.removeAll(keepingCapacity: true) }
+        buffered.append(
+            (byteCount, network.simulator.time.adding(network.settings.delay.lowerBound)))
+        network.carry(message, from: self, to: other)
+        guard byteCountBefore + byteCount >= settings.stream.highWatermark else { return .accepted }
+        if !isPaused { drain() }
         return .acceptedPause
     }
 
@@ -311,10 +314,14 @@ private final class VirtualLink: MessageConnection, @unchecked Sendable {
         unsafe handler?.link(self, received: message.span.bytes)
     }
 
-    private func settle(_ byteCount: Int) {
-        byteCountUnsent -= byteCount
-        guard isPaused, byteCountUnsent <= settings.stream.lowWatermark else { return }
-        isPaused = false
+    /// Keeps the connection paused until the send buffer is down to its low watermark.
+    private func drain() {
+        let now = network.simulator.now
+        buffered.removeAll { $0.until <= now }
+        isPaused = byteCountUnsent > settings.stream.lowWatermark
+        if isPaused, let next = buffered.first?.until {
+            return network.simulator.schedule(at: next) { [self] in drain() }
+        }
         lane.run { [self] in
             if state == .open { handler?.connectionDrained(self) }
         }
