@@ -36,14 +36,13 @@ package struct PartitionDigests: Equatable, Sendable {
 
     /// The wire format: 12 bytes for each partition, little-endian.
     package var encoded: [UInt8] {
-        var bytes: [UInt8] = []
-        bytes.reserveCapacity(partitions.count * Self.byteCountEach)
-        for partition in partitions {
-            for shift in stride(from: 0, to: 32, by: 8) {
-                bytes.append(UInt8(truncatingIfNeeded: partition.count >> shift))
-            }
-            for shift in stride(from: 0, to: 64, by: 8) {
-                bytes.append(UInt8(truncatingIfNeeded: partition.names >> shift))
+        var bytes = [UInt8](repeating: 0, count: partitions.count * Self.byteCountEach)
+        var span = bytes.mutableSpan
+        for (place, partition) in partitions.enumerated() where partition != Partition() {
+            let number = UInt128(partition.names) << 32 | UInt128(partition.count)
+            for index in 0..<Self.byteCountEach {
+                span[place * Self.byteCountEach + index] = UInt8(
+                    truncatingIfNeeded: number >> (8 * index))
             }
         }
         return bytes
@@ -52,11 +51,15 @@ package struct PartitionDigests: Equatable, Sendable {
     /// Returns nil if the input has the wrong length.
     package static func decoded(_ bytes: [UInt8]) -> [Partition]? {
         guard bytes.count == partitionCount * byteCountEach else { return nil }
-        return stride(from: 0, to: bytes.count, by: byteCountEach).map { start in
-            func number(_ range: Range<Int>) -> UInt64 {
-                range.reversed().reduce(0) { $0 << 8 | UInt64(bytes[start + $1]) }
-            }
-            return Partition(count: UInt32(number(0..<4)), names: number(4..<12))
+        var partitions = [Partition](repeating: Partition(), count: partitionCount)
+        let raw = unsafe bytes.span.bytes
+        for place in 0..<partitionCount {
+            let start = place * byteCountEach
+            let count = unsafe raw.unsafeLoadUnaligned(fromByteOffset: start, as: UInt32.self)
+            let names = unsafe raw.unsafeLoadUnaligned(fromByteOffset: start + 4, as: UInt64.self)
+            partitions[place] = Partition(
+                count: UInt32(littleEndian: count), names: UInt64(littleEndian: names))
         }
+        return partitions
     }
 }

@@ -50,8 +50,7 @@ package struct PlacementView: Sendable {
 
     /// Whether the node owns the partition in the next placement table, but not in the current one.
     func isGaining(_ node: UInt64, _ partition: Int) -> Bool {
-        next?.owners(of: partition).contains(node) == true
-            && !current.owners(of: partition).contains(node)
+        next?.includes(node, in: partition) == true && !current.includes(node, in: partition)
     }
 
     /// The node that collects the partition's garbage: the first owner that still owns it in the
@@ -63,4 +62,21 @@ package struct PlacementView: Sendable {
 
     /// The write quorum: how many of these owners must store a chunk.
     static func writeQuorum(of owners: [UInt64]) -> Int { min(2, owners.count) }
+}
+
+extension PlacementTable {
+    /// The partition's first owner that satisfies the predicate. Unlike `owners(of:)`, this doesn't
+    /// allocate, which matters in loops over all partitions.
+    func firstOwner(of partition: Int, where isWanted: (UInt64) -> Bool) -> UInt64? {
+        for copy in 0..<copyCount {
+            let node = owner(of: partition, copy: copy)
+            if isWanted(node) { return node }
+        }
+        return nil
+    }
+
+    /// Whether the node is an owner of the partition.
+    func includes(_ node: UInt64, in partition: Int) -> Bool {
+        firstOwner(of: partition) { $0 == node } != nil
+    }
 }

@@ -30,11 +30,12 @@ package actor StorageClient {
     private var ticketLast: UInt64 = 0
     private var frame = StorageFrame()
     private var timer: (any LaneTimer)?
-    private var isTimerArmed = false
+    /// The time for which `timer` is armed.
+    private var timerDue: Instant?
     /// Delayed calls, for example to ask another node for a chunk.
     private var alarms: [ScheduledCallback] = []
 
-    /// The interval between deadline checks.
+    /// The minimum interval between deadline checks.
     private static let tick = Duration.milliseconds(50)
     /// After a failed connection, requests to the node fail at once for this long.
     private static let pause = Duration.milliseconds(500)
@@ -153,7 +154,7 @@ package actor StorageClient {
             requests[ticket] = Request(
                 node: node, deadline: deadline, begin: now, buffer: buffer, byteCount: byteCount,
                 whenDone: { continuation.resume(returning: $0) })
-            armTimer()
+            armTimer(for: deadline)
             let peer = peers[node] ?? Peer()
             peers[node] = peer
             peer.sending.append(QueuedCall(ticket: ticket, call: call, chunk: chunk))
@@ -288,7 +289,7 @@ package actor StorageClient {
     /// Calls the closure at `due`, or a little later.
     func ring(at due: Instant, _ ring: @escaping () -> Void) {
         alarms.append(ScheduledCallback(due: due, ring: ring))
-        armTimer()
+        armTimer(for: due)
     }
 
     package func sleep(_ duration: Duration) async {
@@ -297,17 +298,19 @@ package actor StorageClient {
         }
     }
 
-    private func armTimer() {
-        guard !isTimerArmed else { return }
-        isTimerArmed = true
+    private func armTimer(for deadline: Instant) {
+        let now = now
+        let due = max(deadline, now + Self.tick)
+        if let timerDue, timerDue <= due { return }
+        timerDue = due
         if timer == nil {
             timer = lane.makeTimer { [weak self] in self?.assumeIsolated { $0.timePassed() } }
         }
-        timer?.arm(after: Self.tick)
+        timer?.arm(after: due - now)
     }
 
     private func timePassed() {
-        isTimerArmed = false
+        timerDue = nil
         let now = now
         for (ticket, request) in requests.sorted(by: { $0.key < $1.key })
         where request.deadline <= now {
@@ -316,6 +319,8 @@ package actor StorageClient {
         let due = alarms.filter { $0.due <= now }
         alarms.removeAll { $0.due <= now }
         for alarm in due { alarm.ring() }
-        if !requests.isEmpty || !alarms.isEmpty { armTimer() }
+        if let next = (requests.values.map(\.deadline) + alarms.map(\.due)).min() {
+            armTimer(for: next)
+        }
     }
 }

@@ -38,36 +38,45 @@ extension StorageMaintenance {
         let began = client.lane.time
         let own = client.own
         let partitions = (0..<PlacementTable.partitionCount).filter {
-            view.current.owners(of: $0).contains(own)
+            view.current.includes(own, in: $0)
         }
         let larger = view.largerTable
-        let owners = Set(partitions.flatMap { view.current.owners(of: $0) } + [own])
-            .union(larger?.members.map(\.node) ?? [])
-        var digests = await client.digests(of: owners)
+        let owners =
+            view.current.members.map(\.node)
+            .filter { node in partitions.contains { view.current.includes(node, in: $0) } }
+            + [own] + (larger?.members.map(\.node) ?? [])
+        var digests = await client.digests(of: Set(owners))
         func differ(_ partition: Int) -> Bool {
             let known = view.current.owners(of: partition).compactMap { digests[$0]?[partition] }
             return known.contains { $0 != known[0] }
         }
-        var differing = partitions.filter(differ)
+        // Most partitions are equal on all nodes, which is quicker to see than who owns them.
+        let all = Array(digests.values)
+        var differing = partitions.filter { partition in
+            all.contains { $0[partition] != all[0][partition] } && differ(partition)
+        }
         if !differing.isEmpty {
             await pause(.seconds(1))
             // Rule 1: compare the digests again, because uploads in flight cause brief differences.
-            digests = await client.digests(of: owners)
+            digests = await client.digests(of: Set(owners))
             differing = differing.filter(differ)
         }
         guard !isStopped, digests[own] != nil, await client.view?.epoch == view.epoch else {
             return false
         }
         var (countedCount, belowTargetCount, uncopiedCount) = (0, 0, 0)
+        let silent = owners.filter { digests[$0] == nil }
         for partition in partitions {
-            let owners = view.current.owners(of: partition)
-            guard owners.first(where: { digests[$0] != nil }) == own else { continue }
+            let first = view.current.firstOwner(of: partition) { !silent.contains($0) }
+            guard first == own else { continue }
             countedCount += 1
-            if owners.contains(where: { digests[$0] == nil }) {
+            if silent.contains(where: { view.current.includes($0, in: partition) }) {
                 belowTargetCount += Int(digests[own]?[partition].count ?? 0)
             }
             guard let next = larger?.owners(of: partition) else { continue }
-            let counts = (owners + next).map { Int(digests[$0]?[partition].count ?? 0) }
+            let counts = (view.current.owners(of: partition) + next).map {
+                Int(digests[$0]?[partition].count ?? 0)
+            }
             // Rule 5: while the replica count grows, count the chunks that the owners in the next
             // placement still lack.
             uncopiedCount += (counts.max() ?? 0) - (counts.suffix(next.count).min() ?? 0)

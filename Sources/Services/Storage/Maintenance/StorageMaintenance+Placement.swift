@@ -23,7 +23,7 @@ extension StorageMaintenance {
         if epoch != view.epoch { (epoch, confirmed) = (view.epoch, []) }
         let own = client.own
         var missing = (0..<PlacementTable.partitionCount).filter { partition in
-            !confirmed.contains(partition) && view.isGaining(own, partition)
+            view.isGaining(own, partition) && !confirmed.contains(partition)
         }
         statistics.awaitedCount = UInt32(missing.count)
         let former = Set(missing.flatMap { view.current.owners(of: $0) })
@@ -60,7 +60,9 @@ extension StorageMaintenance {
         // equal to this node's wouldn't be enough to skip the listing, because a local replica may
         // be marked for deletion.
         let known = owners.compactMap { digests[$0]?[partition] }
-        if known.count >= listCountMissing, known.allSatisfy({ $0.count == 0 }) { return true }
+        // Owners that gave no digests are down or behind, and would give no lists either.
+        guard known.count >= listCountMissing else { return false }
+        if known.allSatisfy({ $0.count == 0 }) { return true }
         // Throttle under user load, because listing thousands of partitions in a row would delay
         // requests.
         if await client.isBusy { await pace(0, isThrottled: true) }

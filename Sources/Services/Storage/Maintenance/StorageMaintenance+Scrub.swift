@@ -45,9 +45,10 @@ extension StorageMaintenance {
     }
 
     private func pauseWhileUsual(_ duration: Duration) async {
-        let end = await client.now + duration
-        while !isStopped, scrubPace == .usual, await client.now < end {
-            await pause(min(end - client.now, .seconds(1)))
+        let clock = client.lane.clock
+        let end = clock.now() + duration
+        while !isStopped, scrubPace == .usual, clock.now() < end {
+            await pause(min(end - clock.now(), .seconds(1)))
         }
     }
 

@@ -164,14 +164,14 @@ package actor StorageMaintenance {
         ]
         var checkpointed = await client.now
         while !isStopped {
-            if let view = await client.view { await node.follow(view.epoch) }
+            if let view = latestView { await node.follow(view.epoch) }
             let byteCount = await node.byteCountUnsaved
             let time = await client.now - checkpointed
             if time >= Self.checkpointInterval || byteCount >= Self.byteCountUnsavedMax {
                 try? await node.checkpoint()
                 checkpointed = await client.now
             }
-            await client.sleep(Self.interval)
+            await pause(Self.interval)
         }
         for task in tasks { await task.value }
     }
@@ -180,13 +180,21 @@ package actor StorageMaintenance {
         every interval: Duration,
         _ body: @escaping @Sendable (isolated StorageMaintenance, PlacementView) async -> Void
     ) -> Task<Void, Never> {
-        Task(executorPreference: client.lane) {
-            while await !self.isStopped {
-                if let view = await self.client.view { await body(self, view) }
-                await self.pause(interval)
-            }
+        Task(executorPreference: client.lane) { await self.runRepeatedly(every: interval, body) }
+    }
+
+    private func runRepeatedly(
+        every interval: Duration,
+        _ body: @Sendable (isolated StorageMaintenance, PlacementView) async -> Void
+    ) async {
+        while !isStopped {
+            if let view = latestView { await body(self, view) }
+            await pause(interval)
         }
     }
+
+    /// The client's placement. Both actors share a lane, so reading it needs no suspension.
+    private var latestView: PlacementView? { client.assumeIsolated { $0.view } }
 
     /// Whether work that was planned with this placement should continue.
     func isCurrent(_ view: PlacementView) async -> Bool {
@@ -195,12 +203,16 @@ package actor StorageMaintenance {
 
     /// Sleeps in short steps, so that a stop needn't wait. Ends early once `isDue` returns true.
     func pause(_ duration: Duration, until isDue: ((PlacementView) -> Bool)? = nil) async {
-        let end = await client.now + duration
+        let clock = client.lane.clock
+        let end = clock.now() + duration
         while !isStopped {
-            if let isDue, let view = await client.view, isDue(view) { return }
-            let rest = await end - client.now
-            guard rest > .zero else { return }
-            await client.sleep(min(rest, Self.interval))
+            if let isDue, let view = latestView, isDue(view) { return }
+            let now = clock.now()
+            guard now < end else { return }
+            let due = min(end, now + Self.interval)
+            await withCheckedContinuation { continuation in
+                client.assumeIsolated { $0.ring(at: due) { continuation.resume() } }
+            }
         }
     }
 
