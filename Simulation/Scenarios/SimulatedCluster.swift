@@ -300,6 +300,10 @@ final class SimulatedCluster: @unchecked Sendable {
             let homes = record.shards.homes
             let slots = hasDrives ? SlotMap { homes[$0] ?? 1 } : nil
             setup.settings.raft.usesLeases = usesLeases
+            // Scrubs are costly with the large states of drives, and honest disks hide no damage.
+            if hasDrives, hasHonestDisks {
+                (setup.settings.checkTicks, setup.settings.scrubTicks) = (100, 20)
+            }
             // A restored state may be compared at any index, so every index needs a digest.
             if hasBackups { setup.settings.digestInterval = 1 }
             setup.journal = Self.journalSettings

@@ -104,6 +104,10 @@ package struct SimulationRun {
 
     private var callers: [any SimulatedCaller] { clients as [any SimulatedCaller] + users + people }
 
+    private var rest: RestPhase {
+        RestPhase(plan: plan, cluster: cluster) { callers.allSatisfy(\.isIdle) && !isApplying }
+    }
+
     private func go() -> Report {
         for caller in callers { caller.begin() }
         cluster.memberships?.begin()
@@ -119,8 +123,9 @@ package struct SimulationRun {
         for caller in callers { caller.isStopping = true }
         devices?.finish()
         let restDuration = max(.zero, plan.endAt - plan.stopAt - Self.auditDuration)
-        simulator.run(for: restDuration)
+        rest.run(for: restDuration)
         let storageFlaw = storageFlaw
+        rest.end()
         cluster.files?.machines.stopMaintenance()
         // Compare the replicas while the cluster is idle: damage has to be repaired even without
         // requests. Skip this if members come and go, since that still causes requests.
@@ -197,7 +202,7 @@ package struct SimulationRun {
     private var storageFlaw: CheckFailure? {
         guard let files = cluster.files else { return nil }
         var flaw: String?
-        for _ in 0..<12 {
+        for _ in 0..<33 {
             let (shards, machines) = (cluster.record.shards, files.machines)
             let inFiles = shards.chunksOfFiles
             let referenced = shards.referencedChunks.compactMap { name in
@@ -208,7 +213,7 @@ package struct SimulationRun {
             }
             flaw = machines.flaw(Set(referenced))
             if flaw == nil { return nil }
-            simulator.run(for: .seconds(5))
+            rest.run(for: .milliseconds(1500))
         }
         return flaw.map { CheckFailure(.durability, $0) }
     }

@@ -93,6 +93,8 @@ final class BackupChecker: @unchecked Sendable {
 
     // MARK: Taking
 
+    var isRunning: Bool { attempt != nil }
+
     /// Takes a full backup. If `choice` is odd and an earlier backup exists, takes only the log.
     func take(_ choice: Int) {
         guard attempt == nil else { return }
@@ -379,7 +381,7 @@ final class BackupChecker: @unchecked Sendable {
                 }
             }
         }
-        simulator.run(for: .seconds(30))
+        for _ in 0..<300 where result.value == nil { simulator.run(for: .milliseconds(100)) }
         restorer.kill()
         guard let result = result.value else {
             flaw = "backup \(BackupTime.name(of: manifest.time)) is not restored in time"

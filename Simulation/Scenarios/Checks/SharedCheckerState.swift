@@ -74,6 +74,8 @@ final class SharedCheckerState: @unchecked Sendable {
 
     func leader(of group: UInt64) -> NodeID? { leading[group]?.min() }
 
+    func hasLeader(_ group: UInt64) -> Bool { leading[group]?.count == 1 }
+
     func leadsNoMore(_ node: NodeID, _ group: UInt64) {
         leading[group]?.remove(node)
     }
