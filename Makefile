@@ -27,7 +27,7 @@ TESTED_FLAGS = $(SWIFT_FLAGS) --traits Tests -c release --scratch-path .build/te
 	-Xswiftc -no-emit-module-separately-wmo
 
 .PHONY: help deps build cairn test test-slow test-module sim-check fuzz kill sim sim-coverage mutants chaos trial bench up down deb deb-test \
-	web-deps web-test sync-test screenshots deployment-check schema schema-check format lint
+	mutants-drawn mutants-known web-deps web-test sync-test screenshots deployment-check schema schema-check format lint
 
 help: ## List the commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -50,6 +50,7 @@ test: deps ## Build everything, check the generated code, run the tests, try the
 	@Tests/timed 'generated code' \
 	    $(MAKE) --no-print-directory schema-check SCHEMA_GENERATOR=$(TESTED)/schema-generator
 	@Tests/timed 'Swift tests and simulator' Tests/run $(TESTED) --skip '$(SLOW_SUITES)'
+	@Tests/timed 'mutation tool' Tests/Mutants/run
 	@Tests/timed 'installation of test tools' cluster/deps $(SWIFT_VERSION_MIN) \
 	    $(BROWSER_PACKAGES) $(SYNC_PACKAGES) $(DOCS_PACKAGES)
 	@CAIRN=$(TESTED)/cairn Tests/timed 'web page' Tests/Web/run -m smoke
@@ -152,9 +153,16 @@ sim-coverage: deps ## List the lines and branches that no seed reaches (WORDS="F
 	@llvm-profdata merge -sparse $(COVERED)/*.profraw -o $(COVERED)/all.profdata
 	@Simulation/Coverage/report $(COVERED)/release/cairn-sim $(COVERED)/all.profdata $(WORDS)
 
+mutants: mutants-drawn mutants-known ## Does the simulator find bugs? Both of the following, each with its score
+
+# All are in one build. `Simulation/Mutants/Switched/run --help` lists more options for WORDS.
+mutants-drawn: SAMPLE := $(shell date +%s)
+mutants-drawn: deps ## Hunt mechanical mutants (SAMPLE=… repeats a sample; WORDS="--modules Raft --count 50")
+	Simulation/Mutants/Switched/run --seed $(SAMPLE) $(WORDS)
+
 # Simulation/Mutants/hunt says how; a mutant is a patch beside it.
-mutants: SEEDS = 2000
-mutants: deps ## Does the simulator find known bugs? (SEEDS=2000; MUTANTS="vote-twice …" picks some)
+mutants-known: SEEDS = 2000
+mutants-known: deps ## Hunt the hand-written mutants, for hours (SEEDS=2000; MUTANTS="vote-twice …" picks some)
 	@SEEDS=$(SEEDS) Simulation/Mutants/hunt $(MUTANTS)
 
 # Real processes, killed, paused and cut off from each other while callers write down what they see.
