@@ -22,6 +22,9 @@ package struct Files: Sendable {
         package var answerTime = Duration.seconds(10)
         /// The timeout for storing or reading a chunk.
         package var chunkTime = Duration.seconds(60)
+        package var uploads = UploadLimits()
+        package var downloads = DownloadLimits()
+        package var transfers = TransferLimits()
 
         package init() {}
     }
@@ -34,7 +37,7 @@ package struct Files: Sendable {
     let clock: any Clock
     /// The cluster's epoch, which changes when the cluster is restored from a backup.
     let epoch: UInt64
-    let settings: Settings
+    package var settings: Settings
 
     package init(
         _ groups: LocalClient, _ storage: StorageClient, _ hashing: ChunkHasher,

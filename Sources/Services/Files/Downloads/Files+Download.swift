@@ -75,9 +75,6 @@ package final class Download {
         let cost: Int
     }
 
-    /// Viewers may read only a file's current version, so a save during a download would cut them
-    /// off. This many manifest pages are therefore fetched at the start, enough for about 64 GiB.
-    private static let earlyPageCountMax = 64
     private static let pageByteCount = 40 << 10
     /// How many times a download in progress retries its wait for buffer memory before it fails.
     private static let waitCountMax = 10
@@ -230,7 +227,8 @@ package final class Download {
 
     private func fetchEarlyPages(from start: UInt64) async throws {
         var offset = start
-        while offset < range.upperBound, earlyPages.count < Self.earlyPageCountMax - 1,
+        while offset < range.upperBound,
+            earlyPages.count < files.settings.downloads.earlyPageCountMax - 1,
             let lease = memory.tryAcquire(Self.pageByteCount, for: caller.client)
         {
             let page = try await page(at: offset)

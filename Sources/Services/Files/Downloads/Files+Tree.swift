@@ -23,7 +23,6 @@ package struct ItemTree: Sendable {
     private var memory: [FairShare.Lease] = []
     private var byteCount = 0
 
-    private static let byteCountMax = 16 << 20
     private static let leaseByteCount = 64 << 10
     /// The memory of an entry besides its name. It includes the entry's record in an archive.
     private static let entryByteCount = 128
@@ -54,17 +53,18 @@ package struct ItemTree: Sendable {
     }
 
     fileprivate mutating func append(
-        _ item: Item, in parent: Int?, charging share: FairShare, _ client: ClientID
+        _ item: Item, in parent: Int?, charging files: Files, _ client: ClientID
     ) async throws {
         byteCount += Self.entryByteCount + item.name.utf8.count
-        guard byteCount <= Self.byteCountMax else {
+        guard byteCount <= files.settings.downloads.treeByteCountMax else {
             throw ServiceError(
                 .tooLarge, "too_many_items",
                 "an archive holds about 100,000 files and folders; download fewer at a time, or "
                     + "use `cairn get`")
         }
         if byteCount > memory.count * Self.leaseByteCount {
-            memory.append(try await share.acquire(Self.leaseByteCount, for: client))
+            memory.append(
+                try await files.admission.memory.acquire(Self.leaseByteCount, for: client))
         }
         entries.append(
             Entry(
@@ -100,7 +100,7 @@ extension Files {
         for id in ids where requested[id] == nil {
             requested[id] = tree.entries.count
             try await tree.append(
-                item(id, for: caller), in: nil, charging: admission.memory, caller.client)
+                item(id, for: caller), in: nil, charging: self, caller.client)
         }
         var index = 0
         while index < tree.entries.count {
@@ -108,7 +108,8 @@ extension Files {
             guard tree.entries[index].hasChildren else { continue }
             let folder = tree.entries[index].id
             var list = ListQuery(
-                folder: folder.number, order: .name, isDescending: false, countMax: 250)
+                folder: folder.number, order: .name, isDescending: false,
+                countMax: settings.downloads.treePageItemCount)
             repeat {
                 try Task.checkCancellation()
                 guard case .list(let page) = try await query(.list(list), in: folder.drive, caller)
@@ -119,7 +120,7 @@ extension Files {
                         tree.entries[known].parent = index
                     } else {
                         try await tree.append(
-                            child, in: index, charging: admission.memory, caller.client)
+                            child, in: index, charging: self, caller.client)
                     }
                 }
                 list.cursor = page.cursor

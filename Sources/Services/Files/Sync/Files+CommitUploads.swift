@@ -17,7 +17,8 @@ extension Files {
         forCommitIn folder: ItemID, replacing file: ItemID?, byteCount: Int, digest: Digest,
         chunks: DeclaredChunks, for caller: Caller
     ) async throws -> ResumableUpload {
-        _ = try chunks.list(rest: byteCount, hasMore: nil)
+        _ = try chunks.list(
+            rest: byteCount, hasMore: nil, perPage: settings.uploads.chunkCountPerPage)
         let replaced = file?.drive == folder.drive ? file?.number : nil
         let label =
             Self.commitLabel(in: folder, caller) + "\(replaced ?? 0)/\(byteCount)/\(digest.hex)"

@@ -29,13 +29,6 @@ extension CopyOrMoveExecutor {
         }
     }
 
-    /// The maximum number of bytes of file content and item details in one command.
-    private static let commandByteCountMax = 256 << 10
-    /// Declaring one page of a file's chunks counts as much against a request's work budget as
-    /// copying this many items.
-    private static let pageWork = 50
-    private static let listedChunkCountMax = 8
-
     /// Copies children into a folder. Returns the item number of each copy, or nil for a skipped
     /// child. The whole result is nil if the request's work budget runs out in the middle of a
     /// large file; the next request then repeats the step.
@@ -52,7 +45,7 @@ extension CopyOrMoveExecutor {
             guard let last = batch.last else { continue }
             // A large file is saved at once, so a transfer has only one upload in progress.
             if last.upload != nil
-                || batch.reduce(0, { $0 + $1.inlineByteCount }) > Self.commandByteCountMax
+                || batch.reduce(0, { $0 + $1.inlineByteCount }) > limits.commandByteCountMax
             {
                 try await place(batch, into: folder, &copies)
                 batch = []
@@ -167,7 +160,7 @@ extension CopyOrMoveExecutor {
         if chunks.isEmpty {
             let small = SmallContent(data: first.data ?? [])
             draft.content = Content(checksum: checksum, source: .small(small))
-        } else if first.pageCount == 1, chunks.count <= Self.listedChunkCountMax {
+        } else if first.pageCount == 1, chunks.count <= files.settings.uploads.listedChunkCountMax {
             draft.checked = await files.groups.timeAgreed()
             try await files.checkStored(chunks)
             draft.content = Content(
@@ -230,7 +223,7 @@ extension CopyOrMoveExecutor {
                 if page >= declaredCount {
                     let add = AddChunks(upload: upload, page: page, chunks: chunks)
                     _ = try await files.change(.addChunks(add), in: targetDrive, caller)
-                    work += Self.pageWork
+                    work += limits.pageWork
                 }
                 try await files.checkStored(ChunkList.decoded(chunks))
             }

@@ -21,10 +21,6 @@ struct CopyOrMoveExecutor {
     var work = 0
     private let end: Instant
 
-    static let workMax = 1_000
-    /// The number of a folder's children that one step handles. Their operations fit into one
-    /// command.
-    private static let stepItemCount: UInt32 = 100
     private static let requestTime = Duration.seconds(2)
 
     init(_ files: Files, _ state: TransferState, _ caller: Caller) throws {
@@ -41,10 +37,11 @@ struct CopyOrMoveExecutor {
         end = files.clock.now() + Self.requestTime
     }
 
+    var limits: Files.TransferLimits { files.settings.transfers }
     var sourceDrive: DriveID { DriveID(rawValue: state.sourceDrive) }
     var targetDrive: DriveID { DriveID(rawValue: state.targetDrive) }
     var key: IdempotencyKey { IdempotencyKey(id: state.request, digest: state.digest) }
-    var isSpent: Bool { work >= Self.workMax || work > 0 && files.clock.now() > end }
+    var isSpent: Bool { work >= limits.workMax || work > 0 && files.clock.now() > end }
 
     /// Starts the scan of the source that precedes copying. If the request is a retry and the
     /// copy's top-level item exists, resumes from there.
@@ -101,7 +98,8 @@ struct CopyOrMoveExecutor {
     private mutating func visitPage() async throws {
         guard var folder = state.pending.last else { return }
         let question = ListQuery(
-            folder: folder.source, order: .name, isDescending: false, countMax: Self.stepItemCount,
+            folder: folder.source, order: .name, isDescending: false,
+            countMax: limits.stepItemCount,
             cursor: folder.cursor)
         let page: ListAnswer
         do {

@@ -22,10 +22,6 @@ package struct BatchUploadFile: Sendable {
 //    from the batch's id. So a repeated batch sends the same commands, and none is applied twice.
 // 4. A batch ends at a command whose id belongs to another request.
 extension Files {
-    /// Limits on one command: its number of files, and the size of their operations.
-    private static let fileCountOfCommand = 128
-    private static let byteCountOfCommand = 256 << 10
-
     /// Saves a batch of files, and returns a result for each, in the same order. The caller has
     /// already accounted for the files' memory.
     package func upload(
@@ -60,7 +56,7 @@ extension Files {
     ) -> [Result<DriveOperation, any Error>] {
         var writes: [Result<DriveOperation, any Error>] = []
         var byteCount = 0
-        for entry in files.prefix(Self.fileCountOfCommand) {
+        for entry in files.prefix(settings.uploads.batchFileCountMax) {
             guard entry.data.count <= settings.smallByteCountMax,
                 entry.file.drive == files.first?.file.drive
             else { break }
@@ -73,7 +69,7 @@ extension Files {
                 byteCount += bytes.count
                 return write
             }
-            guard byteCount <= Self.byteCountOfCommand else { break }
+            guard byteCount <= settings.uploads.batchByteCountMax else { break }
             writes.append(write)
         }
         return writes

@@ -15,10 +15,6 @@ internal import World
 extension Files {
     private typealias ArrivedChunk = (chunk: ChunkBuffer, place: ChunkPlace)
 
-    /// A request stores the chunks that it holds once they have this many bytes.
-    private static let heldByteCountMax = 8 << 20
-    private static let splitBufferByteCount = 256 << 10
-
     /// Stores a chunk of an upload.
     package func receive(
         chunk hash: Digest, of id: UploadID, from source: some ByteSource, for caller: Caller
@@ -50,9 +46,9 @@ extension Files {
                 "page \(page) has \(declared.count) chunks; declare them first")
         }
         let lease = try await admission.memory.acquire(
-            Self.splitBufferByteCount, for: caller.client)
+            settings.uploads.splitBufferByteCount, for: caller.client)
         defer { lease.release() }
-        let body = SplitSource(source, bufferByteCount: Self.splitBufferByteCount)
+        let body = SplitSource(source, bufferByteCount: settings.uploads.splitBufferByteCount)
         var held: [ArrivedChunk] = []
         for index in places {
             let (hash, byteCount) = declared[index]
@@ -76,7 +72,8 @@ extension Files {
     ) async throws -> ChunkBuffer {
         let heldByteCount = held.reduce(0) { $0 + $1.chunk.byteCount }
         // The bytes that have arrived must justify a buffer of the full size.
-        if heldByteCount < Self.heldByteCountMax, body.byteCountLeft <= 16 * heldByteCount,
+        if heldByteCount < settings.uploads.heldByteCountMax,
+            body.byteCountLeft <= 16 * heldByteCount,
             let chunk = availableBuffer(body.byteCountLeft, caller.client)
         {
             try await chunk.fill { try await body.read(into: $0) }

@@ -22,7 +22,7 @@ package struct DeclaredChunks: Sendable {
 
     /// Pairs the chunks' hashes with their lengths. The chunks must cover the remaining `rest`
     /// bytes of the file, or fill one manifest page.
-    func list(rest: Int, hasMore: Bool?) throws -> [(id: Digest, byteCount: Int)] {
+    func list(rest: Int, hasMore: Bool?, perPage: Int) throws -> [(id: Digest, byteCount: Int)] {
         let size = Self.defaultByteCount
         let lengths = byteCounts ?? hashes.indices.map { min(size, rest - $0 * size) }
         guard lengths.count == hashes.count,
@@ -30,12 +30,12 @@ package struct DeclaredChunks: Sendable {
             case let sum = lengths.reduce(0, +),
             sum == rest
                 ? hasMore != true
-                : sum < rest && hasMore != false && hashes.count == Files.chunkCountPerPage
+                : sum < rest && hasMore != false && hashes.count == perPage
         else {
             throw ServiceError(
                 .invalid, "bad_chunks",
                 "the chunks don't add up to `size`; without `chunk_sizes`, all but the last have "
-                    + "\(size) bytes, and each page but the last has \(Files.chunkCountPerPage) chunks"
+                    + "\(size) bytes, and each page but the last has \(perPage) chunks"
             )
         }
         return Array(zip(hashes, lengths))
@@ -61,12 +61,6 @@ package struct ResumableUpload: Sendable {
 //    none takes longer because the file is large.
 // 6. Only uploads with a label are resumable. Clients can't add to other uploads, or complete them.
 extension Files {
-    /// Declaring chunks stores rows before any content is charged to the quota. So beyond this many
-    /// pages of declared chunks, a client must keep up with sending the bytes, and use chunks of a
-    /// useful size.
-    private static let freePageCount = 16
-    private static let averageChunkByteCountMin = 64 << 10
-
     /// Begins an upload, or resumes the matching one. With `hasMore`, the given chunks are only the
     /// first page of the file's chunk list.
     package func beginUpload(
@@ -76,7 +70,9 @@ extension Files {
         try file.check(for: caller)
         var file = file
         file.byteCount = file.byteCount ?? 0
-        let chunks = try declared.list(rest: file.byteCount ?? 0, hasMore: hasMore)
+        let perPage = settings.uploads.chunkCountPerPage
+        let chunks = try declared.list(
+            rest: file.byteCount ?? 0, hasMore: hasMore, perPage: perPage)
         if chunks.count <= 1 {
             let checksum = chunks.first?.id ?? FileHasher().finish()
             try check(checksum, file.checksum)
@@ -90,10 +86,8 @@ extension Files {
         let (number, pageCount) = try await findOrBegin(begin, in: file.drive, caller)
         let id = UploadID(drive: file.drive, number: number)
         var missing: [Digest] = []
-        for (page, start) in stride(from: 0, to: chunks.count, by: Self.chunkCountPerPage)
-            .enumerated()
-        {
-            let part = Array(chunks[start...].prefix(Self.chunkCountPerPage))
+        for (page, start) in stride(from: 0, to: chunks.count, by: perPage).enumerated() {
+            let part = Array(chunks[start...].prefix(perPage))
             missing += try await declare(part, page: page, of: id, isNew: page >= pageCount, caller)
         }
         return ResumableUpload(id: id, missing: missing)
@@ -124,27 +118,29 @@ extension Files {
     ) async throws -> ResumableUpload {
         let question = UploadQuery(upload: id.number, page: UInt32(clamping: page))
         let (found, mark) = try await resumable(question, in: id.drive, caller)
-        let manifest = found.upload
+        let (manifest, limits) = (found.upload, settings.uploads)
+        let perPage = limits.chunkCountPerPage
         guard page <= manifest.pageCount else {
             throw DriveError(
                 code: .uploadPage, value: UInt64(page), limit: UInt64(manifest.pageCount))
         }
-        guard (1...Self.chunkCountPerPage).contains(declared.hashes.count) else {
+        guard (1...perPage).contains(declared.hashes.count) else {
             throw ServiceError(
-                .invalid, "bad_chunks", "a page has 1 to \(Self.chunkCountPerPage) chunks")
+                .invalid, "bad_chunks", "a page has 1 to \(perPage) chunks")
         }
         let start = Int(clamping: found.start ?? manifest.byteCount)
-        let chunks = try declared.list(rest: Int(clamping: mark.size ?? 0) - start, hasMore: nil)
+        let chunks = try declared.list(
+            rest: Int(clamping: mark.size ?? 0) - start, hasMore: nil, perPage: perPage)
         let isNew = page == manifest.pageCount
-        if isNew, page >= Self.freePageCount {
-            guard start >= page * Self.chunkCountPerPage * Self.averageChunkByteCountMin else {
+        if isNew, page >= limits.freePageCount {
+            guard start >= page * perPage * limits.averageChunkByteCountMin else {
                 throw ServiceError(
                     .invalid, "bad_chunks",
                     "a file with this many chunks needs chunks of at least "
-                        + "\(Self.averageChunkByteCountMin) bytes on average; use larger chunks")
+                        + "\(limits.averageChunkByteCountMin) bytes on average; use larger chunks")
             }
             // A sync device declares all pages first. Their fees count against the quota.
-            if let count = mark.missingCount, count >= Self.freePageCount * Self.chunkCountPerPage,
+            if let count = mark.missingCount, count >= limits.freePageCount * perPage,
                 !Self.isForCommit(mark)
             {
                 throw DriveError(code: .chunksMissing, value: UInt64(count))

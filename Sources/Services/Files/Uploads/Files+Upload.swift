@@ -7,9 +7,6 @@ internal import World
 
 // Uploads in one request, and the steps that all kinds of upload share.
 extension Files {
-    /// The number of chunks in a full page of an upload.
-    package static let chunkCountPerPage = 1_024
-
     /// Saves the source's bytes as a file. Rights, conditions and space are checked before the
     /// first byte is read, unless the file is small enough to travel in its command.
     package func upload(

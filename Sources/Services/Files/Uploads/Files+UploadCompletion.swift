@@ -36,14 +36,7 @@ package struct UploadCompletion: Sendable {
 //    So the gateway reads other users' uploads back, and stores no checksum if they are too large.
 //    It does the same for an upload that states no checksum.
 extension Files {
-    /// The minimum and maximum number of manifest pages that one completion request checks. The
-    /// minimum lets a single request complete any file whose chunk list fits in one request body.
-    private static let checkedPageCounts: ClosedRange<UInt32> = 16...32
     private static let checkTime = Duration.seconds(10)
-    /// The largest file that the gateway reads back to compute its checksum. This size delays the
-    /// completion of an upload by a few seconds.
-    private static let readBackByteCountMax = 1 << 30
-    private static let readBackPageCountMax = 4
 
     /// Completes an upload. The file exists when this returns `saved`.
     package func completeUpload(
@@ -119,9 +112,9 @@ extension Files {
             .invalid, "checksum_mismatch",
             "the chunk order differs from the one declared at the start")
         // All pages of the upload's chunk list but the last are full.
-        var order = completion.chunks?.dropFirst(Int(first) * Self.chunkCountPerPage)
+        var order = completion.chunks?.dropFirst(Int(first) * settings.uploads.chunkCountPerPage)
         for page in min(first, pageCount)..<pageCount {
-            let limits = Self.checkedPageCounts
+            let limits = settings.uploads.checkedPageCounts
             if page - first >= (clock.now() < end ? limits.upperBound : limits.lowerBound) {
                 return try await cursor(atNumber: UInt64(page), in: scope)
             }
@@ -178,8 +171,8 @@ extension Files {
     private func readBack(
         expecting checksum: Digest?, of id: UploadID, _ manifest: ManifestRow, _ caller: Caller
     ) async throws -> Digest? {
-        guard manifest.pageCount <= Self.readBackPageCountMax,
-            manifest.byteCount <= Self.readBackByteCountMax
+        guard manifest.pageCount <= settings.uploads.readBackPageCountMax,
+            manifest.byteCount <= settings.uploads.readBackByteCountMax
         else { return nil }
         let whole = FileHasher()
         for page in 0..<manifest.pageCount {

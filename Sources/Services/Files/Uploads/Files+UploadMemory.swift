@@ -39,9 +39,6 @@ package struct BufferedBody: Sendable {
 // 3. A request waits for memory only while it holds a small buffer. So the requests of one client
 //    can't fill its share and then wait for each other.
 extension Files {
-    static let firstBufferByteCount = 64 << 10
-    private static let secondBufferByteCount = 512 << 10
-
     /// Reads a whole body that has to be parsed in memory. `byteCount` is its size, if known.
     package func read(
         bodyOf byteCount: Int?, atMost byteCountMax: Int, from source: some ByteSource,
@@ -65,7 +62,7 @@ extension Files {
         upTo byteCountMax: Int, expecting expected: Int = 0, mayStopEarly: Bool = false,
         from source: some ByteSource, for client: ClientID?
     ) async throws -> ChunkBuffer {
-        let smallest = min(Self.firstBufferByteCount, byteCountMax)
+        let smallest = min(settings.uploads.firstBufferByteCount, byteCountMax)
         var chunk: ChunkBuffer
         if expected > smallest, let large = availableBuffer(min(expected, byteCountMax), client) {
             chunk = large
@@ -75,8 +72,9 @@ extension Files {
         while true {
             try await chunk.fill { try await source.read(into: $0) }
             guard chunk.byteCountFree == 0, chunk.byteCount < byteCountMax else { return chunk }
-            let isSmall = chunk.byteCount < Self.secondBufferByteCount
-            let size = isSmall ? min(Self.secondBufferByteCount, byteCountMax) : byteCountMax
+            let isSmall = chunk.byteCount < settings.uploads.secondBufferByteCount
+            let size =
+                isSmall ? min(settings.uploads.secondBufferByteCount, byteCountMax) : byteCountMax
             let larger =
                 mayStopEarly ? availableBuffer(size, client) : try await buffer(size, client)
             guard let larger else { return chunk }

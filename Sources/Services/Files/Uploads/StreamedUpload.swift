@@ -20,13 +20,7 @@ internal import World
 ///    the quota. If the shard refuses a request whose key it knows, the rest of the body is only
 ///    hashed. Its checksum distinguishes a retry from another request.
 final class StreamedUpload {
-    private static let listedChunkCountMax = 8
     private static let stepByteCountMax = 64 << 20
-    /// A slow upload reports its progress this often, so that it keeps its reservation.
-    private static let progressInterval = Duration.seconds(60)
-    /// The longest time that a stored chunk may remain unregistered with the shard, which refuses
-    /// commands whose chunks were stored much longer ago.
-    private static let undeclaredTimeMax = Duration.seconds(900)
 
     private let files: Files
     private let beginning: BeginUpload
@@ -61,6 +55,8 @@ final class StreamedUpload {
         reservedAt = files.clock.now()
         declaredAt = reservedAt
     }
+
+    private var limits: Files.UploadLimits { files.settings.uploads }
 
     func checkMayBegin() async throws {
         do { _ = try await files.query(.mayUpload(beginning), in: drive, caller) } catch {
@@ -115,7 +111,7 @@ final class StreamedUpload {
             // Ask for one byte more than the rest of the file, so that a short read shows the end
             // of the stream.
             let rest = beginning.byteCount.map { Int(clamping: $0) - byteCount } ?? .max
-            let wanted = max(min(rest, settings.chunkByteCount) + 1, Files.firstBufferByteCount)
+            let wanted = max(min(rest, settings.chunkByteCount) + 1, limits.firstBufferByteCount)
             let chunk = try await files.fillBuffer(
                 upTo: min(wanted, settings.chunkByteCount), expecting: 8 * byteCount,
                 mayStopEarly: true, from: source, for: client)
@@ -145,16 +141,16 @@ final class StreamedUpload {
             if tasks.count >= files.settings.chunkCountAtOnce {
                 try await tasks.removeFirst().value
             }
-            if undeclared.count == Files.chunkCountPerPage || isSlow { try await declarePage() }
+            if undeclared.count == limits.chunkCountPerPage || isSlow { try await declarePage() }
         } catch { try await deferRefusal(error) }
     }
 
-    private var isSlow: Bool { files.clock.now() - declaredAt > Self.undeclaredTimeMax }
+    private var isSlow: Bool { files.clock.now() - declaredAt > limits.undeclaredTimeMax }
 
     /// Reserves space for all bytes that have arrived (invariant 2).
     private func reserve(isLast: Bool) async throws {
         let needed = max(0, byteCount - reservedByteCount)
-        guard needed > 0 || files.clock.now() - reservedAt > Self.progressInterval else { return }
+        guard needed > 0 || files.clock.now() - reservedAt > limits.progressInterval else { return }
         let ahead = isLast || needed == 0 ? 0 : min(byteCount, Self.stepByteCountMax)
         do { try await reserve(needed + ahead) } catch is DriveError where ahead > 0 {
             // Reserve only the bytes that are needed now, because the rest of the file may still
@@ -218,7 +214,7 @@ final class StreamedUpload {
         _ checksum: Digest, as file: UploadRequest, _ request: IdempotencyKey?, _ checked: UInt64
     ) async throws -> DriveAnswer {
         guard let upload else { throw ServiceError.unexpectedAnswer }
-        guard pageCount > 0 || chunkCount > Self.listedChunkCountMax || isSlow else {
+        guard pageCount > 0 || chunkCount > limits.listedChunkCountMax || isSlow else {
             try await waitUntilStored()
             let chunks = ShortContent(chunks: ChunkList.encoded(undeclared))
             return try await files.save(
