@@ -269,8 +269,8 @@ let package = Package(
         support(
             "StorageMachines", at: "Simulation/StorageMachines",
             uses: [
-                "Chunks", "Crypto", "KeyValue", "Placement", "Schema", "Storage", "VirtualWorld",
-                "World",
+                "Chunks", "Coding", "Crypto", "KeyValue", "Placement", "Schema", "Storage",
+                "VirtualWorld", "World",
             ]),
         support(
             "SyncDevices", at: "Simulation/SyncDevices",

@@ -211,7 +211,7 @@ package struct SimulationRun {
                 let isSent = machines.holders(of: id).contains { !machines.lost.contains($0) }
                 return inFiles.contains(name) || isSent ? id : nil
             }
-            flaw = machines.flaw(Set(referenced))
+            flaw = machines.flaw(Set(referenced)) ?? machines.leak()
             if flaw == nil { return nil }
             rest.run(for: .milliseconds(1500))
         }

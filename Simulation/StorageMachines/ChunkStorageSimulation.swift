@@ -20,7 +20,7 @@ internal import World
 /// 4. Unless disks are damaged, a chunk has two replicas when it is acknowledged.
 /// 5. Unless disks are damaged, a new owner that confirms a partition has that partition's chunks
 ///    of all older files.
-/// 6. At the end, a disk has no more records than stored and deleted chunks.
+/// 6. At the end, no disk has a record that is never freed.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 package final class ChunkStorageSimulation: @unchecked Sendable {
@@ -97,7 +97,7 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
             contents[unsafe SHA256.digest(of: bytes.span.bytes)] = bytes
         }
         self.contents = contents
-        machines.sliceByteCount = AlignedBuffer.alignment
+        machines.drawsNodeSettings = true
         isBusy = seed % 2 == 0
         names = contents.keys.sorted()
         skews = (0..<2).map { _ in random.duration(in: .zero...Self.skewMax) }

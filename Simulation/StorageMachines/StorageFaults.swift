@@ -25,6 +25,7 @@ package final class StorageFaults: @unchecked Sendable {
     }
 
     package private(set) var counts: [String: Int] = [:]
+    private var diskFaults: DiskFaults?
     private let machines: StorageMachines
     private let plan: Plan
     private var random: SeededGenerator
@@ -44,6 +45,9 @@ package final class StorageFaults: @unchecked Sendable {
         self.plan = plan
         random = machines.simulator.draws(for: "storage faults")
         victim = machines.numbers.randomElement(using: &random) ?? 1
+        if !plan.isCalm {
+            diskFaults = DiskFaults(machines) { [weak self] in self?.counts[$0, default: 0] += 1 }
+        }
         disturbLater()
     }
 
@@ -117,7 +121,9 @@ package final class StorageFaults: @unchecked Sendable {
             for node in machines.numbers { machines.stop(node) }
         case 9:
             note("full") { machine.disk.settings.byteCountMax = DiskSettings().byteCountMax }
-            machine.disk.settings.byteCountMax = 0
+            // A nearly full disk accepts removals, and perhaps a few chunks.
+            machine.disk.settings.byteCountMax =
+                machine.disk.byteCountUsed + random.pick(0, 20_000, 90_000)
         case 10 where machines.lost.count < Self.lostCountMax && machines.machine(victim) != nil:
             counts["storage node lost", default: 0] += 1
             simulator.note("storage node \(victim) is lost permanently")
@@ -149,11 +155,18 @@ package final class StorageFaults: @unchecked Sendable {
     }
 
     private func damage() {
-        guard let machine = machines.machine(victim) else { return }
+        guard machines.machine(victim) != nil else { return }
         noteDamage()
-        if random.chance(0.5) {
+        if random.chance(0.3) {
+            counts["storage volume lost", default: 0] += 1
+            machines.stop(victim)
+            machines.disks[victim]?.loseVolume()
+            machines.start(victim)
+            // Lost removal records can leave chunks in the index whose space was freed.
+            isToBeVerified = true
+        } else if random.chance(0.5) {
             counts["storage bit flipped", default: 0] += 1
-            machine.disk.rot(in: ".")
+            machines.disks[victim]?.flipBit()
             isToBeVerified = true
             machines.host(victim)?.run { await $0.maintenance?.verify() }
         } else {
@@ -164,6 +177,7 @@ package final class StorageFaults: @unchecked Sendable {
 
     package func heal() {
         isOver = true
+        diskFaults?.heal()
         machines.network.healAll()
         for node in machines.numbers {
             machines.machine(node)?.disk.settings = DiskSettings()

@@ -18,8 +18,7 @@ package final class StorageMachines: @unchecked Sendable {
     /// The time at which the latest placement change began.
     private(set) var changeBegan = Instant(nanoseconds: 0)
     private var machines: [UInt64: Machine] = [:]
-    /// The device that holds each node's chunk index.
-    private var devices: [UInt64: InMemoryDisk] = [:]
+    private(set) var disks: [UInt64: StorageDisk] = [:]
     private var random: SeededGenerator
     private var hosts: [UInt64: StorageHost] = [:]
     /// The chunks that each node has, or had when it went down.
@@ -31,12 +30,11 @@ package final class StorageMachines: @unchecked Sendable {
     private var followers: [any PlacementSubscriber] = []
     /// The partitions of the next placement that each node has confirmed.
     private var confirmed: [UInt64: [UInt8]] = [:]
-    /// The reason why a node could not start.
+    /// The reason why a node could not start, or failed the checks of its start.
     package private(set) var flaw: String?
     private let disk: DiskSettings
-    /// The size of the slices in which chunks are read and written, for nodes that start from now
-    /// on.
-    var sliceByteCount = ChunkStore.Settings().sliceByteCount
+    /// Whether each node draws small limits when it starts.
+    package var drawsNodeSettings = false
     /// Reports which chunks files refer to. Nil in runs without files, in which no chunk is ever
     /// deleted.
     package weak var references: (any ChunkReferences)?
@@ -90,13 +88,10 @@ package final class StorageMachines: @unchecked Sendable {
             machines[node] ?? Machine(name: "s\(node)", simulator: simulator, disk: disk)
         machines[node] = machine
         guard !machine.isUp else { return }
-        let device = devices[node] ?? makeDevice()
-        devices[node] = device
+        disks[node] = disks[node] ?? StorageDisk(machine)
         machine.whenDown = { [unowned self] in
             hosts[node] = nil
-            device.losePower(at: simulator.now.nanoseconds) {
-                Int.random(in: 0..<$0, using: &random)
-            }
+            disks[node]?.processEnded()
         }
         machine.boot { process in
             let host = StorageHost(node, on: process.makeLane("storage", mayBlock: false))
@@ -105,22 +100,32 @@ package final class StorageMachines: @unchecked Sendable {
         }
     }
 
-    private func makeDevice() -> InMemoryDisk {
-        var conditions = InMemoryDisk.SimulationHooks()
-        conditions.time = { [simulator] in simulator.time.nanoseconds }
-        conditions.earliestPowerCutTime = { [simulator] in simulator.now.nanoseconds }
-        return InMemoryDisk(conditions)
+    /// Starts a node that is down after a moment, as a service manager does.
+    func startSoon(_ node: UInt64) {
+        simulator.schedule(after: random.duration(in: .zero...(.milliseconds(300)))) { [self] in
+            if machines[node] != nil { start(node) }
+        }
     }
 
     fileprivate func index(of node: UInt64) -> any Store {
-        MemoryStore(on: devices[node] ?? makeDevice())
+        disks[node]?.openIndex() ?? MemoryStore(on: InMemoryDisk())
+    }
+
+    fileprivate func nodeSettings() -> StorageNode.Settings {
+        drawsNodeSettings ? StorageNode.Settings(drawing: &random) : .simulated
+    }
+
+    /// Checks a node that has just started.
+    fileprivate func audit(_ node: UInt64, _ storage: StorageNode) async {
+        let digests = await storage.digests
+        guard let found = disks[node]?.audit(storage.inventory, digests) else { return }
+        flaw = flaw ?? "storage node \(node): \(found)"
     }
 
     /// The node starts again with an empty disk.
     package func wipe(_ node: UInt64) {
         stop(node)
-        machines[node]?.disk.wipe()
-        devices[node] = nil
+        disks[node]?.wipe()
         start(node)
     }
 
@@ -178,34 +183,11 @@ package final class StorageMachines: @unchecked Sendable {
         return nil
     }
 
-    /// Finds leaked records: a disk with more records than stored and deleted chunks never frees
-    /// the excess. Call this after all writes have ended.
+    /// Finds a record that takes space forever. Call this after all faults have ended.
     package func leak() -> String? {
-        for (node, report) in reports().sorted(by: { $0.key < $1.key }) {
-            guard let disk = machines[node]?.disk, let volumes = try? disk.list(".") else {
-                continue
-            }
-            let count = volumes.reduce(0) { $0 + Self.recordCount(in: disk.content(of: $1) ?? []) }
-            if count > Int(report.chunkCount + report.deletedCount) {
-                return
-                    "storage node \(node) has \(count) records of \(report.chunkCount) stored and "
-                    + "\(report.deletedCount) deleted chunks"
-            }
-        }
-        return nil
-    }
-
-    /// Counts the intact records of chunks, without the store's own code. `RecordHeader` has the layout.
-    private static func recordCount(in volume: [UInt8]) -> Int {
-        let head = Array("cairnchk".utf8) + [1, 0, 0, 0]
-        return stride(from: 0, through: volume.count - 72, by: AlignedBuffer.alignment).count {
-            at in
-            guard volume[at...].starts(with: head) else { return false }
-            let byteCount = (0..<4).reduce(0) { $0 | Int(volume[at + 12 + $1]) << (8 * $1) }
-            let content = Array(volume[(at + 72)...].prefix(byteCount))
-            let id = Digest(bytes: .init { volume[at + 32 + $0] })
-            return unsafe SHA256.digest(of: content.span.bytes) == id
-        }
+        numbers.lazy.compactMap { [self] node in
+            disks[node]?.leak.map { "storage node \(node): \($0)" }
+        }.first
     }
 
     /// Queries which chunks files refer to. Returns nil in runs without files.
@@ -224,7 +206,7 @@ package final class StorageMachines: @unchecked Sendable {
     package func lose(_ node: UInt64) {
         lost.insert(node)
         machines.removeValue(forKey: node)?.crash()
-        devices[node] = nil
+        disks[node] = nil
         hosts[node] = nil
         view.addresses[node] = nil
     }
@@ -234,7 +216,16 @@ package final class StorageMachines: @unchecked Sendable {
 
     fileprivate func failed(_ node: UInt64, _ error: any Error) {
         // Errors of a process that has already ended are expected.
-        if hosts[node] != nil { flaw = flaw ?? "storage node \(node): \(error)" }
+        guard let host = hosts[node] else { return }
+        guard disks[node]?.hasSeenErrors == true else {
+            return flaw = flaw ?? "storage node \(node): \(error)"
+        }
+        // A node that can't open its disk exits.
+        simulator.schedule(after: .zero) { [self] in
+            guard hosts[node] === host else { return }
+            machines[node]?.kill()
+            startSoon(node)
+        }
     }
 
     // MARK: Placement
@@ -353,13 +344,11 @@ package actor StorageHost {
 
     fileprivate func begin(_ world: World, _ machines: StorageMachines) async {
         do {
-            var settings = StorageNode.Settings()
-            settings.chunks.reservedByteCount = 0
-            settings.chunks.preallocationByteCount = 1 << 20
-            settings.chunks.sliceByteCount = machines.sliceByteCount
+            let settings = machines.nodeSettings()
             let disk = StorageNode.Disk(world.files) { [node] in machines.index(of: node) }
             let storage = try await StorageNode.start(
                 node, disk, on: lane, makeLane: world.makeLane, settings)
+            await machines.audit(node, storage)
             machines.inventories[node] = storage.inventory
             _ = try await storage.listen(
                 at: StorageMachines.address(node), over: world.messages, isMember: { _ in true },

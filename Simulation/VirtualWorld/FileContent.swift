@@ -33,15 +33,18 @@ final class FileContent {
     /// The file's sizes since it was last durable, starting with the durable size.
     private var sizes = [FileSizeChange(setAt: Instant(nanoseconds: 0), byteCount: 0)]
     private var syncs: [FileSyncInterval] = []
-    /// The punched holes. Nothing writes into a hole again, and holes don't overlap.
-    private var holes: Set<Range<Int>> = []
-    private var holeByteCount = 0
+    /// The offsets of the pages in punched holes. Nothing writes into a hole again.
+    private var holes: Set<Int> = []
 
     var isDirty: Bool { !dirty.isEmpty }
-    var byteCountUsed: Int { max(0, bytes.count - holeByteCount) }
+    var byteCountUsed: Int { max(0, bytes.count - holes.count * AlignedBuffer.alignment) }
 
-    func noteHole(_ range: Range<Int>) {
-        if holes.insert(range).inserted { holeByteCount += range.count }
+    /// Zeroes the range and frees its space. The file keeps its size.
+    func punchHole(_ range: Range<Int>, time: Instant) {
+        let range = range.clamped(to: bytes.indices)
+        write([UInt8](repeating: 0, count: range.count), at: range.lowerBound, time: time)
+        holes.formUnion(
+            stride(from: range.lowerBound, to: range.upperBound, by: AlignedBuffer.alignment))
     }
 
     init() {}
@@ -63,6 +66,7 @@ final class FileContent {
 
     func setByteCount(_ byteCount: Int, time: Instant) {
         if byteCount < bytes.count {
+            holes = holes.filter { $0 < byteCount }
             // Truncated bytes are gone for programs, but may reappear after a power cut.
             let sectors = (byteCount / Self.sectorSize)...((bytes.count - 1) / Self.sectorSize)
             for sector in sectors { keepDurableVersion(ofSector: sector) }
@@ -148,7 +152,7 @@ final class FileContent {
         dirty = dirty.mapValues { versions in versions.filter { $0.writtenAt <= time } }
     }
 
-    private func dropUnwritten() {
+    func dropUnwritten() {
         for sector in unwritten.keys.sorted() {
             replace(sector: sector, with: unwritten[sector] ?? [])
         }

@@ -10,6 +10,13 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
     package private(set) var faults: [String: Int] = [:]
     /// Cuts the power of the machine that this disk is in.
     var crash: () -> Void = {}
+    /// Called before each call, which fails with the returned error. After `inputOutput`, a write
+    /// or sync has taken effect in part, as with direct I/O. After other errors, nothing has changed.
+    package var injectedError: ((Call) -> FileError.Kind?)?
+
+    package enum Call: CaseIterable, Sendable {
+        case open, list, remove, syncFolder, read, write, punch, resize, sync
+    }
 
     private let name: String
     private let simulator: Simulator
@@ -149,13 +156,32 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
         content.flipBit(bit)
     }
 
+    /// Replaces a file durably, or removes it if `bytes` is nil. The machine has to be without power.
+    package func setContent(of path: String, to bytes: [UInt8]?) {
+        let time = simulator.now
+        if let bytes {
+            tree.add(.file(FileContent(bytes, time: time)), at: path, time: time)
+        } else {
+            tree.remove(path, time: time)
+        }
+        tree.sync(FolderTree.folder(of: path), from: time, to: time)
+        tree.settle(at: time)
+    }
+
+    /// The paths of all files, sorted. Unlike `list`, this takes no time and never fails.
+    package var paths: [String] { tree.files.map(\.path) }
+
     package var byteCountUsed: Int {
-        tree.files.reduce(0) { $0 + $1.content.byteCountUsed }
+        tree.nodes.values.reduce(0) { sum, node in
+            guard case .file(let content) = node else { return sum }
+            return sum + content.byteCountUsed
+        }
     }
 
     // MARK: FileSystem
 
     package func open(_ path: String, _ mode: OpenMode) throws(FileError) -> any File {
+        try failIfInjected(.open, path)
         pass(settings.callDuration)
         switch (tree.nodes[path], mode.existence) {
         case (.folder, _):
@@ -182,6 +208,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
     }
 
     package func list(_ folder: String) throws(FileError) -> [String] {
+        try failIfInjected(.list, folder)
         pass(settings.callDuration)
         try requireFolder(folder, for: "list", folder)
         return tree.names(in: folder)
@@ -196,6 +223,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
     }
 
     package func remove(_ path: String) throws(FileError) {
+        try failIfInjected(.remove, path)
         pass(settings.callDuration)
         guard let node = tree.nodes[path] else { throw error(.notFound, "remove", path) }
         if case .folder = node, !tree.names(in: path).isEmpty {
@@ -205,6 +233,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
     }
 
     package func syncFolder(_ path: String) throws(FileError) {
+        try failIfInjected(.syncFolder, path)
         try requireFolder(path, for: "sync", path)
         tree.settle(at: simulator.now)
         let beganAt = simulator.time
@@ -223,6 +252,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
     )
         throws(FileError)
     {
+        try failIfInjected(.read, path)
         pass(settings.callDuration)
         guard !happens(settings.readErrorProbability, "read error") else {
             throw error(.inputOutput, "read", path)
@@ -242,25 +272,58 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
             throw error(.inputOutput, "write", path)
         }
         try requireRoom(for: offset + bytes.count, in: content, "write", path)
+        if let kind = injectedError?(.write) {
+            if kind == .inputOutput {
+                let sectorCount = Int.random(
+                    in: 0...bytes.count / FileContent.sectorSize, using: &random)
+                let part = Array(bytes.prefix(sectorCount * FileContent.sectorSize))
+                content.write(part, at: offset, time: simulator.time)
+            }
+            throw error(kind, "write", path)
+        }
         if let place = place(bytes.count, of: content, path: path, at: offset) {
             content.write(bytes, at: place, time: simulator.time)
         }
         pass(bytes: bytes.count)
     }
 
+    fileprivate func punchHole(
+        _ range: Range<Int>, in content: FileContent, path: String
+    ) throws(FileError) {
+        try failIfInjected(.punch, path)
+        mayCrash()
+        pass(settings.callDuration)
+        guard !happens(settings.writeErrorProbability, "write error") else {
+            throw error(.inputOutput, "punch a hole into", path)
+        }
+        content.punchHole(range, time: simulator.time)
+    }
+
     fileprivate func setByteCount(
         _ byteCount: Int, of content: FileContent, path: String, operation: String
     ) throws(FileError) {
+        try failIfInjected(.resize, path)
         pass(settings.callDuration)
         try requireRoom(for: byteCount, in: content, operation, path)
         content.setByteCount(byteCount, time: simulator.time)
     }
 
     fileprivate func sync(_ content: FileContent, path: String) throws(FileError) {
+        let injected = injectedError?(.sync)
         mayCrash()
         content.settle(at: simulator.now)
         let beganAt = simulator.time
         passSync()
+        if let injected {
+            if injected == .inputOutput {
+                let keepsAll = random.chance(0.5)
+                content.failSync(at: beganAt) {
+                    keepsAll ? $0 - 1 : Int.random(in: 0..<$0, using: &random)
+                }
+                content.dropUnwritten()
+            }
+            throw error(injected, "sync", path)
+        }
         guard !happens(settings.syncErrorProbability, "sync error") else {
             content.failSync(at: beganAt) { Int.random(in: 0..<$0, using: &random) }
             throw error(.inputOutput, "sync", path)
@@ -322,6 +385,10 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
 
     // MARK: Errors
 
+    private func failIfInjected(_ call: Call, _ path: String) throws(FileError) {
+        if let kind = injectedError?(call) { throw error(kind, "\(call)", path) }
+    }
+
     private func requireFolder(_ folder: String, for operation: String, _ path: String)
         throws(FileError)
     {
@@ -367,8 +434,7 @@ private final class VirtualFile: File, @unchecked Sendable {
     }
 
     func punchHole(_ range: Range<Int>) throws(FileError) {
-        try writeZeros(range)
-        content.noteHole(range)
+        try disk.punchHole(range, in: content, path: path)
     }
 
     func write(_ buffers: [AlignedBuffer], at offset: Int) throws(FileError) {

@@ -24,6 +24,7 @@ do throws(TextFileError) {
                 seeds: settings[SimulatorFlags.seeds],
                 memberCount: settings[SimulatorFlags.members],
                 print: put)
+        case .disks: DisksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .chunks: ChunksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .devices:
             SyncHuntCommand.run(

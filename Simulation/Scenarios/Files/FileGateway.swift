@@ -97,6 +97,7 @@ final class SimulatedStorageNodes: @unchecked Sendable {
             : SlotsAnswer(
                 epoch: 1, runs: plan.groupNumbers.map { SlotRun(slotCount: 1, shard: $0) })
         machines.references = self
+        machines.drawsNodeSettings = true
     }
 
     var counts: [String: Int] { faults?.counts ?? [:] }

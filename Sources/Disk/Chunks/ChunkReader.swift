@@ -14,18 +14,18 @@ package final class ChunkReader: @unchecked Sendable {
         var byteCountLeft: Int { place.range.count - buffer.byteCount }
     }
 
-    private static let fileCountMax = 32
-
     private let files: any FileSystem
     private let index: ChunkIndex
     private let sliceByteCount: Int
+    private let fileCountMax: Int
     /// The open volume files, least recently used first.
     private var open: [(volume: UInt32, file: any File)] = []
 
-    init(files: any FileSystem, index: ChunkIndex, sliceByteCount: Int) {
+    init(files: any FileSystem, index: ChunkIndex, _ settings: ChunkStore.Settings) {
         self.files = files
         self.index = index
-        self.sliceByteCount = sliceByteCount
+        sliceByteCount = settings.sliceByteCount
+        fileCountMax = settings.openVolumeCountMax
     }
 
     package func state(of id: Digest) throws(ChunkError) -> StoredChunk {
@@ -148,7 +148,7 @@ package final class ChunkReader: @unchecked Sendable {
         }
         let file = try files.open(
             Volume.name(volume), OpenMode(.mustExist, isReadOnly: true, isDirect: true))
-        if open.count == Self.fileCountMax { open.removeFirst() }
+        if open.count == fileCountMax { open.removeFirst() }
         open.append((volume, file))
         return file
     }

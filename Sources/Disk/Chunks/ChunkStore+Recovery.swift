@@ -174,7 +174,9 @@ private final class VolumeScan {
         guard header.place.byteCount <= ChunkBuffer.byteCountMax else { return nil }
         guard header.kind != .reservation else { return .unfinished(header.place) }
         record.removeAll()
-        try file.read(into: record, at: header.place.range.lowerBound)
+        try record.withCapacityLimit(header.place.range.count) { () throws(FileError) in
+            try file.read(into: record, at: header.place.range.lowerBound)
+        }
         return record.withBytes { bytes -> Record? in
             guard header.matches(bytes) else { return nil }
             let content = bytes.extracting(header.contentRange)

@@ -46,6 +46,10 @@ package final class ChunkStore {
         /// The disk counts as failed once failed test writes outnumber successful ones by this
         /// many.
         package var probeFailureCountMax = 30
+        /// The number of chunks in a page of `deleted`.
+        package var deletedCountMax = 1_000
+        /// The number of volume files that each reader keeps open.
+        package var openVolumeCountMax = 32
 
         package init() {}
     }
@@ -249,7 +253,9 @@ package final class ChunkStore {
         var due: [Digest] = []
         var (count, byteCount) = (0, 0)
         try index.forEachDeleted { chunk in
-            if chunk.time < time, due.count < 1_000, last.map({ $0 < chunk.id }) ?? true {
+            if chunk.time < time, due.count < settings.deletedCountMax,
+                last.map({ $0 < chunk.id }) ?? true
+            {
                 due.append(chunk.id)
             }
             count += 1
@@ -329,7 +335,7 @@ package final class ChunkStore {
 
     /// Creates a reader for use on one lane.
     package func reader() -> ChunkReader {
-        ChunkReader(files: files, index: index, sliceByteCount: settings.sliceByteCount)
+        ChunkReader(files: files, index: index, settings)
     }
 
     // MARK: Volumes

@@ -238,7 +238,7 @@ extension StorageNode {
             var leaving = caller.leaving.removeFirst()
             let range = leaving.bytes.range
             let start = range.lowerBound + leaving.offset
-            let byteCount = StorageFrame.pieceByteCount / (leaving.isThrottled ? 16 : 1)
+            let byteCount = settings.pieceByteCount / (leaving.isThrottled ? 16 : 1)
             let end = min(start + byteCount, range.upperBound)
             let piece = ChunkPiece(offset: UInt32(leaving.offset), checksum: leaving.checksum)
             let reply = StorageReply(

@@ -22,6 +22,10 @@ package actor StorageNode {
         /// The number of executors that read chunks for user requests. Repair and scrub share one
         /// more.
         package var readerCount = 2
+        /// The number of chunks in a page of a partition's list.
+        package var listCountMax = 1_000
+        /// The size of the pieces in which the node sends a chunk.
+        package var pieceByteCount = StorageFrame.pieceByteCount
 
         package init() {}
     }
@@ -42,6 +46,7 @@ package actor StorageNode {
 
     let node: UInt64
     let lane: any Lane
+    let settings: Settings
     let pool: BufferPool
     package nonisolated let demand: ForegroundLoad
     private let disk: AsyncChunkWriter
@@ -83,6 +88,7 @@ package actor StorageNode {
     ) {
         self.node = node
         self.lane = lane
+        self.settings = settings
         self.disk = disk
         self.inventory = inventory
         self.readers = readers
@@ -145,7 +151,7 @@ package actor StorageNode {
     }
 
     /// Checks the disk's health. Call this every second.
-    func probeDisk() async {
+    package func probeDisk() async {
         diskFailure = await disk.probe().map { String("\($0)".prefix(250)) }
     }
 
@@ -273,7 +279,7 @@ package actor StorageNode {
             throw StorageError(
                 .refused(.behind), "node \(node) doesn't know placement \(epoch) yet")
         }
-        let countMax = 1_000
+        let countMax = settings.listCountMax
         let found: [(Digest, Int)]
         do throws(ChunkError) {
             found = try await maintenanceReader.list(
@@ -301,7 +307,7 @@ package actor StorageNode {
         get async { await disk.byteCountFree }
     }
 
-    var digests: PartitionDigests {
+    package var digests: PartitionDigests {
         get async { await disk.digests }
     }
 
