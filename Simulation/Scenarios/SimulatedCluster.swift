@@ -282,6 +282,8 @@ final class SimulatedCluster: @unchecked Sendable {
     func boot(_ node: Node) {
         node.life += 1
         let watch = NodeObserver(node.id, life: node.life, record)
+        // Only file services listen for changes of drives.
+        let notifier = files == nil ? nil : DriveChangeNotifier()
         node.machine.boot { process in
             var setup = NodeSetup(
                 identity: NodeIdentity(
@@ -315,24 +317,26 @@ final class SimulatedCluster: @unchecked Sendable {
                 _ = try Replication.Node.start(
                     setup,
                     openStore: { [self] () throws(StoreError) in try openStore(of: node) },
-                    machine: traps.machine(of: node), world: process.world(on: network),
+                    machine: notifier.map { RecordingStateMachines(record, watch: $0) }
+                        ?? traps.machine(of: node),
+                    world: process.world(on: network),
                     whenStarted: { [self] host in
                         simulator.note("\(node.machine.name) has started")
                         host.assumeIsolated { $0.observer = watch }
                         node.host = host
-                        begin(on: node, host, slots)
+                        begin(on: node, host, slots, notifier)
                         if let credentials, let slots {
                             let world = process.world(on: network)
                             credentials.gateways[node.id.rawValue] = host.assumeIsolated {
                                 AccountGateway(on: $0, process, slots: slots, world: world)
                             }
                         }
-                        if let files, let slots {
+                        if let files, let slots, let notifier {
                             let world = process.world(on: network)
                             let gateway = host.assumeIsolated {
                                 FileGateway(
                                     node.id, on: $0, process, slots: slots,
-                                    accounts: files.accounts, world: world)
+                                    notifier: notifier, accounts: files.accounts, world: world)
                             }
                             files.began(gateway, at: node.id)
                         }
@@ -350,8 +354,12 @@ final class SimulatedCluster: @unchecked Sendable {
         }
     }
 
-    private func begin(on node: Node, _ host: ReplicaHost, _ slots: SlotMap?) {
-        let tasks = host.assumeIsolated { ClusterBackgroundTasks.begin(on: $0, slots: slots) }
+    private func begin(
+        on node: Node, _ host: ReplicaHost, _ slots: SlotMap?, _ notifier: DriveChangeNotifier?
+    ) {
+        let tasks = host.assumeIsolated {
+            ClusterBackgroundTasks.begin(on: $0, slots: slots, watch: notifier)
+        }
         node.tasks = tasks
         if memberships != nil {
             tasks.assumeIsolated { $0.beginReconciling(MembershipChecker.settings) }

@@ -11,11 +11,11 @@ struct RecordingStateMachines: StateMachine {
     private let drive: Drive
     private let machines: StateMachineFactory
 
-    init(_ record: SharedCheckerState) {
+    init(_ record: SharedCheckerState, watch: DriveChangeNotifier? = nil) {
         self.record = record
         drive = Drive(limits: record.shards.limits)
         machines = StateMachineFactory(
-            control: Control(limits: record.control.limits), drive: drive)
+            control: Control(limits: record.control.limits), drive: drive, watch: watch)
     }
 
     func apply(

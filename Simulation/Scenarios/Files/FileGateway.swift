@@ -27,7 +27,7 @@ actor FileGateway: PlacementSubscriber {
 
     init(
         _ node: NodeID, on host: isolated ReplicaHost, _ process: Process, slots: SlotMap,
-        accounts: SimulatedAccounts, world: World
+        notifier: DriveChangeNotifier, accounts: SimulatedAccounts, world: World
     ) {
         let lane = process.makeLane("gateway", mayBlock: false)
         self.lane = lane
@@ -49,7 +49,7 @@ actor FileGateway: PlacementSubscriber {
             groups, Admission(on: lane), clock: world.clock, random: world.random, on: blocking,
             options)
         files = Files(
-            groups, storage, ChunkHasher(on: [blocking]), authenticator, DriveChangeNotifier(),
+            groups, storage, ChunkHasher(on: [blocking]), authenticator, notifier,
             clock: world.clock, epoch: 1, settings)
     }
 

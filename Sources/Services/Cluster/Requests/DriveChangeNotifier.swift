@@ -31,8 +31,9 @@ package final class DriveChangeNotifier: Sendable {
     }
 
     private func notifyListeners(of drive: UInt64) {
-        let told = state.withLock { $0.listeners[drive]?.values.map { $0 } ?? [] }
-        for tell in told { tell() }
+        // Listeners are woken in the order of their subscription, so that a run can be repeated.
+        let listeners = state.withLock { $0.listeners[drive] } ?? [:]
+        for (_, tell) in listeners.sorted(by: { $0.key < $1.key }) { tell() }
     }
 
     /// Takes the shard's pending change notification. Returns nil if no drive of the shard has
