@@ -22,7 +22,6 @@ import Testing
         #expect(trees.path(of: SyncID(4), on: .remote) == ["moved", "kept"])
         #expect(trees[SyncID(5)].remote == nil)
         #expect(trees.takeUnsaved() == [2, 3, 5].map(SyncID.init))
-        #expect([trees.fileCount(on: .local), trees.fileCount(on: .remote)] == [2, 1])
     }
 
     @Test mutating func `a fresh listing removes what it lacks, and old revisions are ignored`() {
@@ -112,7 +111,7 @@ import Testing
                 trees.complete(operation, remote: ServerItem(lastID, operation.target))
             }
         }
-        #expect(trees.differingCount == 0 && trees.syncedFileCount == count / 100 * 99)
+        #expect(trees.differingCount == 0)
         #expect(visitCount < 3 * count)
     }
 }

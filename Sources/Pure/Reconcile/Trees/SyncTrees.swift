@@ -19,7 +19,6 @@ package struct SyncTrees: Sendable {
     private(set) var unremovable: Set<SyncID> = []
     private var unsaved: Set<SyncID> = []
     private var copies: Set<SyncID> = []
-    private var fileCounts = (local: 0, remote: 0, synced: 0)
     private var lastProvisional = SyncID.firstProvisional
     /// The folders that have left a side since `pruneRemoved`.
     private var removed: [(id: SyncID, side: Side)] = []
@@ -37,12 +36,6 @@ package struct SyncTrees: Sendable {
     package var outOfScope: [SyncID] { agenda.dormant.sorted() }
     /// The local items that have the name of a conflicted copy.
     package var conflictedCopies: [SyncID] { copies.sorted() }
-    /// Symbolic links count as files here, and in `fileCount(on:)`.
-    package var syncedFileCount: Int { fileCounts.synced }
-
-    package func fileCount(on side: Side) -> Int {
-        side == .local ? fileCounts.local : fileCounts.remote
-    }
 
     // MARK: Persistence
 
@@ -160,12 +153,7 @@ package struct SyncTrees: Sendable {
     }
 
     private mutating func store(_ new: SyncRecord, as id: SyncID) {
-        func files(_ item: SyncItem?) -> Int { item == nil || item?.kind == .folder ? 0 : 1 }
-
         let old = table.update(id, to: new)
-        fileCounts.local += files(new[.local]) - files(old[.local])
-        fileCounts.remote += files(new[.remote]) - files(old[.remote])
-        fileCounts.synced += files(new.synced) - files(old.synced)
         lastProvisional = max(lastProvisional, id, new.synced?.place.parent ?? id)
         if new.differs { agenda.insert(id) } else if !old.isEmpty { agenda.remove(id) }
         let name = new.local?.item.place.name
