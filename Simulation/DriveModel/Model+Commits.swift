@@ -26,14 +26,29 @@ extension Model {
         }
         if part.first > whole.results.count { throw Refusal(code: .commitClosed) }
         let isNew = part.first == whole.results.count
-        if let number = part.reservation, (try? upload(number)) != nil {
-            endUpload(number, isSaved: isNew)
-        }
+        let reservation = part.reservation.flatMap { try? upload($0) }
+        if let number = part.reservation, reservation != nil { endUpload(number, isSaved: isNew) }
         if isNew {
             apply(part, appendingTo: &whole.results)
+            if let reservation, whole.results.count < part.changeCount {
+                renew(reservation, of: part, doneCount: whole.results.count - Int(part.first))
+            }
             keep(whole, to: request, digest)
         }
         return DriveAnswer(results: Array(whole.results[Int(part.first)...]))
+    }
+
+    /// The chunks of the changes that have no result yet stay reserved.
+    private mutating func renew(_ reservation: Upload, of part: CommitPart, doneCount: Int) {
+        var upload = reservation
+        for case .inlineChunks(let short) in part.changes.prefix(doneCount)
+            .compactMap(\.content?.source)
+        {
+            upload.stored -= min(upload.stored, Self.byteCount(of: short.chunks))
+        }
+        guard upload.stored > 0, upload.pages.isEmpty, upload.limitingLink == nil else { return }
+        upload.reserved = upload.stored
+        _ = progress(part.reservation ?? 0, upload)
     }
 
     private mutating func apply(_ part: CommitPart, appendingTo results: inout [DriveResult]) {
@@ -123,7 +138,7 @@ extension Model {
         }
     }
 
-    private func synced(_ number: UInt64, _ item: Item) -> SyncedItemInfo {
+    func synced(_ number: UInt64, _ item: Item) -> SyncedItemInfo {
         let empty = ModelFileVersion(number: 0, byteCount: 0, chunks: [], created: 0, modified: 0)
         return SyncedItemInfo(
             item: number, parent: item.parent, name: item.name, kind: item.kind,
@@ -132,7 +147,7 @@ extension Model {
             isSymlink: item.type == "inode/symlink" ? true : nil, mode: item.mode,
             version: item.versions.last?.number,
             byteCount: item.byteCount == 0 ? nil : item.byteCount,
-            digest: item.kind == .file ? (item.versions.last ?? empty).digest : nil,
+            digest: item.kind == .file ? toldDigest(of: item.versions.last ?? empty) : nil,
             saved: item.versions.last?.created)
     }
 

@@ -163,7 +163,7 @@ extension Model {
             && entry.blurHash == item.blurHash && entry.mode == item.mode
             && entry.byteCount ?? 0 == item.byteCount && entry.version ?? 0 == item.versionLast
             && info.trashed == item.trashed
-            && item.versions.last.map { $0.digest == entry.digest } ?? true
+            && item.versions.last.map { toldDigest(of: $0) == entry.digest } ?? true
             && entry.hasAccess ?? false
                 == (!item.grants.isEmpty || links.values.contains { $0.item == number })
     }
@@ -210,7 +210,7 @@ extension Model {
         return zip(told.versions.reversed(), item.versions).allSatisfy { told, own in
             told.number == own.number && told.isKept == own.isKept
                 && told.version.byteCount == own.byteCount && told.version.created == own.created
-                && told.version.digest == own.digest
+                && told.version.digest == toldDigest(of: own)
         }
     }
 

@@ -75,6 +75,7 @@ extension Model {
             version.pieces.append(ContentSegment(name: Array("\(manifest)".utf8), byteCount: rest))
         }
         version.hasManifest = manifest != 0
+        version.pageCount = pages.count
         version.lengths = pages.flatMap { page in
             stride(from: 0, to: page.count, by: 36).map {
                 Self.byteCount(of: Array(page[$0..<($0 + 36)]))

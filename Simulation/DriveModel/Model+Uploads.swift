@@ -117,7 +117,7 @@ extension Model {
         if added > 0 { try requireFewAbandoned() }
     }
 
-    private mutating func progress(_ number: UInt64, _ upload: Upload) -> DriveResult {
+    mutating func progress(_ number: UInt64, _ upload: Upload) -> DriveResult {
         var upload = upload
         if time + uploadTime > upload.expires + uploadTime / 24 {
             upload.expires = time + uploadTime

@@ -50,6 +50,7 @@ package struct Model {
         var lengths: [UInt64] = []
         var isByOwner = false
         var hasManifest = false
+        var pageCount = 0
         /// The upload's number and its user, if a commit made the content from an upload.
         var committedUpload: [UInt64] = []
     }

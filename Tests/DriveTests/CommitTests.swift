@@ -35,17 +35,18 @@ import Testing
 
     private mutating func send(
         _ changes: [CommitChange], since seen: UInt64 = 0, key: UInt8? = nil, first: UInt32 = 0,
-        of total: UInt32? = nil
+        of total: UInt32? = nil, reservation: UInt64? = nil
     ) throws -> DriveAnswer {
         keyCount += 1
         let id = key ?? keyCount
         let part = CommitPart(
             folder: top, sequence: seen, head: FeedPosition(sequence: seen),
-            changeCount: total ?? UInt32(changes.count), first: first, changes: changes)
+            changeCount: total ?? UInt32(changes.count), first: first, changes: changes,
+            reservation: reservation)
         return try shard.apply(
             DriveTransaction(
                 drive: Shard.drive, actor: shard.actor, request: FixedBytes { _ in id },
-                commit: part))
+                checked: shard.time, commit: part))
     }
 
     @Test func `a backup learns which chunks a commit lists`() throws {
@@ -82,6 +83,20 @@ import Testing
         #expect(try send([], key: 101).codes == [nil, .commitClosed])
         #expect(try send([create("b")], key: 101, first: 1, of: 2).codes == [.commitClosed])
         #expect(try shard.names(in: top) == ["a"])
+    }
+
+    @Test mutating func `the chunks of later parts stay reserved until they arrive`() throws {
+        var changes = [create("a"), create("b")]
+        changes[0].content = ContentTests.content(ContentTests.chunk(7))
+        changes[1].content = ContentTests.content(ContentTests.chunk(8))
+        let size: UInt64 = 100
+        let begin = BeginUpload(byteCount: 2 * size, item: .item(top), byteCountStored: 2 * size)
+        let upload = try shard.done(.beginUpload(begin)).upload
+        #expect(try send([changes[0]], key: 100, of: 2, reservation: upload).codes == [nil])
+        #expect(try shard.row()?.byteCountReserved == size && shard.problems() == [])
+        let last = try send([changes[1]], key: 100, first: 1, of: 2, reservation: upload)
+        #expect(try last.codes == [nil] && shard.row()?.byteCountReserved == 0)
+        #expect(try shard.row()?.abandonedByOwner == nil && shard.problems() == [])
     }
 
     @Test mutating func `only unseen items keep a folder from the trash`() throws {

@@ -260,6 +260,8 @@ package struct Limits: Sendable {
     package var pauseTimeMin: UInt64 = Limits.hour / 120
     /// The maximum number of items in one page of a subtree. Larger requests are capped.
     package static let subtreeCountMax = 4_000
+    /// The answer to a fetch ends after this many bytes, so that it fits in a message between nodes.
+    package var fetchedByteCountMax = 3 << 19
     /// The maximum number of manifest pages that a shard hashes for one digest. Gateways compute
     /// the digests of larger files.
     package var hashedPageCountMax: UInt32 = 128

@@ -18,6 +18,13 @@ package struct Files: Sendable {
         package var chunkByteCount = 4 << 20
         /// The number of chunks that one upload sends to storage nodes concurrently.
         package var chunkCountAtOnce = 4
+        /// A part of a commit has to fit into a log entry of 512 KiB, together with its actor.
+        package var commitPartByteCountMax = 448 << 10
+        /// The most bytes of small contents in one group of joined changes, which can't be split.
+        package var commitGroupByteCountMax = 96 << 10
+        /// The most manifest pages that one request reads to compute digests. The largest file has
+        /// this many.
+        package var hashedPageCountMax = 65_536
         /// The timeout for a request to a Raft group.
         package var answerTime = Duration.seconds(10)
         /// The timeout for storing or reading a chunk.

@@ -13,6 +13,8 @@ internal import Schema
 //    then are refused.
 // 5. Stored answers are evicted at some point. A part that is repeated afterwards runs again, and
 //    its conditions keep it from replacing anything.
+// 6. The chunks of changes without a result stay reserved. If no further part arrives, the
+//    reservation ends like any unfinished upload, and they count as abandoned bytes.
 extension Transaction {
     func commit(
         _ part: CommitPart, request: FixedBytes<16>, digest: FixedBytes<32>?
@@ -31,7 +33,12 @@ extension Transaction {
         else { throw refusal(.requestReused) }
         guard first <= whole.results.count else { throw refusal(.commitClosed) }
         if first == whole.results.count {
-            whole.results += try apply(part, after: whole.results)
+            let reservation = try reservation(of: part)
+            let results = try apply(part, after: whole.results)
+            whole.results += results
+            if let reservation, whole.results.count < part.changeCount {
+                try renew(reservation, without: part.changes.prefix(results.count))
+            }
             try keep(whole, to: request, digest: digest)
         } else {
             try endReservation(of: part, isSaved: false)
@@ -87,8 +94,7 @@ extension Transaction {
         }
         results.removeFirst(earlier.count)
         for (change, result) in zip(part.changes, results) where result.refused != nil {
-            guard case .inlineChunks(let short) = change.content?.source else { continue }
-            abandon(ChunkList(short.chunks)?.byteCount ?? 0, byOwner: isOwner)
+            abandon(change.chunkByteCount, byOwner: isOwner)
         }
         return results
     }
@@ -130,12 +136,44 @@ extension Transaction {
         hasPageBudget && changedRowCount < limits.changedRowCountMax / 2
     }
 
-    /// Frees the space that was reserved for the commit's chunks, unless that has happened.
-    private func endReservation(of part: CommitPart, isSaved: Bool) throws(Failure) {
+    // MARK: The reservation
+
+    private typealias Reservation = (number: UInt64, manifest: ManifestRow, mark: UploadMark)
+
+    /// The upload that reserves space for the commit's chunks, unless it has ended.
+    private func reservation(of part: CommitPart) throws(Failure) -> Reservation? {
         guard let number = part.reservation,
             let manifest = try row(ManifestRow.self, at: keys.manifest(number)),
             let mark = manifest.upload, isActors(mark)
-        else { return }
+        else { return nil }
+        return (number, manifest, mark)
+    }
+
+    private func endReservation(of part: CommitPart, isSaved: Bool) throws(Failure) {
+        guard let (number, manifest, mark) = try reservation(of: part) else { return }
         try end(number, manifest, mark, versionCount: 0, isSaved: isSaved)
+    }
+
+    /// Reserves the chunks of the later changes again (invariant 6). They are already stored, so no
+    /// limit can refuse them.
+    private func renew(
+        _ reservation: Reservation, without done: ArraySlice<CommitChange>
+    ) throws(Failure) {
+        let (number, manifest, before) = reservation
+        var mark = before
+        let left = done.reduce(mark.byteCountStored ?? 0) { $0 - min($0, $1.chunkByteCount) }
+        guard left > 0, manifest.pageCount == 0, mark.limitingLink == nil else { return }
+        (mark.byteCountStored, mark.byteCountReserved) = (left, left)
+        drive.byteCountReserved += left
+        drive.uploadCount += 1
+        try putProgress(of: number, manifest, mark, dueBefore: nil)
+    }
+}
+
+extension CommitChange {
+    /// The bytes that the gateway has stored as chunks for this change.
+    fileprivate var chunkByteCount: UInt64 {
+        guard case .inlineChunks(let short) = content?.source else { return 0 }
+        return ChunkList(short.chunks)?.byteCount ?? 0
     }
 }

@@ -3,13 +3,10 @@ internal import Schema
 
 // Looking up many ranges of files in one query.
 extension Transaction {
-    /// An answer ends after this many bytes, so that it fits in a message between nodes.
-    private static let fetchedByteCountMax = 3 << 19
-
     func fetch(_ query: FetchQuery) throws(Failure) -> FetchAnswer {
         var (answer, byteCount) = (FetchAnswer(), 0)
         for range in query.ranges {
-            guard answer.parts.isEmpty || byteCount < Self.fetchedByteCountMax && hasPageBudget
+            guard answer.parts.isEmpty || byteCount < limits.fetchedByteCountMax && hasPageBudget
             else { break }
             let part: FetchPart
             do throws(Failure) { part = try self.part(range) } catch {

@@ -45,7 +45,7 @@ extension Transaction {
             } else {
                 return SubtreeAnswer(items: items, cursor: cursor)
             }
-        } while items.count < countMax && hasHashBudget
+        } while items.count < countMax && mayContinue(after: items)
         let position = SubtreePosition(
             cursor: cursor, folders: [UInt8](packing: open.map(\.place.walk.number)),
             after: open.last?.after, examined: examined)
@@ -75,7 +75,7 @@ extension Transaction {
                 items.append(try syncedItem(entry, name, in: number, place.role))
                 if hasChildren { inner = place }
             }
-            isDone = inner == nil && items.count < countMax && hasHashBudget
+            isDone = inner == nil && items.count < countMax && mayContinue(after: items)
             return isDone
         }
         if !isDone { open.append(folder) }

@@ -18,8 +18,6 @@ extension Files {
     package static let commitContentByteCountMax = 256 << 10
     package static let commitByteCountMax = 4 << 20
 
-    /// A part has to fit into a log entry of 512 KiB, together with its actor.
-    private static let partByteCountMax = 448 << 10
     /// An upper bound on the size of an encoded change, without its name and content.
     private static let changeByteCount = 256
 
@@ -40,22 +38,16 @@ extension Files {
         var results: [DriveResult] = []
         while results.count < commands.count {
             part.first = UInt32(results.count)
-            part.changes = Self.leadingGroups(of: commands[results.count...])
+            part.changes = leadingGroups(of: commands[results.count...])
             do {
                 let added = try await send(part, folder, caller, request, stored?.checked).results
                 guard !added.isEmpty else { throw ServiceError.unexpectedAnswer }
                 results += added
             } catch let error as DriveError {
-                if let upload = part.reservation {
-                    await cancel(upload, in: folder.drive, caller)
-                } else {
-                    await abandonContents(
-                        of: changes, in: commands, from: results.count, folder, caller)
-                }
+                if let upload = part.reservation { await cancel(upload, in: folder.drive, caller) }
                 guard error.code == .commitClosed else { throw error }
                 results += commands[results.count...].map { _ in DriveResult(refused: error) }
             }
-            part.reservation = nil
         }
         for (index, command) in zip(results.indices, commands) {
             results[index].refused?.name = command.state?.name
@@ -102,13 +94,13 @@ extension Files {
     }
 
     /// Returns as many groups of joined changes as fit into a part, and at least one.
-    private static func leadingGroups(of changes: ArraySlice<CommitChange>) -> [CommitChange] {
+    private func leadingGroups(of changes: ArraySlice<CommitChange>) -> [CommitChange] {
         var (byteCount, end) = (0, changes.startIndex)
         for (index, change) in zip(changes.indices, changes) {
             if change.isJoined != true { end = index }
-            byteCount += changeByteCount + (change.state?.name.utf8.count ?? 0)
+            byteCount += Self.changeByteCount + (change.state?.name.utf8.count ?? 0)
             if case .small(let small) = change.content?.source { byteCount += small.data.count }
-            if byteCount > partByteCountMax, end > changes.startIndex {
+            if byteCount > settings.commitPartByteCountMax, end > changes.startIndex {
                 return Array(changes[..<end])
             }
         }
@@ -131,11 +123,13 @@ extension Files {
         _ results: [DriveResult], in drive: DriveID, _ caller: Caller
     ) async throws -> [CommitOutcome] {
         var outcomes: [CommitOutcome] = []
+        var budget = DigestBudget(settings)
         for result in results {
             if let reason = result.refused {
                 outcomes.append(.failure(reason.serviceError))
             } else if let info = result.synced {
-                outcomes.append(.success(try await committedItem(info, in: drive, caller)))
+                let item = try await committedItem(info, in: drive, &budget, caller)
+                outcomes.append(.success(item))
             } else {
                 outcomes.append(.success(nil))
             }
@@ -143,17 +137,15 @@ extension Files {
         return outcomes
     }
 
-    /// The digest of a very large file comes from its chunk list. If that is gone by now, the item
-    /// gets a digest that matches no content, because the commit must still have an answer.
+    /// The digest of a very large file comes from its chunk list. If that is gone by now or exceeds
+    /// the budget, the item gets a digest that matches no content. The commit must have an answer.
     private func committedItem(
-        _ info: SyncedItemInfo, in drive: DriveID, _ caller: Caller
-    ) async throws -> SyncedItem? {
-        do { return try await syncedItems([info], in: drive, caller).first } catch let error
-            as ServiceError where error.code == "changed"
+        _ info: SyncedItemInfo, in drive: DriveID, _ budget: inout DigestBudget, _ caller: Caller
+    ) async throws -> SyncedItem {
+        do { return try await syncedItem(info, in: drive, &budget, caller) } catch let error
+            as ServiceError where error == .changedWhileListed || error == .digestsTooLarge
         {
-            var info = info
-            info.digest = FixedBytes { _ in 0 }
-            return try await syncedItems([info], in: drive, caller).first
+            return SyncedItem(info, in: drive, digest: Digest(bytes: .init { _ in 0 }))
         }
     }
 }

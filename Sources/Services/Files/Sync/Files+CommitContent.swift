@@ -10,14 +10,12 @@ internal import World
 // The contents of a commit, before the shard sees them.
 //
 // 1. A small content travels in the command. A larger one becomes a chunk.
-// 2. One upload reserves quota for all these chunks before they are stored. The commit ends it.
+// 2. One upload reserves quota for all these chunks before they are stored. The commit's last part
+//    ends it.
 // 3. The shard accepts the chunks only for a while after `checked`. Garbage collection waits longer.
 // 4. Each chunk of an upload has enough replicas before a commit completes the upload.
 // 5. A failure that concerns one content refuses only its change.
 extension Files {
-    /// The most bytes of small contents in one group of joined changes, which can't be split.
-    private static let groupByteCountMax = 96 << 10
-
     /// Puts the bytes that came with the changes into their commands, or into chunks. Returns nil
     /// if no chunk was stored.
     func storeContents(
@@ -31,7 +29,7 @@ extension Files {
             guard let bytes = change.bytes, let checksum = commands[index].content?.checksum
             else { continue }
             if bytes.count
-                <= min(settings.smallByteCountMax, Self.groupByteCountMax - groupByteCount)
+                <= min(settings.smallByteCountMax, settings.commitGroupByteCountMax - groupByteCount)
             {
                 groupByteCount += bytes.count
                 commands[index].content?.source = .small(SmallContent(data: Array(bytes)))
@@ -49,24 +47,6 @@ extension Files {
             if let failure { commands[chunk.index].refuse(DriveError(code: failure)) }
         }
         return (reservation, checked)
-    }
-
-    /// Counts the chunks of the changes from `first` on as abandoned bytes. The shard will never see
-    /// these changes, and an earlier part of the commit has ended their reservation.
-    func abandonContents(
-        of changes: [ConditionalChange], in commands: [CommitChange], from first: Int,
-        _ folder: ItemID, _ caller: Caller
-    ) async {
-        var chunks = commands.indices[first...].compactMap { index -> CommitChunk? in
-            guard let content = commands[index].content, case .inlineChunks = content.source,
-                let checksum = content.checksum, let bytes = changes[index].bytes
-            else { return nil }
-            return CommitChunk(index: index, hash: Digest(bytes: checksum.bytes), bytes: bytes)
-        }
-        var commands = commands
-        guard let upload = try? await reserveSpace(for: &chunks, of: &commands, folder, caller)
-        else { return }
-        await cancel(upload, in: folder.drive, caller)
     }
 
     private struct CommitChunk {

@@ -26,7 +26,7 @@ package struct SyncedItem: Hashable, Sendable {
     package let digest: Digest?
     package let isWritable: Bool
 
-    fileprivate init(_ info: SyncedItemInfo, in drive: DriveID, digest: Digest?) {
+    init(_ info: SyncedItemInfo, in drive: DriveID, digest: Digest?) {
         id = ItemID(drive: drive, number: info.item)
         parent = ItemID(drive: drive, number: info.parent)
         name = info.name
@@ -42,6 +42,13 @@ package struct SyncedItem: Hashable, Sendable {
     }
 }
 
+/// The pages of chunk lists that one request may still read to compute digests.
+struct DigestBudget {
+    fileprivate var pageCount: Int
+
+    init(_ settings: Files.Settings) { pageCount = settings.hashedPageCountMax }
+}
+
 extension Files {
     /// Converts a shard's items, and computes the digests that the shard has left out.
     func syncedItems(_ infos: [SyncedItemInfo], in drive: DriveID, _ caller: Caller) async throws
@@ -49,31 +56,37 @@ extension Files {
     {
         var items: [SyncedItem] = []
         items.reserveCapacity(infos.count)
-        for info in infos {
-            var found = info.digest.map { Digest(bytes: $0.bytes) }
-            if found == nil, info.kind == .file {
-                found = try await digest(
-                    nil, of: ItemID(drive: drive, number: info.item), info.version ?? 0, caller)
-            }
-            items.append(SyncedItem(info, in: drive, digest: found))
-        }
+        var budget = DigestBudget(settings)
+        for info in infos { items.append(try await syncedItem(info, in: drive, &budget, caller)) }
         return items
     }
 
+    func syncedItem(
+        _ info: SyncedItemInfo, in drive: DriveID, _ budget: inout DigestBudget, _ caller: Caller
+    ) async throws -> SyncedItem {
+        guard info.kind == .file else { return SyncedItem(info, in: drive, digest: nil) }
+        let file = ItemID(drive: drive, number: info.item)
+        let digest = try await digest(info.digest, of: file, info.version ?? 0, &budget, caller)
+        return SyncedItem(info, in: drive, digest: digest)
+    }
+
     /// Returns the digest of a version, from its chunk list unless it is `known`.
-    func digest(_ known: FixedBytes<32>?, of file: ItemID, _ version: UInt64, _ caller: Caller)
-        async throws -> Digest
-    {
+    func digest(
+        _ known: FixedBytes<32>?, of file: ItemID, _ version: UInt64, _ budget: inout DigestBudget,
+        _ caller: Caller
+    ) async throws -> Digest {
         if let known { return Digest(bytes: known.bytes) }
         var hasher = SHA256()
         var (offset, byteCount) = (0 as UInt64, version == 0 ? 0 : UInt64.max)
         while offset < byteCount {
+            try Task.checkCancellation()
+            guard budget.pageCount > 0 else { throw ServiceError.digestsTooLarge }
+            budget.pageCount -= 1
             let page: ManifestAnswer
             do { page = try await manifestPage(of: file, version, at: offset, caller) } catch let
                 error as DriveError where [.noItem, .noVersion, .forbidden].contains(error.code)
             {
-                throw ServiceError(
-                    .unavailable, "changed", "a file has changed while it was listed; try again")
+                throw ServiceError.changedWhileListed
             }
             if let data = page.data { return unsafe SHA256.digest(of: data.span.bytes) }
             let chunks = page.fileChunks
@@ -83,4 +96,11 @@ extension Files {
         }
         return hasher.finish()
     }
+}
+
+extension ServiceError {
+    static let changedWhileListed = ServiceError(
+        .unavailable, "changed", "a file has changed while it was listed; try again")
+    static let digestsTooLarge = ServiceError(
+        .tooLarge, "page_too_large", "these files are too large for one page; use a smaller limit")
 }

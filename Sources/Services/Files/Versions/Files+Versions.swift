@@ -55,6 +55,7 @@ extension Files {
         let last = answer.hasMore ? answer.versions.last?.number : nil
         var versions: [FileVersion] = []
         var devices: [UInt64: [Device]] = [:]
+        var budget = DigestBudget(settings)
         for stored in answer.versions {
             let row = stored.version
             // Guests with a public link don't learn the names of devices.
@@ -62,7 +63,7 @@ extension Files {
             {
                 devices[row.user] = try await deviceRows(of: AccountID(rawValue: row.user))
             }
-            let digest = try await digest(row.digest, of: file, stored.number, caller)
+            let digest = try await digest(row.digest, of: file, stored.number, &budget, caller)
             let name = devices[row.user]?.first { $0.device == row.device }?.row.name
             versions.append(FileVersion(stored, of: file, digest: digest, deviceName: name))
         }
