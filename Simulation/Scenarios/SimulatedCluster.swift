@@ -26,6 +26,8 @@ final class SimulatedCluster: @unchecked Sendable {
     var isPaused: Bool { isHeld || simulator.now < pausedUntil }
     /// The number of callers that are waiting for an answer.
     var callersWaiting = 0
+    /// Called when a group has lost its latest entries, after the checkers have forgotten them.
+    var whenSetBack: () -> Void = {}
     private(set) lazy var admin = SimulatedOperator(self)
     private(set) lazy var backups = BackupChecker(self)
     private(set) lazy var traps = PoisonInjector(self)

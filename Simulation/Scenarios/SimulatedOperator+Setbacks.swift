@@ -65,6 +65,7 @@ extension SimulatedOperator {
             cluster.record.setBack(group, to: commit)
             cluster.files?.record.keepVersions(of: cluster.record.shards)
             cluster.files?.access.retireAll()
+            cluster.whenSetBack()
             cluster.serve(group, from: loss.left)
             for node in loss.left { cut(node, isMended: true) }
             begin("recover group \(group)")

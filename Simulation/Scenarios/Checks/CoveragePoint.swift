@@ -91,6 +91,7 @@ package enum CoveragePoint: Int, CaseIterable, Sendable {
     case syncChangeRefused
     case syncCommitLookedUp
     case syncFeedTooOld
+    case syncRewound
 }
 
 package typealias CoverageCounters = VirtualWorld.CoverageCounters<CoveragePoint>

@@ -122,6 +122,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             if !plan.hasMoves, seed % 2 == 0 { plan.spareCount = 2 }
         }
         if self == .sync {
+            if random.chance(0.15) { return .syncWithSetback(seed: seed) }
             plan.hasDrives = true
             plan.hasFiles = true
             plan.hasSync = true

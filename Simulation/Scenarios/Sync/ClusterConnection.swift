@@ -16,13 +16,14 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
     private let deviceID: UInt64
     private let folder: ItemID
     private let devices: SimulatedSyncDevices
+    private let pageSize: Int
     private var interruptions: [() -> Void] = []
 
-    /// Pages are short, so that users change the folder between them.
-    private static let pageSize = 5
-
-    init(from device: Device, id: UInt64, to folder: ItemID, through devices: SimulatedSyncDevices)
-    {
+    init(
+        from device: Device, id: UInt64, to folder: ItemID, pageSize: Int,
+        through devices: SimulatedSyncDevices
+    ) {
+        self.pageSize = pageSize
         self.device = device
         deviceID = id
         self.folder = folder
@@ -35,7 +36,7 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
         do {
             return try await send { [self] gateway, caller in
                 let page = try await gateway.files.subtree(
-                    of: item(id), page: page, limit: Self.pageSize, for: caller)
+                    of: item(id), page: page, limit: pageSize, for: caller)
                 return TreePage(
                     items: page.items.map(ServerItem.init), nextPage: page.nextPage,
                     cursor: page.cursor)
@@ -46,9 +47,9 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
     }
 
     func changes(since cursor: String, wait: Duration) async throws -> Sync.ChangePage {
-        try await send(isInterruptible: wait > .zero) { [folder] gateway, caller in
+        try await send(isInterruptible: wait > .zero) { [self] gateway, caller in
             let page = try await gateway.files.changes(
-                below: folder, since: cursor, limit: Self.pageSize, wait: wait, for: caller)
+                below: folder, since: cursor, limit: pageSize, wait: wait, for: caller)
             return Sync.ChangePage(
                 items: page.items.map(ServerItem.init), gone: page.gone.map { SyncID($0.number) },
                 relist: page.relist.map { SyncID($0.number) }, cursor: page.cursor,
@@ -93,7 +94,7 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
 
     func chunks(of id: SyncID, version: UInt64) async throws -> [ChunkInfo] {
         try await send { [self] gateway, caller in
-            var (chunks, page) = ([ChunkInfo](), PageRequest())
+            var (chunks, page) = ([ChunkInfo](), PageRequest(limit: pageSize))
             repeat {
                 let found = try await gateway.files.chunks(
                     of: item(id), version: version, page, for: caller
@@ -107,7 +108,13 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
 
     func versions(of id: SyncID) async throws -> [ServerVersion] {
         try await send { [self] gateway, caller in
-            try await gateway.files.versions(of: item(id), for: caller).elements.map {
+            var (versions, page) = ([FileVersion](), PageRequest())
+            repeat {
+                let found = try await gateway.files.versions(of: item(id), page, for: caller)
+                versions += found.elements
+                page.cursor = found.cursor
+            } while page.cursor != nil
+            return versions.map {
                 ServerVersion(
                     number: $0.number,
                     content: SyncItem.Content(digest: $0.digest, byteCount: Int($0.byteCount)),
@@ -119,13 +126,22 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
 
     func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload {
         try await send { [self] gateway, caller in
+            let size = devices.settings.uploads.chunkCountPerPage
+            func page(_ index: Int) -> DeclaredChunks {
+                let page = chunks.dropFirst(index * size).prefix(size)
+                return DeclaredChunks(page.map(\.hash), byteCounts: page.map(\.byteCount))
+            }
             let upload = try await gateway.files.beginUpload(
                 forCommitIn: folder, replacing: id.map(item),
                 byteCount: chunks.reduce(0) { $0 + $1.byteCount }, digest: Digest(ofChunks: chunks),
-                chunks: DeclaredChunks(chunks.map(\.hash), byteCounts: chunks.map(\.byteCount)),
-                for: caller)
-            let missing = upload.missing.compactMap { hash in chunks.firstIndex { $0.hash == hash }
+                chunks: page(0), for: caller)
+            var hashes = upload.missing
+            for index in (0..<(chunks.count + size - 1) / size).dropFirst() {
+                hashes += try await gateway.files.declare(
+                    page(index), page: index, of: upload.id, for: caller
+                ).missing
             }
+            let missing = hashes.compactMap { hash in chunks.firstIndex { $0.hash == hash } }
             return PendingUpload(id: upload.id.description, missing: missing)
         }
     }
@@ -157,20 +173,18 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
 
     private func send<Answer: Sendable>(
         key: String? = nil, isInterruptible: Bool = false,
-        _ request: @escaping SimulatedSyncDevices.Request<Answer>
+        _ request: @escaping SyncGateways.Request<Answer>
     ) async throws -> Answer {
         do {
             return try await device.send { [self] answer in
                 if isInterruptible {
                     interruptions = [{ answer(.failure(ServerError(.unavailable, "interrupted"))) }]
                 }
-                devices.serve(
+                devices.gateways.serve(
+                    as: devices.account, key: key,
                     { [deviceID] gateway, caller in
                         var caller = caller
                         caller.device = deviceID
-                        caller.request = key.map {
-                            gateway.authenticator.idempotencyKey($0, content: [], for: caller)
-                        }
                         return try await request(gateway, caller)
                     }, answer: answer)
             }
@@ -182,7 +196,7 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
         }
     }
 
-    private func note(_ point: CoveragePoint) { devices.cluster.record.coverage.note(point) }
+    private func note(_ point: CoveragePoint) { devices.gateways.cluster.record.coverage.note(point) }
 
     private func item(_ id: SyncID) -> ItemID { ItemID(drive: folder.drive, number: id.rawValue) }
 

@@ -1,5 +1,6 @@
 internal import Cluster
 internal import Drive
+internal import DriveModel
 internal import Files
 internal import Identity
 internal import Schema
@@ -8,78 +9,80 @@ internal import SyncDevices
 internal import VirtualWorld
 internal import World
 
-/// Three devices of one account, which sync a folder through the cluster's gateways. `SyncHunt`
-/// supplies the users, the faults of the devices, and the checkers.
+/// Three devices of one account, which sync a folder through the cluster's gateways. The folder is
+/// their own, or shared with them. `SyncHunt` supplies the users, the faults of the devices, and the
+/// checkers. Beside them, the clients of a `TeamFolder` work in another drive.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class SimulatedSyncDevices: @unchecked Sendable {
-    typealias Request<Answer> = @Sendable (isolated FileGateway, Caller) async throws -> Answer
-
-    let cluster: SimulatedCluster
-    private(set) var answeredCount = 0
+    let gateways: SyncGateways
+    /// The account of the devices.
+    let account: UInt64
+    let settings: Files.Settings
     private let plan: Plan
-    private let storage: SimulatedStorageNodes
+    private let team: TeamFolder
     private let drive: UInt64
     private var random: SeededGenerator
     private var hunt: SyncHunt?
-    private var requestCount = 0
+    private var folder: ItemID?
+    /// The faults of the server that the hunt wants at present.
+    private var faults: Set<HuntPlan.Fault> = []
+    private var isInjecting = false
+    /// Whether a rollback has taken the folder or a device, so that no convergence is owed.
+    private var isVoid = false
 
     /// How long after the end of all faults the devices are expected to converge.
     private static let recoveryTime = Duration.seconds(4)
     private static let patience = 300
+    private static let fullQuota: UInt64 = 100
 
+    private var cluster: SimulatedCluster { gateways.cluster }
     private var simulator: Simulator { cluster.simulator }
+    private var shards: ShardChecker { cluster.record.shards }
+    private var owner: UInt64 { shards.owner(of: drive) }
 
     init(_ plan: Plan, _ cluster: SimulatedCluster, _ storage: SimulatedStorageNodes) {
         self.plan = plan
-        self.cluster = cluster
-        self.storage = storage
-        drive = cluster.record.shards.drives[0]
+        gateways = SyncGateways(cluster, storage)
+        settings = Files.Settings(forSync: plan.seed)
+        team = TeamFolder(plan, gateways, settings)
+        let shards = cluster.record.shards
+        drive = shards.drives[0]
         random = cluster.simulator.draws(for: "sync devices")
+        let isShared = !plan.hasSetbacks && random.chance(0.4)
+        account = shards.owner(of: shards.drives[isShared ? 1 : 0])
     }
+
+    var answeredCount: Int { gateways.answeredCount }
 
     var flaw: String? {
-        hunt?.world.flaw ?? (hunt?.isFinished == true ? nil : "the devices never finish")
+        guard team.flaw == nil, !isVoid else { return team.flaw }
+        return hunt?.world.flaw ?? (hunt?.isFinished == true ? nil : "the devices never finish")
+            ?? (team.isFinished ? nil : "the clients of the team's folder never finish")
     }
 
-    /// Creates the folder and registers the devices, and then lets the users work.
+    /// Opens the shards, and then lets the devices and the other clients begin.
     func begin() {
-        let shards = cluster.record.shards
-        let home = shards.homes[HashSlots.slot(of: drive)] ?? 0
-        let slots = shards.homes.filter { $0.value == home }.keys.sorted()
-        let open =
-            shards.isOpen(home) ? nil : OpenSlots(first: slots[0], slotCount: UInt32(slots.count))
-        serve { gateway, caller in
-            if let open {
+        cluster.whenSetBack = { [unowned self] in didSetBack() }
+        let homes = shards.homes
+        gateways.insist(as: owner) { gateway, caller in
+            for home in Set(homes.values).sorted() {
+                let slots = homes.filter { $0.value == home }.keys.sorted()
+                let open = OpenSlots(first: slots[0], slotCount: UInt32(slots.count))
                 _ = try await FileAction.openSlots(home, open)
                     .perform(on: gateway, for: caller, isHasty: false)
             }
-            func keyed(_ key: String) -> Caller {
-                var caller = caller
-                caller.request = gateway.authenticator.idempotencyKey(key, content: [], for: caller)
-                return caller
-            }
-            let folder = try await gateway.files.createFolder(
-                "synced", in: .root(of: caller.drive), for: keyed("folder"))
-            var devices: [String: UInt64] = [:]
-            for name in ["A", "B", "C"] {
-                devices[name] = try await gateway.files.registerDevice(
-                    name, kind: "desktop", system: nil, for: keyed(name))
-            }
-            return (folder.id, devices)
-        } answer: { [self] (result: Result<(ItemID, [String: UInt64]), any Error>) in
-            switch result {
-            case .success(let (folder, devices)): startHunt(in: folder, devices)
-            case .failure(let error):
-                simulator.note("the synced folder isn't ready: \(error)")
-                simulator.schedule(after: .milliseconds(200)) { [self] in begin() }
-            }
+        } then: { [self] in
+            team.begin()
+            createFolder()
         }
     }
 
     /// Lets time pass until the devices have converged.
     func finish() {
-        for _ in 0..<Self.patience where hunt?.isFinished != true {
+        team.isStopping = true
+        for _ in 0..<Self.patience {
+            if team.flaw != nil || team.isFinished && (isVoid || hunt?.isFinished == true) { break }
             simulator.run(for: .seconds(1))
         }
         guard let coverage = hunt?.coverage else { return }
@@ -90,63 +93,96 @@ final class SimulatedSyncDevices: @unchecked Sendable {
 
     func end() { hunt.take()?.world.end() }
 
-    /// Runs a request on any gateway, and answers once. It fails if the gateway dies.
-    func serve<Answer: Sendable>(
-        _ request: @escaping Request<Answer>, answer: @escaping (Result<Answer, any Error>) -> Void
-    ) {
-        let reply = Reply(answer)
-        let gateway = storage.gateways.sorted { $0.key < $1.key }.map(\.value)
-            .randomElement(using: &random)
-        var caller = storage.accounts.caller(cluster.record.shards.owner(of: drive))
-        // A unique address makes each command's bytes unique, so checkers can tell commands apart.
-        requestCount += 1
-        caller.actor.address = "request \(requestCount)"
-        gateway?.run { [self, caller] gateway in
-            do {
-                reply.give(.success(try await request(gateway, caller)))
-                answeredCount += 1
-            } catch { reply.give(.failure(error)) }
-        }
-        watch(gateway, reply)
-    }
-
-    private func watch<Answer>(_ gateway: FileGateway?, _ reply: Reply<Answer>) {
-        simulator.schedule(after: .milliseconds(300)) { [self] in
-            guard reply.answer != nil else { return }
-            if let gateway, gateway.process.endedAt == nil { return watch(gateway, reply) }
-            reply.give(.failure(ServerError(.unavailable, "the gateway is down")))
+    private func createFolder() {
+        let user = gateways.storage.accounts.caller(account)
+        gateways.insist(as: owner) { gateway, caller in
+            let files = gateway.files
+            let folder = try await files.createFolder(
+                "synced", in: .root(of: caller.drive), for: caller.keyed("folder", at: gateway))
+            if user.account != caller.account {
+                _ = try await files.share(folder.id, with: [user.name], as: .editor, for: caller)
+            }
+            var devices: [String: UInt64] = [:]
+            for name in ["A", "B", "C"] {
+                devices[name] = try await files.registerDevice(
+                    name, kind: "desktop", system: nil, for: user.keyed(name, at: gateway))
+            }
+            return (folder.id, devices)
+        } then: { [self] (found: (folder: ItemID, devices: [String: UInt64])) in
+            startHunt(in: found.folder, found.devices)
         }
     }
 
     private func startHunt(in folder: ItemID, _ ids: [String: UInt64]) {
+        self.folder = folder
+        // Pages are mostly short, so that users change the folder between them.
+        let pageSize = [1, 2, 5, 100].randomElement(using: &random)!
         let world = SyncWorld(simulator) { [unowned self] device in
-            ClusterConnection(from: device, id: ids[device.name]!, to: folder, through: self)
+            ClusterConnection(
+                from: device, id: ids[device.name]!, to: folder, pageSize: pageSize, through: self)
         }
         for device in world.devices {
             device.settings.device.id = "\(ids[device.name]!)"
             device.settings.longPollTime = .seconds(5)
         }
-        var huntPlan = HuntPlan(seed: plan.seed)
-        huntPlan.phaseCount = 1
-        huntPlan.stepCount = Int(plan.healAt / .milliseconds(60))
-        huntPlan.pauseMax = .milliseconds(500)
-        huntPlan.quietTime = nil
-        // Each second costs the cluster's events.
-        huntPlan.faults.removeAll { $0 == .slowNetwork }
-        let hunt = SyncHunt(huntPlan, in: world)
-        hunt.isServerHealthy = { [cluster] in
-            cluster.healedAt.map { cluster.simulator.now > $0 + Self.recoveryTime } ?? false
+        let hunt = SyncHunt(drawHuntPlan(), in: world)
+        hunt.setServerFault = { [unowned self] fault, isOn in
+            if isOn { faults.insert(fault) } else { faults.remove(fault) }
+            injectFaults()
+        }
+        hunt.isServerHealthy = { [unowned self] in
+            injectFaults()
+            return !isInjecting && !cluster.isPaused
+                && cluster.healedAt.map { simulator.now > $0 + Self.recoveryTime } ?? false
         }
         self.hunt = hunt
         hunt.start()
     }
 
-    /// `@unchecked Sendable`: the whole simulation runs on one thread.
-    private final class Reply<Answer>: @unchecked Sendable {
-        private(set) var answer: ((Result<Answer, any Error>) -> Void)?
+    private func drawHuntPlan() -> HuntPlan {
+        var hunt = HuntPlan(seed: plan.seed)
+        hunt.phaseCount = 1
+        hunt.stepCount = Int(plan.healAt / .milliseconds(60))
+        hunt.pauseMax = .milliseconds(500)
+        hunt.quietTime = nil
+        // Each second costs the cluster's events.
+        hunt.faults.removeAll { $0 == .slowNetwork }
+        hunt.faults += [.smallChunks, .fullQuota, .lostRights].filter { _ in random.chance(0.4) }
+        if plan.hasSetbacks { hunt.allowRewinds() }
+        return hunt
+    }
 
-        init(_ answer: @escaping (Result<Answer, any Error>) -> Void) { self.answer = answer }
+    // MARK: Faults of the server
 
-        func give(_ result: Result<Answer, any Error>) { answer.take()?(result) }
+    /// Changes the quota and the share until the drive has the faults that the hunt wants.
+    private func injectFaults() {
+        guard !isInjecting, let folder, let model = shards.model(of: drive) else { return }
+        let user = gateways.storage.accounts.caller(account)
+        let quota = faults.contains(.fullQuota) ? Self.fullQuota : user.quota
+        let isViewer = model.items[folder.number]?.grants.first?.role == .viewer
+        let changesRole = account != owner && isViewer != faults.contains(.lostRights)
+        let changesQuota = model.byteCountMax != quota
+        guard changesRole || changesQuota else { return }
+        isInjecting = true
+        gateways.serve(as: owner) { [drive] gateway, caller in
+            if changesQuota { try await gateway.setQuota(quota, of: drive) }
+            guard changesRole else { return }
+            _ = try await gateway.files.share(
+                folder, with: [user.name], as: isViewer ? .editor : .viewer, for: caller)
+        } answer: { [self] _ in
+            simulator.schedule(after: .milliseconds(20)) { [self] in
+                isInjecting = false
+                injectFaults()
+            }
+        }
+    }
+
+    private func didSetBack() {
+        team.setBackCount += 1
+        guard let folder else { return }
+        let model = shards.model(of: drive)
+        isVoid = model?.items[folder.number] == nil || model?.devices.count != 3
+        hunt?.world.note("the server is rewound")
+        hunt?.world.writeOffDestroyedLines()
     }
 }

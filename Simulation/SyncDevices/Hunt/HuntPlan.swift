@@ -73,6 +73,12 @@ package struct HuntPlan: CustomStringConvertible {
         stepCount = [8, 15, 30, 60].randomElement(using: &random)!
     }
 
+    /// Prepares for a server that loses its recent past by itself.
+    package mutating func allowRewinds() {
+        sharing = .together
+        faults = faults.filter { $0 != .ignoreRules && $0 != .leavingFolders } + [.rewinds]
+    }
+
     func has(_ fault: Fault) -> Bool { faults.contains(fault) }
 
     var mayRejoin: Bool { Fault.rejoins.contains(where: has) }

@@ -19,6 +19,8 @@ package final class SyncHunt: @unchecked Sendable {
     package private(set) var isFinished = false
     /// While this is false, a run may end offline and is repeated.
     package var isServerHealthy: () -> Bool = { true }
+    /// Begins or ends a full quota or the loss of the right to write, if the server isn't the model.
+    package var setServerFault: (HuntPlan.Fault, _ isOn: Bool) -> Void = { _, _ in }
 
     var random: SeededGenerator
     /// Each closure ends a fault that is in effect.
@@ -195,10 +197,21 @@ package final class SyncHunt: @unchecked Sendable {
 
     /// Replaces a device by a new one, which shows what the server really has.
     private func audit() async {
-        world.devices[0].own(nil)
+        for device in world.devices { device.own(nil) }
+        if random.chance(0.3) { await editOneTextTwice() }
         world.devices[0].restore(Device.Backup(items: [:], tables: [:]), folder: true, state: true)
         await round()
         world.checkConverged()
+        if world.ledger.mergeCount > 0 { coverage.note(.mergedText) }
+    }
+
+    /// Two users change different lines of a synced text, which short random runs seldom do.
+    private func editOneTextTwice() async {
+        world.devices[0].user.write("text", "first\n.1\n.2\nlast\n")
+        await round()
+        world.devices[0].user.write("text", "new first\n.1\n.2\nlast\n")
+        world.devices[1].user.write("text", "first\n.1\n.2\nnew last\n")
+        await round()
     }
 
     /// Runs each device once. Watching devices only get time, because nobody prompts them.

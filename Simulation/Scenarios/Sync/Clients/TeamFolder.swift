@@ -1,0 +1,163 @@
+internal import Crypto
+internal import DriveModel
+internal import Files
+internal import Identity
+internal import Schema
+internal import Storage
+internal import StorageMachines
+internal import VirtualWorld
+internal import World
+
+/// A folder that its owner shares with a member. Both use the requests of sync directly, as devices
+/// would and as hostile clients might. Each answer is compared with the states that the drive's
+/// model had during the request.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+final class TeamFolder: @unchecked Sendable {
+    /// A file outside of all shared folders, with one chunk.
+    struct Secret: Sendable {
+        let id: ItemID
+        let bytes: [UInt8]
+    }
+
+    let gateways: SyncGateways
+    let settings: Files.Settings
+    let drive: DriveID
+    let owner: UInt64
+    let member: UInt64
+    let lane: VirtualLane
+    /// The average pause between two actions of a client.
+    let pause: Duration
+    private(set) var root: ItemID
+    /// The secret in each account's drive.
+    private(set) var secrets: [UInt64: Secret] = [:]
+    /// Each account's latest complete upload, with its content.
+    var uploads: [UInt64: (id: UploadID, bytes: [UInt8])] = [:]
+    /// The modification times of the refused changes. No item may ever get one of them.
+    var refusedTimes: Set<UInt64> = []
+    var setBackCount = 0
+    var isStopping = false
+    private(set) var isFinished = false
+    private(set) var flaw: String?
+    private var chunks: [[UInt8]: [UInt8]] = [:]
+    private var runningCount = 0
+
+    var simulator: Simulator { gateways.cluster.simulator }
+    var shards: ShardChecker { gateways.cluster.record.shards }
+    var model: Model? { shards.model(of: drive.rawValue) }
+    var isWorking: Bool { !isStopping && flaw == nil }
+
+    init(_ plan: Plan, _ gateways: SyncGateways, _ settings: Files.Settings) {
+        (self.gateways, self.settings) = (gateways, settings)
+        let shards = gateways.cluster.record.shards
+        drive = DriveID(rawValue: shards.drives[1])
+        (owner, member) = (shards.owner(of: shards.drives[1]), shards.owner(of: shards.drives[0]))
+        root = .root(of: drive)
+        pause = plan.stopAt / 120
+        lane = Machine(name: "team", simulator: gateways.cluster.simulator).boot { _ in }
+            .makeLane("clients", mayBlock: false)
+    }
+
+    func begin() {
+        let name = SimulatedAccounts.name(of: member)
+        saveSecret(of: member) {}
+        saveSecret(of: owner) { [self] in
+            gateways.insist(as: owner) { gateway, caller in
+                let folder = try await gateway.files.createFolder(
+                    "team", in: .root(of: caller.drive), for: caller.keyed("team", at: gateway))
+                _ = try await gateway.files.share(folder.id, with: [name], as: .editor, for: caller)
+                return folder.id
+            } then: { [self] (folder: ItemID) in
+                root = folder
+                for account in [owner, member] {
+                    start(CommitClient(account, in: self).run)
+                    start(FeedClient(account, in: self).run)
+                }
+            }
+        }
+    }
+
+    private func saveSecret(of account: UInt64, then next: @escaping () -> Void) {
+        let bytes = UploadHistory.Content(seed: account, byteCount: 400).bytes
+        _ = hash(remembering: bytes)
+        gateways.insist(as: account, key: "secret") { gateway, caller in
+            try await gateway.files.upload(
+                UploadRequest(.name("secret", in: .root(of: caller.drive))),
+                from: InMemoryByteSource(bytes), for: caller
+            ).id
+        } then: { [self] (id: ItemID) in
+            secrets[account] = Secret(id: id, bytes: bytes)
+            next()
+        }
+    }
+
+    private func start(_ client: @escaping @Sendable () async -> Void) {
+        runningCount += 1
+        lane.run { [self] in
+            Task(executorPreference: lane) { [self] in
+                await client()
+                runningCount -= 1
+                guard runningCount == 0 else { return }
+                await audit()
+                isFinished = true
+            }
+        }
+    }
+
+    /// Reads the versions of all files once more, and looks for refused changes that came late.
+    private func audit() async {
+        guard flaw == nil, let model else { return }
+        checkRefusals(in: model)
+        let ranges = model.items.sorted { $0.key < $1.key }.flatMap { number, item in
+            item.versions.map {
+                FileRange(file: id(number), version: $0.number, range: 0..<$0.byteCount)
+            }
+        }
+        let reader = FeedClient(owner, in: self)
+        for _ in 0..<10 {
+            if await reader.fetch(ranges) { return }
+            await lane.sleep(.seconds(1))
+        }
+        fail(owner, "some files can't be read long after all faults have ended")
+    }
+
+    // MARK: For the clients
+
+    func id(_ number: UInt64) -> ItemID { ItemID(drive: drive, number: number) }
+
+    func fail(_ account: UInt64, _ reason: String) {
+        simulator.note("team: \(name(of: account)): BROKEN: \(reason)")
+        flaw = flaw ?? "\(name(of: account)): \(reason)"
+    }
+
+    func name(of account: UInt64) -> String { account == owner ? "the owner" : "the member" }
+
+    /// The drive's states from a step on, the latest first.
+    func states(since step: UInt64) -> [Model] {
+        shards.states(of: drive.rawValue, since: step).reversed()
+    }
+
+    func hash(remembering chunk: [UInt8]) -> Digest {
+        let hash = unsafe SHA256.digest(of: chunk.span.bytes)
+        chunks[(0..<32).map { hash.bytes[$0] }] = chunk
+        return hash
+    }
+
+    /// The version's chunks, as clients have sent them.
+    func pieces(of version: Model.ModelFileVersion) -> [[UInt8]] {
+        version.data.map { $0.isEmpty ? [] : [$0] } ?? version.chunks.map { chunks[$0] ?? [] }
+    }
+
+    func bytes(of version: Model.ModelFileVersion) -> [UInt8] {
+        pieces(of: version).flatMap(\.self)
+    }
+
+    func checkRefusals(in model: Model) {
+        let found = model.items.filter { _, item in
+            refusedTimes.contains(item.modified)
+                || item.versions.contains { refusedTimes.contains($0.modified) }
+        }
+        guard let number = found.keys.min() else { return }
+        fail(owner, "item \(number) has got a change that was reported as refused")
+    }
+}
