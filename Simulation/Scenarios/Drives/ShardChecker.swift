@@ -96,14 +96,7 @@ final class ShardChecker: @unchecked Sendable {
             limits.checkTimeMax = 3 * Self.second
             limits.clockSkewMax = Self.second
         }
-        if plan.hasSync {
-            // Devices converge only if the drive takes all their items.
-            limits.depthMax = 30
-            limits.childCountMax = 100
-            limits.itemCountMax = 1_000
-            limits.uploadCountMax = 100
-            limits.deviceCountMax = 3
-        }
+        if plan.hasSync { limits.drawForSync(seed: plan.seed) }
         self.limits = limits
         maySetBack = plan.hasSetbacks
         hasDevices = plan.hasSync
@@ -168,6 +161,12 @@ final class ShardChecker: @unchecked Sendable {
 
     /// The drive's current model. Nil if the drive wasn't created yet.
     func model(of drive: UInt64) -> Model? { models[drive] }
+
+    /// The drive's state at a step, and all its later states.
+    func states(of drive: UInt64, since step: UInt64) -> [Model] {
+        let past = past[drive] ?? []
+        return past[(past.lastIndex { $0.step <= step } ?? 0)...].map(\.model)
+    }
 
     // MARK: Commands
 

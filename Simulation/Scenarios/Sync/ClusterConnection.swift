@@ -126,7 +126,7 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
 
     func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload {
         try await send { [self] gateway, caller in
-            let size = devices.settings.uploads.chunkCountPerPage
+            let size = devices.gateways.settings.uploads.chunkCountPerPage
             func page(_ index: Int) -> DeclaredChunks {
                 let page = chunks.dropFirst(index * size).prefix(size)
                 return DeclaredChunks(page.map(\.hash), byteCounts: page.map(\.byteCount))
@@ -196,7 +196,9 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
         }
     }
 
-    private func note(_ point: CoveragePoint) { devices.gateways.cluster.record.coverage.note(point) }
+    private func note(_ point: CoveragePoint) {
+        devices.gateways.cluster.record.coverage.note(point)
+    }
 
     private func item(_ id: SyncID) -> ItemID { ItemID(drive: folder.drive, number: id.rawValue) }
 

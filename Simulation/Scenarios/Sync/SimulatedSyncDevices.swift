@@ -18,7 +18,6 @@ final class SimulatedSyncDevices: @unchecked Sendable {
     let gateways: SyncGateways
     /// The account of the devices.
     let account: UInt64
-    let settings: Files.Settings
     private let plan: Plan
     private let team: TeamFolder
     private let drive: UInt64
@@ -44,12 +43,11 @@ final class SimulatedSyncDevices: @unchecked Sendable {
     init(_ plan: Plan, _ cluster: SimulatedCluster, _ storage: SimulatedStorageNodes) {
         self.plan = plan
         gateways = SyncGateways(cluster, storage)
-        settings = Files.Settings(forSync: plan.seed)
-        team = TeamFolder(plan, gateways, settings)
+        team = TeamFolder(plan, gateways)
         let shards = cluster.record.shards
         drive = shards.drives[0]
         random = cluster.simulator.draws(for: "sync devices")
-        let isShared = !plan.hasSetbacks && random.chance(0.4)
+        let isShared = plan.hasSetbacks ? false : random.chance(0.4)
         account = shards.owner(of: shards.drives[isShared ? 1 : 0])
     }
 
@@ -70,7 +68,7 @@ final class SimulatedSyncDevices: @unchecked Sendable {
                 let slots = homes.filter { $0.value == home }.keys.sorted()
                 let open = OpenSlots(first: slots[0], slotCount: UInt32(slots.count))
                 _ = try await FileAction.openSlots(home, open)
-                    .perform(on: gateway, for: caller, isHasty: false)
+                    .perform(on: gateway.node, for: caller, isHasty: false)
             }
         } then: { [self] in
             team.begin()

@@ -13,8 +13,8 @@ extension Files.Settings {
         smallByteCountMax = pick(8, 40, 300)
         chunkByteCount = 4_000
         (answerTime, chunkTime) = (.seconds(3), .seconds(4))
-        commitPartByteCountMax = pick(300, 900, 8_000)
-        commitGroupByteCountMax = pick(50, 2_000)
+        commitPartByteCountMax = pick(300, 900, 3_000)
+        commitGroupByteCountMax = pick(50, 1_200)
         uploads.chunkCountPerPage = pick(2, 3, 4, 1_024)
         uploads.averageChunkByteCountMin = 1
     }

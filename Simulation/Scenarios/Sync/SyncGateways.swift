@@ -9,10 +9,11 @@ internal import World
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class SyncGateways: @unchecked Sendable {
-    typealias Request<Answer> = @Sendable (isolated FileGateway, Caller) async throws -> Answer
+    typealias Request<Answer> = @Sendable (SyncGateway, Caller) async throws -> Answer
 
     let cluster: SimulatedCluster
     let storage: SimulatedStorageNodes
+    let settings: Files.Settings
     private(set) var answeredCount = 0
     private var random: SeededGenerator
     private var requestCount = 0
@@ -24,6 +25,7 @@ final class SyncGateways: @unchecked Sendable {
     init(_ cluster: SimulatedCluster, _ storage: SimulatedStorageNodes) {
         self.cluster = cluster
         self.storage = storage
+        settings = Files.Settings(forSync: cluster.simulator.seed)
         random = cluster.simulator.draws(for: "sync gateways")
     }
 
@@ -46,10 +48,8 @@ final class SyncGateways: @unchecked Sendable {
         requestCount += 1
         caller.actor.address = "request \(requestCount)"
         gateway.run { [self, caller] gateway in
-            var caller = caller
-            caller.request = key.map {
-                gateway.authenticator.idempotencyKey($0, content: [], for: caller)
-            }
+            let gateway = SyncGateway(gateway, settings)
+            let caller = key.map { caller.keyed($0, at: gateway) } ?? caller
             do {
                 reply.give(.success(try await request(gateway, caller)))
                 answeredCount += 1
@@ -99,20 +99,29 @@ final class SyncGateways: @unchecked Sendable {
     }
 }
 
-extension FileGateway {
+/// A gateway whose file service has the settings that the seed has drawn.
+struct SyncGateway: Sendable {
+    let node: FileGateway
+    private(set) var files: Files
+
+    fileprivate init(_ node: FileGateway, _ settings: Files.Settings) {
+        (self.node, files) = (node, node.files)
+        files.settings = settings
+    }
+
     /// Does the control group's work of telling a drive its quota.
     func setQuota(_ byteCount: UInt64, of drive: UInt64) async throws {
-        _ = try await groups.command(
+        _ = try await node.groups.command(
             drive: drive, .setQuota(SetQuota(drive: drive, byteCountMax: byteCount)),
-            until: lane.clock.now() + .seconds(3))
+            until: node.lane.clock.now() + .seconds(3))
     }
 }
 
 extension Caller {
     /// The same caller, with an idempotency key for one step of a request.
-    func keyed(_ key: String, at gateway: FileGateway) -> Caller {
+    func keyed(_ key: String, at gateway: SyncGateway) -> Caller {
         var caller = self
-        caller.request = gateway.authenticator.idempotencyKey(key, content: [], for: self)
+        caller.request = gateway.node.authenticator.idempotencyKey(key, content: [], for: self)
         return caller
     }
 }

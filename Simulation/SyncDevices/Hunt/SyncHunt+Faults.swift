@@ -81,7 +81,8 @@ extension SyncHunt {
         case .rejoinCommands: if device.disk.isMounted { command(.rejoin, on: device) }
         case .restoredDevices: backUpOrRestore(device)
         case .fullQuota where world.model == nil, .lostRights where world.model == nil:
-            hold("the server has the fault \(fault)") { [unowned self] in setServerFault(fault, $0) }
+            hold("the server has the fault \(fault)") { [unowned self] in setServerFault(fault, $0)
+            }
         default: if let server = world.model { injectFault(fault, on: server) }
         }
     }

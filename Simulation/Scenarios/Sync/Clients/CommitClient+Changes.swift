@@ -34,13 +34,16 @@ extension CommitClient {
             // A second change of an item in its group would count as up to date.
             if change.item != nil, changes.contains(where: { $0.item == change.item }) { continue }
             change.isJoined = !changes.isEmpty && random.chance(joinRate)
-            if change.state?.kind ?? .folder != .folder, change.revision == nil || random.chance(0.7)
+            if change.state?.kind ?? .folder != .folder,
+                change.revision == nil || random.chance(0.7)
             {
                 try await addContent(to: &change)
             }
             if change.defect == nil, random.chance(defectRate) { addDefect(to: &change) }
             changes.append(change)
-            guard change.revision != nil, change.source != nil, random.chance(0.15) else { continue }
+            guard change.revision != nil, change.source != nil, random.chance(0.15) else {
+                continue
+            }
             // One group may save a file twice.
             change.isJoined = true
             change.state?.modified = nextTime()
@@ -62,7 +65,8 @@ extension CommitClient {
             kind: pick([.file, .file, .file, .symlink, .folder, .folder])!, parent: drawFolder(),
             name: drawName(), mode: mode, modified: nextTime())
         let isCrowded = inside.count > Self.itemCount
-        guard random.chance(isCrowded ? 0.9 : inside.count < 4 ? 0.3 : 0.6), let number = pick(inside),
+        guard random.chance(isCrowded ? 0.9 : inside.count < 4 ? 0.3 : 0.6),
+            let number = pick(inside),
             let item = team.model?.items[number]
         else {
             let deleted = random.chance(0.3) ? pick(items(below: 2, .file)) : nil
@@ -70,7 +74,8 @@ extension CommitClient {
         }
         var change = DrawnChange(item: team.id(number), revision: item.revision)
         if random.chance(isCrowded ? 0.4 : 0.12) { return change }
-        state.kind = item.kind == .folder ? .folder : item.type == "inode/symlink" ? .symlink : .file
+        state.kind =
+            item.kind == .folder ? .folder : item.type == "inode/symlink" ? .symlink : .file
         if random.chance(0.6) { state.parent = team.id(item.parent) }
         if random.chance(0.7) { state.name = item.name }
         change.state = state
@@ -126,13 +131,15 @@ extension CommitClient {
         // A content that returns may meet its chunk on the way to garbage collection.
         let bytes =
             random.chance(0.2)
-            ? [UInt8](repeating: 7, count: pick([0, 30, 320])!) : drawBytes(count: 1...pick([40, 400])!)
+            ? [UInt8](repeating: 7, count: pick([0, 30, 320])!)
+            : drawBytes(count: 1...pick([40, 400])!)
         var checksum = team.hash(remembering: bytes)
         if isHostile {
             checksum = team.hash(remembering: team.secrets[team.owner]?.bytes ?? [0] + bytes)
             change.defect = "the checksum of another file"
         }
-        change.source = .bytes(bytes[...], checksum: isHostile || random.chance(0.5) ? checksum : nil)
+        change.source = .bytes(
+            bytes[...], checksum: isHostile || random.chance(0.5) ? checksum : nil)
         change.bytes = bytes
     }
 
@@ -145,7 +152,8 @@ extension CommitClient {
         change.bytes = team.bytes(of: version)
         guard isHostile else { return }
         change.source = pick([
-            .version(of: secret.id, 1), .version(of: ItemID(drive: other, number: file), version.number),
+            .version(of: secret.id, 1),
+            .version(of: ItemID(drive: other, number: file), version.number),
         ])
         change.defect = "a version outside the folder"
     }
@@ -154,7 +162,8 @@ extension CommitClient {
         let stranger = account == team.owner ? team.member : team.owner
         let steals = isHostile && random.chance(0.5)
         guard let (id, bytes) = team.uploads[steals ? stranger : account],
-            let other = team.secrets[team.member]?.id.drive, let number = ItemID(id.description)?.number
+            let other = team.secrets[team.member]?.id.drive,
+            let number = ItemID(id.description)?.number
         else { return addBytes(to: &change, false) }
         (change.source, change.bytes) = (.upload(id), bytes)
         guard isHostile else { return }

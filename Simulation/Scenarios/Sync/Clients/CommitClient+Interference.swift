@@ -94,7 +94,8 @@ extension CommitClient {
             case 2:
                 _ = try await files.beginUpload(
                     forCommitIn: nowhere, replacing: nil, byteCount: 0,
-                    digest: Digest(bytes: .init { _ in 0 }), chunks: DeclaredChunks([]), for: caller)
+                    digest: Digest(bytes: .init { _ in 0 }), chunks: DeclaredChunks([]), for: caller
+                )
             default:
                 _ = try await files.cancelUploads(
                     forCommitsIn: root, except: kept.map { [$0] } ?? [], for: caller)

@@ -23,7 +23,7 @@ extension CommitClient {
         var trick = isHostile && !pieces.isEmpty ? pick(Trick.allCases) : nil
         let place = pieces.indices.randomElement(using: &random) ?? 0
         let secret = team.secrets[account == team.owner ? team.member : team.owner]
-        let pageSize = team.settings.uploads.chunkCountPerPage
+        let pageSize = team.gateways.settings.uploads.chunkCountPerPage
         switch (trick, secret) {
         case (.withheldChunk, _): pieces[place] = drawBytes(count: 16...60)
         case (.stolenChunk, let secret?):
@@ -46,7 +46,8 @@ extension CommitClient {
                 return team.fail(account, "an upload lacks a chunk that it hasn't declared")
             }
             try await call {
-                try await $0.files.receive(chunk: hash, of: id, from: InMemoryByteSource(piece), for: $1)
+                try await $0.files.receive(
+                    chunk: hash, of: id, from: InMemoryByteSource(piece), for: $1)
             }
         }
         let bytes = pieces.flatMap(\.self)
@@ -76,13 +77,13 @@ extension CommitClient {
     private func declare(
         _ chunks: [Chunk], replacing file: ItemID?, skippingLastPage: Bool
     ) async throws -> (UploadID, missing: [Digest]) {
-        let size = team.settings.uploads.chunkCountPerPage
+        let size = team.gateways.settings.uploads.chunkCountPerPage
         var pages = stride(from: 0, to: max(1, chunks.count), by: size).map {
             let page = chunks[$0...].prefix(size)
             return DeclaredChunks(page.map(\.hash), byteCounts: page.map(\.byteCount))
         }
         // A unique digest keeps an incomplete upload from finding a complete one.
-        var identity = Array("\(chunks)".utf8)
+        var identity = chunks.flatMap { Array("\($0.hash.hex) \($0.byteCount)".utf8) }
         if skippingLastPage {
             pages.removeLast()
             identity = drawBytes(count: 16...16)

@@ -166,7 +166,9 @@ final class CommitClient: @unchecked Sendable {
         var group = 0..<0
         for (index, change) in commit.changes.enumerated() {
             if index == group.upperBound {
-                group = index..<(index + 1 + commit.changes[(index + 1)...].prefix(while: \.isJoined).count)
+                group =
+                    index..<(index + 1
+                    + commit.changes[(index + 1)...].prefix(while: \.isJoined).count)
             }
             let defect = commit.changes[group].compactMap(\.defect).first
             var flaw: String?
@@ -177,7 +179,9 @@ final class CommitClient: @unchecked Sendable {
                     flaw = "is refused without a cause: \(reason)"
                 }
             case .success(let item):
-                let isPartial = outcomes[group].contains { if case .failure = $0 { true } else { false } }
+                let isPartial = outcomes[group].contains {
+                    if case .failure = $0 { true } else { false }
+                }
                 flaw =
                     defect.map { "is applied in spite of \($0)" }
                     ?? (isPartial ? "is applied without its group" : nil)

@@ -68,7 +68,9 @@ final class FeedClient: @unchecked Sendable {
                 ? views(of: folder).contains { $0.isGone }
                 : refusal.code == "resync" || refusal.code == "rewound" && team.setBackCount > 0
             if !isJustified { team.fail(account, "folder \(folder) is refused: \(refusal)") }
-            if refusal.code == "rewound" { team.gateways.cluster.record.coverage.note(.syncRewound) }
+            if refusal.code == "rewound" {
+                team.gateways.cluster.record.coverage.note(.syncRewound)
+            }
             replica.takeRefusal(isGone: isGone)
             isComplete = false
             await team.lane.sleep(team.pause)
@@ -115,7 +117,8 @@ final class FeedClient: @unchecked Sendable {
         let (states, gone) = (page.items.map(SyncedState.init), page.gone.map(\.number))
         let views = views(of: replica.root).lazy.filter { $0.allows(states, gone: gone) }
         guard let latest = views.first else {
-            return team.fail(account, "the feed has \(states) without \(gone), which was never right")
+            return team.fail(
+                account, "the feed has \(states) without \(gone), which was never right")
         }
         isComplete = replica.take(
             changed: states, gone: gone, relist: page.relist.map(\.number), cursor: page.cursor,
@@ -135,13 +138,15 @@ final class FeedClient: @unchecked Sendable {
         return (0..<Int.random(in: 1...6, using: &random)).map { _ in
             let number = random.chance(0.95) ? files.randomElement(using: &random) ?? 1 : 1
             let versions = items[number]?.versions ?? []
-            let version = random.chance(0.7) ? versions.last : versions.randomElement(using: &random)
+            let version =
+                random.chance(0.7) ? versions.last : versions.randomElement(using: &random)
             let size = version?.byteCount ?? 0
             let start = random.chance(0.4) ? 0 : UInt64.random(in: 0...(size + 1), using: &random)
             let length = random.chance(0.4) ? size : UInt64.random(in: 0...size, using: &random)
             return FileRange(
                 file: team.id(number),
-                version: random.chance(0.9) ? version?.number ?? 0 : .random(in: 0...3, using: &random),
+                version: random.chance(0.9)
+                    ? version?.number ?? 0 : .random(in: 0...3, using: &random),
                 range: start..<(start + length))
         }
     }
@@ -168,7 +173,8 @@ final class FeedClient: @unchecked Sendable {
 
     private func bytes(of range: FileRange, in view: FolderView) -> [UInt8]? {
         view.version(range.version, of: range.file.number).map {
-            Array(team.bytes(of: $0).dropFirst(Int(range.range.lowerBound)).prefix(range.range.count))
+            Array(
+                team.bytes(of: $0).dropFirst(Int(range.range.lowerBound)).prefix(range.range.count))
         }
     }
 
@@ -190,7 +196,9 @@ final class FeedClient: @unchecked Sendable {
             let files = gateway.files
             switch choice {
             case 0: _ = try await files.changes(below: root, since: cursor, for: other)
-            case 1: _ = try await files.changes(below: .root(of: root.drive), since: cursor, for: caller)
+            case 1:
+                _ = try await files.changes(
+                    below: .root(of: root.drive), since: cursor, for: caller)
             case 2: _ = try await files.subtree(of: root, page: cursor, for: caller)
             case 3: _ = try await files.subtree(of: nowhere, for: caller)
             case 4: return try await fetch([nowhere])

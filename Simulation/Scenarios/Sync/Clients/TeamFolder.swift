@@ -21,7 +21,6 @@ final class TeamFolder: @unchecked Sendable {
     }
 
     let gateways: SyncGateways
-    let settings: Files.Settings
     let drive: DriveID
     let owner: UInt64
     let member: UInt64
@@ -47,8 +46,8 @@ final class TeamFolder: @unchecked Sendable {
     var model: Model? { shards.model(of: drive.rawValue) }
     var isWorking: Bool { !isStopping && flaw == nil }
 
-    init(_ plan: Plan, _ gateways: SyncGateways, _ settings: Files.Settings) {
-        (self.gateways, self.settings) = (gateways, settings)
+    init(_ plan: Plan, _ gateways: SyncGateways) {
+        self.gateways = gateways
         let shards = gateways.cluster.record.shards
         drive = DriveID(rawValue: shards.drives[1])
         (owner, member) = (shards.owner(of: shards.drives[1]), shards.owner(of: shards.drives[0]))

@@ -29,7 +29,8 @@ extension Files {
             guard let bytes = change.bytes, let checksum = commands[index].content?.checksum
             else { continue }
             if bytes.count
-                <= min(settings.smallByteCountMax, settings.commitGroupByteCountMax - groupByteCount)
+                <= min(
+                    settings.smallByteCountMax, settings.commitGroupByteCountMax - groupByteCount)
             {
                 groupByteCount += bytes.count
                 commands[index].content?.source = .small(SmallContent(data: Array(bytes)))
