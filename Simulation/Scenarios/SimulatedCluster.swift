@@ -304,6 +304,11 @@ final class SimulatedCluster: @unchecked Sendable {
             let homes = record.shards.homes
             let slots = hasDrives ? SlotMap { homes[$0] ?? 1 } : nil
             setup.settings.raft.usesLeases = usesLeases
+            if files != nil {
+                // A command of a batch or a transfer holds several files.
+                setup.settings.raft.commandByteCountMax = 4 << 10
+                setup.settings.raft.messageByteCountMax = 5 << 10
+            }
             // Scrubs are costly with the large states of drives, and honest disks hide no damage.
             if hasDrives, hasHonestDisks {
                 (setup.settings.checkTicks, setup.settings.scrubTicks) = (100, 20)
