@@ -47,7 +47,7 @@ package struct Model {
         var pieces: [ContentSegment] = []
         var chargedChunkCount = 0
         /// The length of each of `chunks`.
-        var lengths: [UInt64] = []
+        package var lengths: [UInt64] = []
         var isByOwner = false
         var hasManifest = false
         var pageCount = 0

@@ -301,6 +301,11 @@ final class SimulatedCluster: @unchecked Sendable {
             }
             setup.nodeLast = node.nodeLast
             setup.settings = Self.settings
+            if files != nil {
+                // A command of a batch or a transfer holds several files.
+                setup.settings.raft.commandByteCountMax = 4 << 10
+                setup.settings.raft.messageByteCountMax = 5 << 10
+            }
             let homes = record.shards.homes
             let slots = hasDrives ? SlotMap { homes[$0] ?? 1 } : nil
             setup.settings.raft.usesLeases = usesLeases

@@ -42,6 +42,7 @@ package struct SimulationRun {
     private let clients: [SimulatedClient]
     private let users: [any SimulatedCaller]
     private let people: [SimulatedFileUser]
+    private let storyUsers: [StoryUser]
     private let devices: SimulatedSyncDevices?
     private let auditor: SimulatedClient
 
@@ -74,7 +75,9 @@ package struct SimulationRun {
         let callers = plan.clients.indices.map { $0 + 1 }
         clients =
             plan.hasDrives ? [] : callers.map { SimulatedClient($0, of: plan, cluster: cluster) }
-        let workers = plan.hasMoves ? callers.dropLast() : callers[...]
+        let workers =
+            plan.hasStories ? callers.prefix(2) : plan.hasMoves ? callers.dropLast() : callers[...]
+        storyUsers = StoryUser.all(of: plan, cluster)
         people =
             cluster.files.map { files in
                 plan.hasSync ? [] : workers.map { SimulatedFileUser($0, cluster: cluster, files) }
@@ -102,7 +105,9 @@ package struct SimulationRun {
         }
     }
 
-    private var callers: [any SimulatedCaller] { clients as [any SimulatedCaller] + users + people }
+    private var callers: [any SimulatedCaller] {
+        clients as [any SimulatedCaller] + users + people + storyUsers
+    }
 
     private var rest: RestPhase {
         RestPhase(plan: plan, cluster: cluster) { callers.allSatisfy(\.isIdle) && !isApplying }
@@ -134,7 +139,7 @@ package struct SimulationRun {
         people.first?.readAll()
         simulator.run(for: plan.endAt - plan.stopAt - restDuration)
         var report = Report(plan: plan)
-        report.flaw = findFlaw() ?? restFlaw ?? storageFlaw
+        report.flaw = findFlaw() ?? restFlaw ?? storageFlaw ?? cluster.files?.memoryFlaw
         if let flaw = report.flaw { simulator.annotate("violation: \(flaw)") }
         report.digest = simulator.trace.digest
         report.eventCount = simulator.eventCount
@@ -156,6 +161,7 @@ package struct SimulationRun {
         }
         if let files = cluster.files {
             report.faults.merge(files.counts, uniquingKeysWith: +)
+            report.faults.merge(files.storyCounts, uniquingKeysWith: +)
             report.faults["file saved"] = files.record.versions.count
             report.faults["access through a share"] = files.access.allowedCount
             report.faults["access refused"] = files.access.refusedCount
@@ -175,6 +181,7 @@ package struct SimulationRun {
         report.crashes = cluster.crashes
         report.lines = simulator.trace.lines
         devices?.end()
+        for user in storyUsers { user.end() }
         cluster.end()
         return report
     }

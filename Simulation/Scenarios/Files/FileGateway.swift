@@ -78,6 +78,7 @@ final class SimulatedStorageNodes: @unchecked Sendable {
     private(set) var gateways: [UInt64: FileGateway] = [:]
     let record = UploadHistory()
     let access = AccessHistory()
+    var storyCounts: [String: Int] = [:]
     let accounts: SimulatedAccounts
     private let faults: StorageFaults?
     private var random: SeededGenerator

@@ -1,4 +1,5 @@
 internal import Cluster
+internal import Control
 internal import Identity
 internal import Schema
 
@@ -11,7 +12,9 @@ struct SimulatedAccounts: ControlClient {
     private static let quota: UInt64 = 600_000
 
     init(_ shards: ShardChecker) {
-        drives = Dictionary(uniqueKeysWithValues: shards.drives.map { (shards.owner(of: $0), $0) })
+        drives = Dictionary(
+            uniqueKeysWithValues: shards.drives.map { (shards.owner(of: $0), $0) }
+                + StoryUser.drives(shards).map { (SharedWithMeDrives.account(ofDrive: $0), $0) })
     }
 
     static func name(of account: UInt64) -> String { "user\(account)" }

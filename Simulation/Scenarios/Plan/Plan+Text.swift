@@ -45,6 +45,7 @@ extension Plan {
         add("moves", \.hasMoves)
         add("self-managed", \.isSelfManaged)
         add("files", \.hasFiles)
+        add("stories", \.hasStories)
         add("sync", \.hasSync)
         add("accounts", \.hasAccounts)
         add("keys", \.keyCount)
@@ -119,6 +120,7 @@ extension Plan {
         case "sync": hasSync = try argument { Bool($0) }
         case "accounts": hasAccounts = try argument { Bool($0) }
         case "files": hasFiles = try argument { Bool($0) }
+        case "stories": hasStories = try argument { Bool($0) }
         case "keys": keyCount = try count(1...1000)
         case "value-bytes": valueByteCount = try count(0...400)
         case "leases" where words.count == 1: usesLeases = true

@@ -26,6 +26,8 @@ package struct Plan: Equatable, Sendable {
     package var isSelfManaged = false
     /// Callers upload and read files, and there are storage nodes with their own faults.
     package var hasFiles = false
+    /// Whether `StoryUser`s replace all but two of the people. Requires `hasFiles`.
+    package var hasStories = false
     /// Whether three devices sync a folder, in place of other callers. Requires `hasFiles`.
     package var hasSync = false
     /// Whether users log in and manage credentials through each node. Requires `hasMoves`.

@@ -63,7 +63,7 @@ package struct Files: Sendable {
     }
 
     var directory: UserDirectory { authenticator.directory }
-    var admission: Admission { authenticator.admission }
+    package var admission: Admission { authenticator.admission }
     var deadline: Instant { clock.now() + settings.answerTime }
 
     // MARK: Queries and commands

@@ -1,0 +1,244 @@
+internal import Cluster
+internal import Control
+internal import Drive
+internal import DriveModel
+internal import Files
+internal import Identity
+internal import Schema
+internal import StorageMachines
+internal import VirtualWorld
+internal import World
+
+/// A caller with two accounts, whose drives nobody else uses. It plays one `FileStory` after the
+/// other, and sends their requests through any running gateway.
+///
+/// 1. A request is retried with the same key until it succeeds or is refused for good.
+/// 2. An attempt ends with its answer or with its gateway. Only its commands can outlive it.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+final class StoryUser: SimulatedCaller, @unchecked Sendable {
+    typealias Body<Answer> = @Sendable (Files, Caller) async throws -> Answer
+
+    let name: String
+    var isStopping = false
+    private(set) var answeredCount = 0
+    private(set) var longestWait: Duration = .zero
+    private(set) var flaw: String?
+    private(set) var isIdle = true
+    private(set) var pendingText = ""
+
+    let cluster: SimulatedCluster
+    let storage: SimulatedStorageNodes
+    let plan: Plan
+    let lane: any Lane
+    let accounts: [Caller]
+    var random: SeededGenerator
+    /// The latest contents. Stories use them again, when their chunks may be marked for deletion.
+    var samples: [Sample] = []
+    /// The end of the latest interruption. A request's wait counts only from then on.
+    var interruptedUntil = Instant(nanoseconds: 0)
+    private let number: Int
+    private let machine: Machine
+    private var attemptCount = 0
+
+    /// The last user only sends slow uploads, which cost few events.
+    static let count = 3
+
+    var simulator: Simulator { cluster.simulator }
+    var shards: ShardChecker { cluster.record.shards }
+    var hasBegun: Bool { answeredCount > 0 }
+
+    init(
+        _ number: Int, of plan: Plan, _ cluster: SimulatedCluster, _ storage: SimulatedStorageNodes
+    ) {
+        self.number = number
+        self.plan = plan
+        self.cluster = cluster
+        self.storage = storage
+        name = "story user \(number)"
+        random = cluster.simulator.draws(for: name)
+        machine = Machine(name: "u\(number)", simulator: cluster.simulator)
+        lane = machine.boot { _ in }.makeLane("stories", mayBlock: false)
+        var quotas = cluster.simulator.draws(for: "quotas of \(name)")
+        accounts = Self.drives(cluster.record.shards)[(2 * number)...].prefix(2).map { drive in
+            let account = SharedWithMeDrives.account(ofDrive: drive)
+            return Caller(
+                account: AccountID(rawValue: account), name: SimulatedAccounts.name(of: account),
+                drive: DriveID(rawValue: drive), quota: quotas.chance(0.1) ? 80_000 : 20 << 20)
+        }
+    }
+
+    static func all(of plan: Plan, _ cluster: SimulatedCluster) -> [StoryUser] {
+        guard plan.hasStories, let storage = cluster.files else { return [] }
+        return (0..<count).map { StoryUser($0, of: plan, cluster, storage) }
+    }
+
+    /// The drives of all story users. A user's two drives are in different slots, if there are two.
+    static func drives(_ shards: ShardChecker) -> [UInt64] {
+        let slots = shards.homes.keys.sorted()
+        return (0..<2 * count).map {
+            HashSlots.firstDrive(of: slots[$0 % slots.count]) | UInt64(0x100 + $0)
+        }
+    }
+
+    func begin() {
+        isIdle = false
+        // Each seed leaves out some steps, so that it repeats the others more often.
+        let drawn = FileStory.Step.brisk.filter { _ in random.chance(0.6) }
+        let steps = number == Self.count - 1 ? [.slowSave] : drawn + [.save]
+        lane.run { [self] in
+            Task(executorPreference: lane) { await self.play(steps) }
+        }
+    }
+
+    func end() { machine.kill() }
+
+    private func play(_ steps: [FileStory.Step]) async {
+        var count = 0
+        while !isStopping, flaw == nil, shards.flaw == nil {
+            count += 1
+            do { try await FileStory("story \(count)", of: self).play(steps) } catch {
+                if !(error is FileStory.Undecided), shards.flaw == nil {
+                    flaw = "\(name), story \(count): \(error)"
+                }
+                simulator.note("\(name): story \(count) ends: \(error)")
+            }
+            await pause(upTo: .milliseconds(100))
+        }
+        isIdle = true
+    }
+
+    func pause(upTo duration: Duration) async {
+        await lane.sleep(random.duration(in: .zero...duration))
+    }
+
+    func count(_ event: String) { storage.storyCounts[event, default: 0] += 1 }
+
+    // MARK: Requests
+
+    /// Sends a request until it has a final answer (invariant 1).
+    func send<Answer: Sendable>(
+        _ key: String, as caller: Caller, in story: FileStory, _ body: @escaping Body<Answer>
+    ) async throws -> Result<Answer, ServiceError> {
+        await pause(upTo: .milliseconds(cluster.isPaused ? 500 : 1))
+        guard !isStopping else { throw FileStory.Undecided("the run ends") }
+        let calledAt = simulator.now
+        defer {
+            answeredCount += 1
+            if let healedAt = cluster.healedAt {
+                let start = max(calledAt, healedAt, interruptedUntil)
+                longestWait = max(longestWait, simulator.now - min(start, simulator.now))
+            }
+        }
+        while true {
+            pendingText = "\(name) waits for \(key)"
+            switch await attempt(key, as: caller, story.settings, body) {
+            case .success(let answer)?:
+                simulator.note("\(name): \(key) is done")
+                return .success(answer)
+            case .failure(let error)?:
+                if error is FileStory.Flaw { throw error }
+                simulator.note("\(name): \(key): \(error)")
+                if let refusal = Self.refusal(in: error) { return .failure(refusal) }
+            case nil: break
+            }
+            story.hasRetried = true
+            await lane.sleep(.milliseconds(200))
+        }
+    }
+
+    /// Returns the error as a final refusal, or nil if a retry may succeed.
+    static func refusal(in error: any Error) -> ServiceError? {
+        guard let refusal = ServiceError(error) else { return nil }
+        let isTemporary = [.unavailable, .tooManyRequests, .storageFull].contains(refusal.kind)
+        return isTemporary && refusal.code != "too_many_uploads" ? nil : refusal
+    }
+
+    /// Returns nil if no gateway runs, or if the gateway dies.
+    private func attempt<Answer: Sendable>(
+        _ key: String, as caller: Caller, _ settings: Files.Settings, _ body: @escaping Body<Answer>
+    ) async -> Result<Answer, any Error>? {
+        let gateways = storage.gateways.sorted { $0.key < $1.key }.map(\.value)
+        guard let gateway = gateways.randomElement(using: &random) else { return nil }
+        attemptCount += 1
+        // A unique device number makes each command's bytes unique, so checkers can tell commands
+        // apart.
+        let device = UInt64(0x100 + number) << 32 | UInt64(attemptCount)
+        if random.chance(0.1) { occupyMemory(of: gateway, caller) }
+        if random.chance(0.01) { delayStorage(of: gateway) }
+        return await withCheckedContinuation { continuation in
+            let reply = Reply(continuation)
+            gateway.run { gateway in
+                var (files, caller) = (gateway.files, caller)
+                files.settings = settings
+                caller.device = device
+                caller.request = gateway.authenticator.idempotencyKey(key, content: [], for: caller)
+                do { reply.resume(.success(try await body(files, caller))) } catch {
+                    reply.resume(.failure(error))
+                }
+            }
+            watch(gateway, reply)
+        }
+    }
+
+    private func watch<Answer>(_ gateway: FileGateway, _ reply: Reply<Answer>) {
+        simulator.schedule(after: .milliseconds(300)) { [self] in
+            guard reply.continuation != nil else { return }
+            if gateway.process.endedAt == nil { watch(gateway, reply) } else { reply.resume(nil) }
+        }
+    }
+
+    /// `@unchecked Sendable`: the whole simulation runs on one thread.
+    private final class Reply<Answer: Sendable>: @unchecked Sendable {
+        private(set) var continuation: CheckedContinuation<Result<Answer, any Error>?, Never>?
+
+        init(_ continuation: CheckedContinuation<Result<Answer, any Error>?, Never>) {
+            self.continuation = continuation
+        }
+
+        func resume(_ result: Result<Answer, any Error>?) {
+            continuation.take()?.resume(returning: result)
+        }
+    }
+
+    // MARK: Faults that are aimed at a request
+
+    /// Takes nearly all of the caller's memory for a moment, as its other transfers would.
+    private func occupyMemory(of gateway: FileGateway, _ caller: Caller) {
+        let memory = gateway.authenticator.admission.memory
+        let left = 4_096 * Int.random(in: 0...6, using: &random)
+        let lease = memory.tryAcquire(memory.limits.perClient - left, for: caller.client)
+        simulator.schedule(after: random.duration(in: .zero...(.milliseconds(60)))) {
+            lease?.release()
+        }
+    }
+
+    /// Cuts the gateway off from most storage nodes for a moment, so that commands overtake chunks.
+    private func delayStorage(of gateway: FileGateway) {
+        guard !plan.faults.isEmpty, cluster.healedAt == nil else { return }
+        let (network, source) = (cluster.network, gateway.process.machine.name)
+        let targets = storage.machines.numbers.shuffled(using: &random).dropFirst().map { "s\($0)" }
+        for target in targets { network.cut(from: source, to: target) }
+        simulator.schedule(after: .milliseconds(100)) {
+            for target in targets { network.mend(from: source, to: target) }
+        }
+    }
+}
+
+extension SimulatedStorageNodes {
+    /// Checks that the gateways have got back all memory that they admitted. A write to a slow
+    /// replica keeps its buffer until its timeout.
+    var memoryFlaw: CheckFailure? {
+        var flaw: String?
+        for _ in 0..<6 {
+            flaw =
+                gateways.sorted { $0.key < $1.key }.lazy.compactMap { node, gateway in
+                    let held = gateway.authenticator.admission.memory.usage.held
+                    return held == 0 ? nil : "the idle gateway of node \(node) holds \(held) bytes"
+                }.first
+            if flaw == nil { break }
+            machines.simulator.run(for: .seconds(1))
+        }
+        return flaw.map { CheckFailure(.invariant, $0) }
+    }
+}
