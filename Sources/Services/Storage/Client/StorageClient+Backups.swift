@@ -6,9 +6,6 @@ internal import World
 
 // Reading chunks whose lengths the caller doesn't know, for backups.
 extension StorageClient {
-    /// The maximum number of chunk bytes in one answer.
-    private static let byteCountMaxAnswered = 4 << 20
-
     /// Reads as many of these chunks as fit in one answer, in order. `duration` is the timeout of
     /// each step.
     package func contents(of read: ClientReadChunks, within duration: Duration) async
@@ -17,7 +14,7 @@ extension StorageClient {
         let ids = [Digest](splitting: read.chunks) ?? []
         let stored = try? await storedByteCounts(of: ids, until: now + duration)
         var reading: [(byteCount: Int, bytes: Task<ChunkBytes, any Error>?)] = []
-        var (offset, room) = (Int(read.offset), Self.byteCountMaxAnswered)
+        var (offset, room) = (Int(read.offset), limits.answeredByteCountMax)
         for (place, id) in ids.enumerated() where room > 0 {
             var known = stored?[place]
             if known == nil { known = await byteCountOfAnyCopy(id, until: now + duration) }

@@ -9,6 +9,16 @@ package import World
 /// A request fails when its connection closes or its deadline passes, and its outcome is then
 /// unknown.
 package actor StorageClient {
+    package struct Limits: Sendable {
+        /// The maximum number of a chunk's bytes in one message.
+        package var pieceByteCount = StorageFrame.pieceByteCount
+        /// The maximum number of chunk bytes in one answer to a backup.
+        package var answeredByteCountMax = 4 << 20
+
+        package init() {}
+    }
+
+    let limits: Limits
     let own: UInt64
     /// This process's own storage node, which needs no connection.
     let local: StorageNode?
@@ -85,9 +95,10 @@ package actor StorageClient {
     /// certificates.
     package init(
         _ own: UInt64, local: StorageNode?, on lane: any Lane, over network: any MessageNetwork,
-        byteCountMax: Int, isForMaintenance: Bool = false,
+        byteCountMax: Int, isForMaintenance: Bool = false, limits: Limits = Limits(),
         peerName: @escaping @Sendable (UInt64) -> PeerName?
     ) {
+        self.limits = limits
         self.own = own
         self.local = local
         self.lane = lane
@@ -205,7 +216,7 @@ package actor StorageClient {
             let outcome: WriteOutcome
             if let chunk = sending.chunk, case .store(var piece) = sending.call {
                 piece.offset = UInt32(sending.offset)
-                let end = min(sending.offset + StorageFrame.pieceByteCount, chunk.byteCount)
+                let end = min(sending.offset + limits.pieceByteCount, chunk.byteCount)
                 let head = StorageCall(ticket: sending.ticket, call: .store(piece))
                 outcome = chunk.withBytes {
                     frame.send(head, $0.extracting(sending.offset..<end), on: link)

@@ -82,11 +82,12 @@ extension StorageMaintenance {
             uncopiedCount += (counts.max() ?? 0) - (counts.suffix(next.count).min() ?? 0)
         }
         backlogs.comparison = differing.isEmpty ? nil : await backlog(in: differing, digests)
-        belowTargetCount += await getMissing(
-            in: leastReplicatedFirst(differing, digests), digests.keys, view)
+        let missingCount = await getMissing(
+            in: leastReplicatedFirst(differing, digests), digests, view)
         // A node with a full disk keeps reporting the replicas that it has no space to fetch.
         if await node.byteCountFree >= ChunkBuffer.byteCountMax { backlogs.comparison = nil }
-        guard await isCurrent(view) else { return false }
+        guard await isCurrent(view), let missingCount else { return false }
+        belowTargetCount += missingCount
         statistics.partitionCount = UInt32(countedCount)
         statistics.belowTargetCount = UInt64(max(belowTargetCount, uncopiedCount))
         statistics.checked = began
@@ -95,17 +96,20 @@ extension StorageMaintenance {
     }
 
     /// Fetches missing chunks (rule 2). Returns the number of under-replicated chunks in the
-    /// partitions whose statistics this node reports.
+    /// partitions whose statistics this node reports, or nil if it could not list its own chunks.
     private func getMissing(
-        in partitions: [Int], _ answering: some Collection<UInt64>, _ view: PlacementView
-    ) async -> Int {
+        in partitions: [Int], _ digests: [UInt64: [PartitionDigests.Partition]],
+        _ view: PlacementView
+    ) async -> Int? {
+        let answering = digests.keys
         var belowTargetCount = 0
         var unreadable: Set<Digest> = []
         defer { self.unreadable = unreadable }
         // Work in batches of partitions whose lists fit in memory.
-        for start in stride(from: 0, to: partitions.count, by: 256) {
+        for start in stride(from: 0, to: partitions.count, by: limits.comparedCountMax) {
             var missing: [MissingChunk] = []
-            for (place, partition) in partitions[start...].prefix(256).enumerated() {
+            let batch = partitions[start...].prefix(limits.comparedCountMax)
+            for (place, partition) in batch.enumerated() {
                 // Pause under user load, because listing thousands of partitions in a row would
                 // delay requests. The pauses total about a minute.
                 if place % 4 == 3, await client.isBusy { await pause(.milliseconds(40)) }
@@ -115,9 +119,15 @@ extension StorageMaintenance {
                     lists[owner] = try? await client.list(
                         partition, at: owner, view.epoch, until: client.now + Self.answerTime)
                 }
-                guard !isStopped, let known = lists[client.own] else { return belowTargetCount }
+                guard !isStopped, let known = lists[client.own] else { return nil }
                 let isCounted = owners.first(where: answering.contains) == client.own
                 let all = lists.values.reduce(into: [:]) { $0.merge($1) { one, _ in one } }
+                // Rule 3: the chunks of an owner whose list is missing count as well.
+                let unlisted = owners.filter { lists[$0] == nil }.map {
+                    digests[$0]?[partition].count
+                }
+                let unlistedCount = Int(unlisted.compactMap(\.self).max() ?? 0)
+                if isCounted { belowTargetCount += max(0, unlistedCount - all.count) }
                 for (id, byteCount) in all {
                     let copyCount = lists.values.count { $0[id] != nil }
                     // Rule 4: don't fetch a chunk that this node has deleted if only one other

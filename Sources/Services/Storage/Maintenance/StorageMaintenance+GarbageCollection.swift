@@ -47,9 +47,6 @@ extension StorageMaintenance {
         var silent: Set<UInt64> = []
     }
 
-    /// The number of chunks per query that asks a shard whether files refer to them. Each query
-    /// takes the shard a few milliseconds.
-    private static let askedCount = 64
     /// The maximum number of garbage candidates that are tracked. This many take 50 MB of memory.
     private static let suspectedCountMax = 1_000_000
 
@@ -91,7 +88,8 @@ extension StorageMaintenance {
     private func condemnGarbage(_ view: PlacementView) async {
         var last: Digest?
         while !isStopped, await client.view?.epoch == view.epoch,
-            let page = try? await node.list(after: last, countMax: 1_000), let end = page.last?.0
+            let page = try? await node.list(after: last, countMax: limits.searchedCountMax),
+            let end = page.last?.0
         {
             await condemnGarbage(among: page.map(\.0), view)
             last = end
@@ -116,8 +114,8 @@ extension StorageMaintenance {
             !garbage.waiting.contains($0)
                 && (isCollector($0) || view.isGaining(client.own, $0.partition))
         }
-        for start in stride(from: 0, to: own.count, by: Self.askedCount) {
-            let part = Array(own[start..<min(start + Self.askedCount, own.count)])
+        for start in stride(from: 0, to: own.count, by: limits.askedCountMax) {
+            let part = Array(own[start..<min(start + limits.askedCountMax, own.count)])
             guard let areReferenced = await groups.areReferenced(part) else { continue }
             let unreferenced = zip(part, areReferenced).filter { !$0.1 }.map(\.0)
             if garbage.found.count < Self.suspectedCountMax {
@@ -194,8 +192,8 @@ extension StorageMaintenance {
             statistics.deletedByteCount = UInt64(deleted.byteCount)
             guard !deleted.due.isEmpty else { return }
             last = deleted.due.last
-            for start in stride(from: 0, to: deleted.due.count, by: Self.askedCount) {
-                let part = Array(deleted.due[start...].prefix(Self.askedCount))
+            for start in stride(from: 0, to: deleted.due.count, by: limits.askedCountMax) {
+                let part = Array(deleted.due[start...].prefix(limits.askedCountMax))
                 guard let areReferenced = await groups.areReferenced(part) else { return }
                 var purged: [Digest] = []
                 for (id, isReferenced) in zip(part, areReferenced) {

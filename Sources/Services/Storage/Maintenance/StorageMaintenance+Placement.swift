@@ -32,9 +32,9 @@ extension StorageMaintenance {
         backlogs.placement = await backlog(in: missing, digests)
         defer { backlogs.placement = nil }
         // Confirm partitions to the control group in batches.
-        for start in stride(from: 0, to: missing.count, by: 64) {
+        for start in stride(from: 0, to: missing.count, by: limits.confirmedCountMax) {
             var done: [Int] = []
-            for partition in missing[start..<min(start + 64, missing.count)] where !isStopped {
+            for partition in missing[start...].prefix(limits.confirmedCountMax) where !isStopped {
                 if await takeOver(partition, digests, view) { done.append(partition) }
             }
             guard !isStopped, await client.view?.epoch == view.epoch else { return }
@@ -91,7 +91,7 @@ extension StorageMaintenance {
     // MARK: Owed replicas
 
     func sendOwedReplicas(_ view: PlacementView) async {
-        guard let owed = try? await node.owedReplicas(countMax: 100) else { return }
+        guard let owed = try? await node.owedReplicas(countMax: limits.owedCountMax) else { return }
         for (other, chunk) in owed where !isStopped {
             let isOwner = view.owners(of: chunk.partition).joined().contains(other)
             do throws(StorageError) {
@@ -131,7 +131,7 @@ extension StorageMaintenance {
                     dropped.append(id)
                     // Drop local replicas in small batches, while the owners' confirmations that
                     // they have the chunks are still recent.
-                    guard dropped.count == 16 else { continue }
+                    guard dropped.count == limits.droppedCountMax else { continue }
                     try? await node.drop(dropped, view.epoch)
                     dropped = []
                 }

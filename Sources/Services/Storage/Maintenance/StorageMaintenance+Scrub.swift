@@ -22,7 +22,10 @@ extension StorageMaintenance {
                 progress = (try? await node.verification()) ?? progress
                 scrubPace = .fast
             }
-            guard let page = try? await node.list(after: progress.last, countMax: 100) else {
+            guard
+                let page = try? await node.list(
+                    after: progress.last, countMax: limits.scrubbedCountMax)
+            else {
                 await pause(.seconds(60))
                 continue
             }

@@ -39,6 +39,7 @@ package actor StorageMaintenance {
         package var deletedTime = Duration.seconds(7 * 86_400)
         /// The interval between searches for lost chunks.
         package var lossInterval = Duration.seconds(6 * 3_600)
+        package var limits = Limits()
 
         package init() {}
     }
@@ -78,6 +79,7 @@ package actor StorageMaintenance {
     let client: StorageClient
     let groups: Groups
     private(set) var settings: Settings
+    var limits: Limits { settings.limits }
     private(set) var isStopped = false
     /// The newly assigned partitions that this node has reported as fully fetched, in the placement
     /// `epoch`.
@@ -113,11 +115,6 @@ package actor StorageMaintenance {
     /// second or two.
     private static let byteCountUnsavedMax = 128 << 20
     static let answerTime = Duration.seconds(30)
-    /// Limits on concurrent transfers. Few bytes are allowed, because user requests come first.
-    /// Many small chunks are allowed, because each waits for a disk sync.
-    private static let byteCountAtOnce = 4 << 20
-    private static let copyCountAtOnce = 64
-    private static let copyCountAtOnceBusy = 8
     /// The minimum bytes that a chunk counts against the repair rate limit: a small chunk delays
     /// users as much as this many bytes of a large one.
     static let byteCountChargedMin = 32 << 10
@@ -316,9 +313,9 @@ package actor StorageMaintenance {
         while await isCurrent(view), let first = rest.popFirst() {
             // Repair of a chunk's last replica takes priority over user latency.
             let isThrottled = await client.isBusy && first.copyCount > 1
-            let countMax = isThrottled ? Self.copyCountAtOnceBusy : Self.copyCountAtOnce
+            let countMax = isThrottled ? limits.fetchedCountMaxBusy : limits.fetchedCountMax
             var part = [first]
-            var room = Self.byteCountAtOnce - first.byteCount
+            var room = limits.fetchedByteCountMax - first.byteCount
             while part.count < countMax, let next = rest.first, next.byteCount <= room {
                 part.append(rest.removeFirst())
                 room -= next.byteCount

@@ -275,6 +275,7 @@ package actor StorageNode {
     func list(
         _ partition: Int, after id: Digest?, _ epoch: UInt64
     ) async throws(StorageError) -> (chunks: [(Digest, Int)], hasMore: Bool) {
+        guard partition < PlacementTable.partitionCount else { throw .malformed }
         guard epoch <= self.epoch else {
             throw StorageError(
                 .refused(.behind), "node \(node) doesn't know placement \(epoch) yet")
