@@ -348,7 +348,8 @@ final class SimulatedCluster: @unchecked Sendable {
                             let gateway = host.assumeIsolated {
                                 FileGateway(
                                     node.id, on: $0, process, slots: slots,
-                                    notifier: notifier, accounts: files.accounts, world: world)
+                                    notifier: notifier, accounts: files.accounts,
+                                    machines: files.machines, world: world)
                             }
                             files.began(gateway, at: node.id)
                         }

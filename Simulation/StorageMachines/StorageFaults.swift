@@ -17,6 +17,8 @@ package final class StorageFaults: @unchecked Sendable {
         package var isCalm = false
         /// Whether disks lose their contents or flip bits.
         package var hasDamage = false
+        /// The longest time by which a call to a storage node or its reply is late.
+        var callDelayMax = Duration.seconds(2)
 
         package init(peers: [String], isPlacementFixed: Bool) {
             self.peers = peers
@@ -24,7 +26,11 @@ package final class StorageFaults: @unchecked Sendable {
         }
     }
 
-    package private(set) var counts: [String: Int] = [:]
+    package private(set) var counts: [String: Int] {
+        get { machines.counts }
+        set { machines.counts = newValue }
+    }
+    private var changes: PlacementChanges
     private var diskFaults: DiskFaults?
     private let machines: StorageMachines
     private let plan: Plan
@@ -37,15 +43,16 @@ package final class StorageFaults: @unchecked Sendable {
     private var damaged: UInt64 = 0
     /// A disk with flipped bits has to be scrubbed before its replicas can be trusted.
     private var isToBeVerified = false
-    private static let nodeCountMax: UInt64 = 6
     private static let lostCountMax = 2
 
     package init(_ machines: StorageMachines, _ plan: Plan) {
         self.machines = machines
         self.plan = plan
+        changes = PlacementChanges(machines)
         random = machines.simulator.draws(for: "storage faults")
         victim = machines.numbers.randomElement(using: &random) ?? 1
         if !plan.isCalm {
+            machines.callFaults.begin(delayMax: plan.callDelayMax)
             diskFaults = DiskFaults(machines) { [weak self] in self?.counts[$0, default: 0] += 1 }
         }
         disturbLater()
@@ -120,36 +127,30 @@ package final class StorageFaults: @unchecked Sendable {
             note("blackout") { [machines] in machines.numbers.forEach { machines.start($0) } }
             for node in machines.numbers { machines.stop(node) }
         case 9:
+            machines.ledger.fullNodes.insert(node)
             note("full") { machine.disk.settings.byteCountMax = DiskSettings().byteCountMax }
             // A nearly full disk accepts removals, and perhaps a few chunks.
             machine.disk.settings.byteCountMax =
                 machine.disk.byteCountUsed + random.pick(0, 20_000, 90_000)
-        case 10 where machines.lost.count < Self.lostCountMax && machines.machine(victim) != nil:
+        case 10
+        where machines.lost.count < Self.lostCountMax && machines.machine(victim) != nil
+            && changes.canLoseNode:
             counts["storage node lost", default: 0] += 1
             simulator.note("storage node \(victim) is lost permanently")
             noteDamage()
             isToBeVerified = false
             machines.lose(victim)
-            machines.place(on: nodesLeft.prefix(3).sorted())
+            changes.replaceLostNodes()
         default: changePlacement()
         }
     }
 
     private func changePlacement() {
-        let isInterrupted = !machines.isPlaced
-        counts[isInterrupted ? "placement change given up" : "placement change", default: 0] += 1
-        let present = machines.view.current.members.map(\.node)
-        let others = nodesLeft.filter { !present.contains($0) }
-        if others.count >= 3, random.chance(0.3) { return machines.place(on: others) }
-        let nodes = nodesLeft.shuffled(using: &random)
-        machines.place(on: nodes.prefix(Int.random(in: 3...4, using: &random)).sorted())
-    }
-
-    private var nodesLeft: [UInt64] {
-        (1...Self.nodeCountMax).filter { !machines.lost.contains($0) }
+        if let kind = changes.change(hasOutages: !plan.isCalm) { counts[kind, default: 0] += 1 }
     }
 
     private func noteDamage() {
+        machines.ledger.damagedNodes.insert(victim)
         let clock = machines.machine(victim)?.clock
         damaged = UInt64(clamping: clock?.wallTime().nanosecondsSince1970 ?? 0)
     }
@@ -178,6 +179,7 @@ package final class StorageFaults: @unchecked Sendable {
     package func heal() {
         isOver = true
         diskFaults?.heal()
+        machines.callFaults.heal()
         machines.network.healAll()
         for node in machines.numbers {
             machines.machine(node)?.disk.settings = DiskSettings()

@@ -30,8 +30,18 @@ package final class StorageMachines: @unchecked Sendable {
     private var followers: [any PlacementSubscriber] = []
     /// The partitions of the next placement that each node has confirmed.
     private var confirmed: [UInt64: [UInt8]] = [:]
-    /// The reason why a node could not start, or failed the checks of its start.
-    package private(set) var flaw: String?
+    /// The first violation: a node could not start, or failed a check.
+    package var flaw: String? { ledger.flaw }
+    private(set) lazy var ledger = ReplicaLedger(self)
+    private(set) lazy var callFaults = CallFaults(self)
+    var topology: StorageTopology
+    var limits = StorageLimits()
+    /// The number of faults and other events of each kind.
+    var counts: [String: Int] = [:]
+    /// The nodes that a gateway with the same number calls directly, and those gateways' processes.
+    var colocated: [UInt64] = []
+    var gateways: [UInt64: Process] = [:]
+    fileprivate(set) var runningNodes: [UInt64: StorageNode] = [:]
     private let disk: DiskSettings
     /// Whether each node draws small limits when it starts.
     package var drawsNodeSettings = false
@@ -41,36 +51,19 @@ package final class StorageMachines: @unchecked Sendable {
 
     package init(
         nodes: ClosedRange<UInt64>, in simulator: Simulator, _ network: VirtualNetwork,
-        disk: DiskSettings = DiskSettings()
+        disk: DiskSettings = DiskSettings(), topology: StorageTopology = StorageTopology()
     ) {
+        self.topology = topology
         self.simulator = simulator
         self.network = network
         self.disk = disk
         random = simulator.draws(for: "storage machines")
         view = PlacementView(
-            epoch: 1, current: Self.table(Array(nodes), after: nil), next: nil,
+            epoch: 1, current: PlacementTable(for: topology.members(Array(nodes)), after: nil),
+            next: nil,
             addresses: Dictionary(uniqueKeysWithValues: nodes.map { ($0, Self.address($0)) }))
         for node in nodes { start(node) }
     }
-
-    private static func table(_ nodes: [UInt64], after old: PlacementTable?) -> PlacementTable {
-        let members = nodes.map { Placement.PlacementMember(node: $0, weight: 1, zone: nil) }
-        return PlacementTable(for: members, after: old)
-    }
-
-    /// Maintenance settings that suit a run of a few seconds.
-    static let maintenance: StorageMaintenance.Settings = {
-        var settings = StorageMaintenance.Settings()
-        settings.comparisonInterval = .seconds(5)
-        settings.comparisonIntervalShort = .seconds(1)
-        settings.scrubInterval = .seconds(60)
-        settings.garbageCollectionInterval = .seconds(2)
-        settings.condemnedTime = .seconds(5)
-        settings.deletedTime = .seconds(30)
-        settings.purgeInterval = .seconds(2)
-        settings.lossInterval = .seconds(10)
-        return settings
-    }()
 
     static func address(_ node: UInt64) -> Endpoint { Endpoint(host: "s\(node)", port: 7403) }
 
@@ -84,14 +77,16 @@ package final class StorageMachines: @unchecked Sendable {
     package func host(_ node: UInt64) -> StorageHost? { hosts[node] }
 
     package func start(_ node: UInt64) {
+        guard !lost.contains(node) else { return }
         let machine =
             machines[node] ?? Machine(name: "s\(node)", simulator: simulator, disk: disk)
         machines[node] = machine
         guard !machine.isUp else { return }
         disks[node] = disks[node] ?? StorageDisk(machine)
         machine.whenDown = { [unowned self] in
-            hosts[node] = nil
+            (hosts[node], runningNodes[node]) = (nil, nil)
             disks[node]?.processEnded()
+            endGateway(of: node)
         }
         machine.boot { process in
             let host = StorageHost(node, on: process.makeLane("storage", mayBlock: false))
@@ -108,7 +103,9 @@ package final class StorageMachines: @unchecked Sendable {
     }
 
     fileprivate func index(of node: UInt64) -> any Store {
-        disks[node]?.openIndex() ?? MemoryStore(on: InMemoryDisk())
+        let index = ObservedIndex(disks[node]?.openIndex() ?? MemoryStore(on: InMemoryDisk()))
+        ledger.indexes[node] = index
+        return index
     }
 
     fileprivate func nodeSettings() -> StorageNode.Settings {
@@ -119,7 +116,7 @@ package final class StorageMachines: @unchecked Sendable {
     fileprivate func audit(_ node: UInt64, _ storage: StorageNode) async {
         let digests = await storage.digests
         guard let found = disks[node]?.audit(storage.inventory, digests) else { return }
-        flaw = flaw ?? "storage node \(node): \(found)"
+        ledger.fail("storage node \(node): \(found)")
     }
 
     /// The node starts again with an empty disk.
@@ -190,16 +187,6 @@ package final class StorageMachines: @unchecked Sendable {
         }.first
     }
 
-    /// Queries which chunks files refer to. Returns nil in runs without files.
-    fileprivate func ask<Answer: Sendable>(
-        _ ask: (any ChunkReferences, @escaping @Sendable (Answer?) -> Void) -> Void
-    ) async -> Answer? {
-        guard let references else { return nil }
-        return await withCheckedContinuation { continuation in
-            ask(references) { continuation.resume(returning: $0) }
-        }
-    }
-
     package private(set) var lost: Set<UInt64> = []
 
     /// Permanently removes a node and its disk.
@@ -209,6 +196,7 @@ package final class StorageMachines: @unchecked Sendable {
         disks[node] = nil
         hosts[node] = nil
         view.addresses[node] = nil
+        ledger.noteLoss(of: node)
     }
 
     /// Cuts the node's power.
@@ -218,7 +206,7 @@ package final class StorageMachines: @unchecked Sendable {
         // Errors of a process that has already ended are expected.
         guard let host = hosts[node] else { return }
         guard disks[node]?.hasSeenErrors == true else {
-            return flaw = flaw ?? "storage node \(node): \(error)"
+            return ledger.fail("storage node \(node): \(error)")
         }
         // A node that can't open its disk exits.
         simulator.schedule(after: .zero) { [self] in
@@ -243,10 +231,11 @@ package final class StorageMachines: @unchecked Sendable {
     /// unfinished change. The old table applies until the new owners have confirmed all partitions.
     package func place(on nodes: [UInt64]) {
         for node in nodes where machines[node] == nil { start(node) }
-        guard nodes != (view.next ?? view.current).members.map(\.node) else { return }
+        let members = topology.members(nodes)
+        guard members != (view.next ?? view.current).members else { return }
         view.epoch += 1
         changeBegan = simulator.now
-        view.next = Self.table(nodes, after: view.current)
+        view.next = PlacementTable(for: members, after: view.current)
         for node in nodes { view.addresses[node] = Self.address(node) }
         confirmed = [:]
         simulator.note("placement \(view.epoch) on \(nodes)")
@@ -256,7 +245,12 @@ package final class StorageMachines: @unchecked Sendable {
 
     package var isPlaced: Bool { view.next == nil }
 
-    fileprivate func confirm(_ epoch: UInt64, by node: UInt64, _ partitions: [UInt8]) {
+    /// Whether the node has confirmed the partition in a change that is still unfinished.
+    func hasConfirmed(_ partition: Int, by node: UInt64) -> Bool {
+        !isPlaced && (confirmed[node]?[partition / 8] ?? 0) & 1 << UInt8(partition % 8) != 0
+    }
+
+    func confirm(_ epoch: UInt64, by node: UInt64, _ partitions: [UInt8]) {
         guard epoch == view.epoch else { return }
         whenConfirmed(node, partitions)
         let known = confirmed[node] ?? [UInt8](repeating: 0, count: partitions.count)
@@ -277,6 +271,7 @@ package final class StorageMachines: @unchecked Sendable {
         view.current = next
         view.next = nil
         simulator.note("placement \(view.epoch) counts alone")
+        ledger.notePlacement()
         publishPlacement()
     }
 
@@ -339,6 +334,7 @@ package actor StorageHost {
         run { host in
             await host.client?.follow(view)
             await host.maintenance?.follow(view)
+            await host.storage?.follow(view.epoch)
         }
     }
 
@@ -350,33 +346,26 @@ package actor StorageHost {
                 node, disk, on: lane, makeLane: world.makeLane, settings)
             await machines.audit(node, storage)
             machines.inventories[node] = storage.inventory
+            try machines.ledger.observe(node)
+            await storage.follow(machines.view.epoch)
+            machines.runningNodes[node] = storage
+            let (network, limits) = (machines.faulty(world.messages), machines.limits)
             _ = try await storage.listen(
-                at: StorageMachines.address(node), over: world.messages, isMember: { _ in true },
+                at: StorageMachines.address(node), over: network, isMember: { _ in true },
                 refused: { _, _ in })
             let client = StorageClient(
-                node, local: storage, on: lane, over: world.messages, byteCountMax: 64 << 20,
+                node, local: storage, on: lane, over: network, byteCountMax: 64 << 20,
+                limits: limits.client,
                 peerName: { _ in nil })
             await client.follow(machines.view)
             (self.storage, self.client) = (storage, client)
-            let groups = StorageMaintenance.Groups(
-                confirm: { [node] epoch, partitions in
-                    machines.confirm(epoch, by: node, partitions)
-                    return true
-                },
-                areReferenced: { chunks in
-                    await machines.ask { $0.areReferenced(chunks, isOfFiles: false, $1) }
-                },
-                times: { await machines.ask { $0.times($1) } },
-                referencedChunks: { last in await machines.ask { $0.chunks(after: last, $1) } },
-                areInFiles: { chunks in
-                    await machines.ask { $0.areReferenced(chunks, isOfFiles: true, $1) }
-                })
             let maintenanceClient = StorageClient(
                 node, local: storage, on: try world.makeLane("upkeep", false),
-                over: world.messages, byteCountMax: 32 << 20, isForMaintenance: true,
+                over: network, byteCountMax: limits.maintenanceByteCountMax, isForMaintenance: true,
+                limits: limits.client,
                 peerName: { _ in nil })
             let maintenance = StorageMaintenance(
-                of: storage, maintenanceClient, groups, StorageMachines.maintenance)
+                of: storage, maintenanceClient, machines.groups(for: node), limits.maintenance)
             await maintenance.follow(machines.view)
             self.maintenance = maintenance
             await maintenance.run()

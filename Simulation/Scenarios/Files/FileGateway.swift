@@ -27,15 +27,14 @@ actor FileGateway: PlacementSubscriber {
 
     init(
         _ node: NodeID, on host: isolated ReplicaHost, _ process: Process, slots: SlotMap,
-        notifier: DriveChangeNotifier, accounts: SimulatedAccounts, world: World
+        notifier: DriveChangeNotifier, accounts: SimulatedAccounts, machines: StorageMachines,
+        world: World
     ) {
         let lane = process.makeLane("gateway", mayBlock: false)
         self.lane = lane
         self.process = process
         groups = LocalClient(on: host, slots: slots, seed: world.random.next())
-        storage = StorageClient(
-            node.rawValue, local: nil, on: lane, over: world.messages,
-            byteCountMax: 16 << 20, peerName: { _ in nil })
+        storage = machines.makeClient(forGateway: node.rawValue, in: process, on: lane)
         var settings = Files.Settings()
         // Commands and chunks are as small as the simulated groups and disks.
         settings.smallByteCountMax = 300
@@ -87,10 +86,14 @@ final class SimulatedStorageNodes: @unchecked Sendable {
 
     init(_ plan: Plan, _ simulator: Simulator, _ network: VirtualNetwork, _ shards: ShardChecker) {
         accounts = SimulatedAccounts(shards)
-        machines = StorageMachines(nodes: 1...3, in: simulator, network)
-        random = simulator.draws(for: "storage")
+        var random = simulator.draws(for: "storage")
+        let topology = StorageTopology(limits: 2...4, mayShrink: false, using: &random)
+        machines = StorageMachines(
+            nodes: topology.founders, in: simulator, network, topology: topology)
+        machines.drawLimits()
         let faults = StorageFaults.Plan(
             peers: (1...3).map { "n\($0)" }, isPlacementFixed: random.chance(0.5))
+        self.random = random
         self.faults = plan.faults.isEmpty ? nil : StorageFaults(machines, faults)
         table =
             plan.hasMoves

@@ -1,0 +1,76 @@
+internal import Crypto
+package import Storage
+package import VirtualWorld
+package import World
+
+extension StorageMachines {
+    /// Lets the seed decide the sizes of pages and batches, and which gateways have a storage node
+    /// of their own. Call this before the simulation runs.
+    package func drawLimits() {
+        var random = simulator.draws(for: "storage limits")
+        limits.shrink(using: &random)
+        if random.chance(0.6) { colocated = numbers.filter { _ in random.chance(0.6) } }
+    }
+
+    /// Creates the storage client of a gateway. As in a real server, it may call the storage node
+    /// with its own number directly. The gateway's process then ends when that node does.
+    package func makeClient(
+        forGateway node: UInt64, in process: Process, on lane: any Lane
+    ) -> StorageClient {
+        let local = colocated.contains(node) ? runningNodes[node] : nil
+        if local != nil {
+            counts["gateway with a storage node", default: 0] += 1
+            gateways[node] = process
+        }
+        return StorageClient(
+            node, local: local, on: lane, over: faulty(network.connection(of: process)),
+            byteCountMax: 16 << 20, limits: limits.client, peerName: { _ in nil })
+    }
+
+    func endGateway(of node: UInt64) {
+        guard let process = gateways.removeValue(forKey: node) else { return }
+        simulator.schedule(after: .zero) {
+            if process.endedAt == nil { process.machine.kill() }
+        }
+    }
+
+    func faulty(_ network: any MessageNetwork) -> any MessageNetwork {
+        FaultyNetwork(base: network, faults: callFaults, highWatermark: limits.highWatermark)
+    }
+
+    /// The control group and the shards, as the maintenance of a node sees them.
+    func groups(for node: UInt64) -> StorageMaintenance.Groups {
+        StorageMaintenance.Groups(
+            confirm: { [self] epoch, partitions in
+                guard !callFaults.refusesConfirmation() else { return false }
+                confirm(epoch, by: node, partitions)
+                return true
+            },
+            areReferenced: { [self] chunks in
+                let asked = simulator.now
+                if machine(node)?.disk.settings.byteCountMax != DiskSettings().byteCountMax {
+                    ledger.fullNodes.insert(node)
+                }
+                let answer = await ask { $0.areReferenced(chunks, isOfFiles: false, $1) }
+                for (id, isReferenced) in zip(chunks, answer ?? []) where !isReferenced {
+                    ledger.noteUnreferenced(id, toldTo: node, askedAt: asked)
+                }
+                return answer
+            },
+            times: { [self] in await ask { $0.times($1) } },
+            referencedChunks: { [self] last in await ask { $0.chunks(after: last, $1) } },
+            areInFiles: { [self] chunks in
+                await ask { $0.areReferenced(chunks, isOfFiles: true, $1) }
+            })
+    }
+
+    /// Queries which chunks files refer to. Returns nil in runs without files.
+    private func ask<Answer: Sendable>(
+        _ ask: (any ChunkReferences, @escaping @Sendable (Answer?) -> Void) -> Void
+    ) async -> Answer? {
+        guard let references else { return nil }
+        return await withCheckedContinuation { continuation in
+            ask(references) { continuation.resume(returning: $0) }
+        }
+    }
+}
