@@ -234,7 +234,8 @@ let package = Package(
         program(
             "cairn-sim", at: "Simulation/cairn-sim",
             uses: [
-                "Cases", "CommandLine", "JSON", "RaftCluster", "Scenarios", "Scripts",
+                "Cases", "CommandLine", "DriveShards", "JSON", "RaftCluster", "Scenarios",
+                "Scripts",
                 "StorageMachines", "SyncDevices", "Timeline",
             ]),
         support(
@@ -253,7 +254,10 @@ let package = Package(
             uses: ["Control", "RandomDraws", "Schema"]),
         support(
             "DriveModel", at: "Simulation/DriveModel",
-            uses: ["Crypto", "Drive", "RandomDraws", "Schema"]),
+            uses: ["Crypto", "Drive", "KeyValue", "RandomDraws", "Schema"]),
+        support(
+            "DriveShards", at: "Simulation/DriveShards",
+            uses: ["Drive", "DriveModel", "KeyValue", "RandomDraws", "Schema"]),
         support("Histories", at: "Simulation/Histories"),
         support("RandomDraws", at: "Simulation/RandomDraws"),
         support("RaftCluster", at: "Simulation/RaftCluster", uses: ["Raft", "VirtualWorld"]),
@@ -262,7 +266,8 @@ let package = Package(
             uses: [
                 "Accounts", "Backup", "Chunking", "Cluster", "Control", "ControlModel", "Crypto",
                 "Drive", "DriveModel", "Files", "Histories", "Identity", "Journal", "JSON",
-                "KeyValue", "Raft", "Reconcile", "Replication", "Requests", "Schema", "Scripts",
+                "KeyValue", "Raft", "RandomDraws", "Reconcile", "Replication", "Requests", "Schema",
+                "Scripts",
                 "Storage", "StorageMachines", "Sync", "SyncDevices", "VirtualWorld", "World",
             ], excluding: ["Regressions"]),
         support("Scripts", at: "Simulation/Scripts"),
@@ -347,7 +352,10 @@ let package = Package(
         tests(of: "Crypto", uses: ["COpenSSL", "World"]),
         tests(
             of: "Drive",
-            uses: ["CommandSequences", "Crypto", "DriveModel", "KeyValue", "RocksDB", "Schema"]),
+            uses: [
+                "CommandSequences", "Crypto", "DriveModel", "DriveShards", "KeyValue", "RocksDB",
+                "Schema",
+            ]),
         tests(
             of: "Files",
             uses: [

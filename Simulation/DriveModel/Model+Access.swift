@@ -1,4 +1,4 @@
-internal import Drive
+package import Drive
 package import Schema
 
 // The model's permission checks.
@@ -155,7 +155,7 @@ extension Model {
         return roles.max { $0.rawValue < $1.rawValue }
     }
 
-    func role(at number: UInt64, of actor: Actor) -> AccessRole? {
+    package func role(at number: UInt64, of actor: Actor) -> AccessRole? {
         var model = self
         model.actor = actor
         return model.role(at: number)
@@ -320,6 +320,7 @@ extension Model {
         guard delivery.principal == Principal(kind: .user, number: owner) else { return }
         let place = ForeignItemID(drive: source, item: delivery.item)
         if let row = delivery.shared, shared[place] == nil {
+            guard shared.count < limits.sharedCountMax else { return }
             notices.append(
                 NoticeRow(
                     kind: .shared, time: time, user: row.grantedBy, drive: place.drive,
@@ -428,10 +429,19 @@ extension Model {
 }
 
 extension Model.PreCreationDeliveries {
-    package mutating func deliver(_ delivery: DeliverToDrive) -> DriveErrorCode? {
+    package mutating func deliver(_ delivery: DeliverToDrive, time: UInt64, _ limits: Limits)
+        -> DriveErrorCode?
+    {
         let result = heard.hear(delivery)
         if result.isNew {
             let place = Model.ForeignItemID(drive: delivery.source, item: delivery.delivery.item)
+            if delivery.delivery.shared != nil, told[place] == nil,
+                told.count >= limits.earlyCountMax
+            {
+                let live = told.filter { $0.value.shared?.expires ?? .max > time }
+                guard live.count < limits.earlyCountMax else { return nil }
+                told = live
+            }
             told[place] = delivery.delivery.shared == nil ? nil : delivery.delivery
         }
         return result.refused

@@ -64,6 +64,9 @@ extension Model {
             let previous = self
             var added: [DriveResult] = []
             do throws(Refusal) {
+                if let told = answered.dropFirst(done).first?.refused, exceedsBudget(told) {
+                    throw Refusal(code: told.code)
+                }
                 if let reason = group.compactMap(\.refused).first {
                     throw Refusal(code: reason.code)
                 }

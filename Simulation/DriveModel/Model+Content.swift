@@ -24,8 +24,17 @@ extension Model {
 
     static func byteCount(of chunks: [UInt8]) -> UInt64 {
         stride(from: 0, to: chunks.count, by: 36).reduce(0) {
-            $0 + UInt64(chunks[$1 + 32]) + UInt64(chunks[$1 + 33]) << 8
+            $0 + chunks[($1 + 32)..<($1 + 36)].reversed().reduce(0) { $0 << 8 | UInt64($1) }
         }
+    }
+
+    /// Refuses a list unless it consists of whole chunks with possible lengths.
+    static func requireWellFormed(_ chunks: [UInt8]) throws(Refusal) {
+        guard chunks.count % 36 == 0,
+            stride(from: 0, to: chunks.count, by: 36).allSatisfy({
+                1...(16 << 20) ~= byteCount(of: Array(chunks[$0..<($0 + 36)]))
+            })
+        else { throw Refusal(code: .chunksMalformed) }
     }
 
     /// `earlier` holds the existing versions of the file that receives the content.
@@ -50,6 +59,7 @@ extension Model {
                 describe(&version, pages: [], manifest: manifest)
             }
         case .inlineChunks(let inline):
+            try Self.requireWellFormed(inline.chunks)
             if !inline.chunks.isEmpty {
                 guard let checked, checked <= time + limits.clockSkewMax,
                     time <= checked + limits.checkTimeMax
@@ -253,7 +263,7 @@ extension Model {
             .sorted { ($0.time, $0.number) < ($1.time, $1.number) }.map(\.number)
     }
 
-    private mutating func doom(_ number: UInt64) -> DriveResult {
+    mutating func doom(_ number: UInt64) -> DriveResult {
         guard var item = items[number] else { return DriveResult() }
         item.parent = 3
         item.trashed = nil
@@ -269,38 +279,7 @@ extension Model {
         return result
     }
 
-    /// Applies the combined effect of all sweeps (cleanups of expired data) that are due.
-    package mutating func sweep(time: UInt64) {
-        self.time = time
-        actor = Actor(user: 0)
-        sweepIdleUploads()
-        for number in oldestInTrash()
-        where time > limits.trashTime
-            && items[number]?.trashed?.time ?? .max < time - limits.trashTime
-        {
-            audit(.deleted, doom(number))
-        }
-        sweepRevokedUploads()
-        for grant in deleted.values.flatMap(\.grants) {
-            if let told = grant.told { sentCounts[told, default: 0] += 1 }
-        }
-        let originals = Set(items.values.compactMap(\.accessOf))
-        for (number, item) in deleted { leftGrants[number] = item.grants }
-        leftGrants = leftGrants.filter { originals.contains($0.key) }
-        var removed = deleted.sorted { $0.key < $1.key }.flatMap(\.value.versions)
-        deleted = [:]
-        links = links.filter { items[$0.value.item] != nil }
-        for (number, item) in items.sorted(by: { $0.key < $1.key }) {
-            removed += item.versions.filter { isOld($0, of: item) && !$0.isKept }
-            let left = item.versions.filter { !isOld($0, of: item) || $0.isKept }
-            items[number]?.versions = left
-        }
-        abandon(removed)
-        (removed, unswept) = (unswept, [])
-        abandonChunks(of: removed)
-    }
-
-    private func isOld(_ version: ModelFileVersion, of item: Item) -> Bool {
+    func isOld(_ version: ModelFileVersion, of item: Item) -> Bool {
         end(of: version, of: item).map { time > $0 } ?? false
     }
 

@@ -5,7 +5,7 @@ package import Schema
 extension Model {
     /// The digest as a shard tells it. It leaves that of a long chunk list to the gateway.
     func toldDigest(of version: ModelFileVersion) -> FixedBytes<32>? {
-        version.pageCount > limits.hashedPageCountMax ? nil : version.digest
+        version.pages.count > limits.hashedPageCountMax ? nil : version.digest
     }
 }
 

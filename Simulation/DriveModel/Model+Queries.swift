@@ -3,7 +3,7 @@ package import Schema
 
 // The model's checks of query answers.
 extension Model {
-    /// Whether the answer is valid for the current state. Each list must fit in a single page.
+    /// Whether the answer is valid for the current state. The pages of a list must be joined.
     package func agrees(
         with answer: DriveQueryAnswerAnswer, to query: DriveQuery
     ) -> Bool {
@@ -16,16 +16,6 @@ extension Model {
             guard case .refused(let refused) = answer else { return false }
             return refused.code == error.code
         }
-    }
-
-    private func isRight(_ told: UploadAnswer, _ upload: Upload, page: Int?) -> Bool {
-        let page = page.flatMap { upload.pages.indices.contains($0) ? $0 : nil }
-        let missing = told.missing ?? []
-        return told.upload.upload?.expires == upload.expires
-            && told.upload.upload?.label == upload.label
-            && told.chunks == page.map { upload.pages[$0] }
-            && Set(missing.indices.filter { missing[$0] == 1 })
-                == page.map { upload.missing[$0] } ?? []
     }
 
     private func isRight(
@@ -41,15 +31,11 @@ extension Model {
                     .map(\.number)
         case (.versions(let query), _): try isRight(answer, to: query)
         case (.manifest(let query), _): try isRight(answer, to: query)
-        case (.upload(let query), .upload(let told)) where committedUpload(query.upload) != nil:
-            told.upload.upload == nil
-        case (.upload(let query), .upload(let told)):
-            try isRight(told, upload(query.upload), page: query.page.map { Int($0) })
-        case (.upload(let query), _): try upload(query.upload).expires == 0
-        case (.uploads, .uploads(let told)):
-            told.cursor == nil && told.uploads.map(\.number) == visibleUploads
-        case (.knownChunks(let query), .knownChunks(let told)):
-            told.areKnown == known(query.chunks)
+        case (.upload(let query), _): try isRight(answer, to: query)
+        case (.uploads(let query), .uploads(let told)): isRight(told, to: query)
+        case (.mayUpload(let begin), _): try isRight(answer, to: begin)
+        case (.knownChunks(let query), _): try isRight(answer, to: query)
+        case (.request(let query), _): try isRight(answer, to: query)
         case (.link(let query), _): try isRight(answer, to: query)
         case (.access(let query), _): try isRight(answer, to: query)
         case (.changes(let query), _): try isRight(answer, to: query)
@@ -60,10 +46,10 @@ extension Model {
         case (.search(let query), _) where query.folder.map { role(at: $0) == nil } ?? false:
             throw Refusal(code: .noItem)
         case (.search(let query), .found(let told)):
-            found(query) == Set(told.items.map(\.entry.item)) && told.cursor == nil
-                && (query.order != .size
-                    || zip(told.items, told.items.dropFirst())
-                        .allSatisfy { $0.entry.byteCount ?? 0 <= $1.entry.byteCount ?? 0 })
+            isRight(told, finding: found(query))
+                && (query.order != .size || isSortedBySize(told.items, query.isDescending == true))
+        case (.stars, _) where actor.user == 0: throw Refusal(code: .forbidden)
+        case (.stars, .found(let told)): isRight(told, finding: starredItems)
         case (.activity(let query), _): try isRight(answer, to: query)
         case (.notices, .notices(let told)):
             try ownersOnly() && agrees(with: told.notices.map(\.row))
@@ -78,9 +64,12 @@ extension Model {
                 && told.drive.byteCountReserved == byteCountReserved
                 && told.drive.byteCountMax == byteCountMax
         case (.driveStat, _): try !ownersOnly()
-        case (.devices, .devices(let told)):
+        case (.devices(let query), .devices(let told)):
             try ownersOnly()
-                && told.devices.map(\.row) == devices.sorted { $0.key < $1.key }.map(\.value)
+                && told.devices.map(\.row)
+                    == devices.filter { $0.key == query.device ?? $0.key }.sorted {
+                        $0.key < $1.key
+                    }.map(\.value)
         case (.devices, _): try !ownersOnly()
         case (.shared, .shared(let told)):
             try ownersOnly() && told.items == sharedItems && told.cursor == nil
@@ -91,13 +80,47 @@ extension Model {
         }
     }
 
-    private var visibleUploads: [UInt64] {
-        uploads.filter { number, _ in
-            if actor.user == owner { return true }
-            do throws(Refusal) { _ = try upload(number) } catch { return false }
-            return true
+    private func isSortedBySize(_ items: [ItemInfo], _ isDescending: Bool) -> Bool {
+        let sizes = items.map { $0.entry.byteCount ?? 0 }
+        return sizes == sizes.sorted { isDescending ? $0 > $1 : $0 < $1 }
+    }
+
+    private var starredItems: Set<UInt64> {
+        let starred = items.filter { $0.value.stars.contains(actor.user) }.keys
+        return Set(starred.filter { way(up: $0).contains(1) && role(at: $0) != nil })
+    }
+
+    private func isRight(
+        _ answer: DriveQueryAnswerAnswer, to query: RequestQuery
+    ) throws(Refusal) -> Bool {
+        let request = Request(user: actor.user, id: query.request)
+        let known = requests.last { $0.request == request && time <= $0.time + limits.requestTime }
+        if let known, known.digest != query.digest { throw Refusal(code: .requestReused) }
+        return answer == .request(RequestAnswer(answer: known?.answer))
+    }
+
+    /// An actor who may not share the item learns of no other collaborator.
+    private func isRight(_ told: CollaboratorList?, on number: UInt64) -> Bool {
+        let way = way(up: number)
+        guard way.contains(1), let own = actor.user == owner ? .owner : right(along: way)?.role
+        else { return told?.items == [] }
+        guard let told, isEditor(own) else {
+            let principal = Principal(kind: .user, number: actor.user)
+            return told?.items == [CollaboratorInfo(principal: principal, role: own)]
         }
-        .sorted { ($0.value.due, $0.key) < ($1.value.due, $1.key) }.map(\.key)
+        let grants = withOriginals(way).flatMap { (items[$0] ?? deleted[$0])?.grants ?? [] }
+        return told.isCut == (grants.count > limits.collaboratorCountMax)
+            && told.items.allSatisfy { $0.role == role(of: $0.principal, along: way) }
+            && grants.allSatisfy { grant in
+                told.isCut || role(of: grant.principal, along: way) == nil
+                    || told.items.contains { Self.isSame($0.principal, grant.principal) }
+            }
+    }
+
+    private func role(of principal: Principal, along way: [UInt64]) -> AccessRole? {
+        var other = self
+        other.actor = Actor(only: principal)
+        return other.right(along: way)?.role
     }
 
     private var sharedItems: [SharedItem] {
@@ -107,7 +130,7 @@ extension Model {
     }
 
     /// Throws if the actor may not see the item.
-    private func item(_ number: UInt64) throws(Refusal) -> Item {
+    func item(_ number: UInt64) throws(Refusal) -> Item {
         guard role(at: number) != nil, let item = items[number] else {
             throw Refusal(code: .noItem)
         }
@@ -135,6 +158,7 @@ extension Model {
         return told.role == role(at: number) && isSame(told.info, number, item)
             && told.details == item.details && told.isStarred == item.stars.contains(actor.user)
             && (query.wantsChanges != true || isUpToDate(told.info))
+            && (query.wantsCollaborators != true || isRight(told.collaborators, on: number))
             && (query.wantsAncestors != true
                 || told.ancestors.map(\.item)
                     == way(up: number).dropFirst().prefix { role(at: $0) != nil }.reversed())
@@ -162,7 +186,7 @@ extension Model {
             && entry.revision == item.revision && entry.type == item.type
             && entry.blurHash == item.blurHash && entry.mode == item.mode
             && entry.byteCount ?? 0 == item.byteCount && entry.version ?? 0 == item.versionLast
-            && info.trashed == item.trashed
+            && info.trashed == item.trashed && entry.checksum == item.versions.last?.checksum
             && item.versions.last.map { toldDigest(of: $0) == entry.digest } ?? true
             && entry.hasAccess ?? false
                 == (!item.grants.isEmpty || links.values.contains { $0.item == number })
@@ -181,16 +205,26 @@ extension Model {
         if try item(query.folder).kind != .folder { throw Refusal(code: .notAFolder) }
         guard case .list(let told) = answer else { return false }
         guard query.folder != 2 else {
-            return told.items.allSatisfy { info in
-                let number = info.entry.item
-                return items[number].map { isSame(info, number, $0) } ?? false
-            }
+            let count = max(0, children(of: 2).count - Int(query.skippedCount ?? 0))
+            return told.items.count == count
+                && told.items.allSatisfy { info in
+                    let number = info.entry.item
+                    return items[number].map { isSame(info, number, $0) } ?? false
+                }
         }
-        let sorted = sorted(visibleChildren(of: query.folder), by: query.order)
-        let listed = query.isDescending ? sorted.reversed() : sorted
+        let sorted = sorted(children(of: query.folder), by: query.order)
+        let listed = (query.isDescending ? sorted.reversed() : sorted)
+            .dropFirst(Int(query.skippedCount ?? 0)).filter { role(at: $0.number) != nil }
+        // A page can't always tell how many children are hidden from a user other than the owner.
+        let isWhole =
+            query.skippedCount == nil
+            && sorted.count <= min(Int(query.countMax), limits.pageCountMax)
+        let isCountRight =
+            told.visibleCount.map { $0 == visibleChildren(of: query.folder).count }
+            ?? (!isWhole && actor.user != owner)
         return told.cursor == nil && told.items.count == listed.count
             && told.childCount == children(of: query.folder).count
-            && told.visibleCount == UInt32(listed.count)
+            && isCountRight
             && zip(told.items, listed).allSatisfy { info, child in
                 isSame(info, child.number, child.item)
                     && info.isStarred ?? false == child.item.stars.contains(actor.user)
@@ -215,32 +249,6 @@ extension Model {
     }
 
     private func isRight(
-        _ answer: DriveQueryAnswerAnswer, to query: ManifestQuery
-    ) throws(Refusal) -> Bool {
-        let item = try item(query.item)
-        if item.kind != .file { throw Refusal(code: .notAFile) }
-        let number = query.version ?? item.versionLast
-        if number != item.versionLast { try require(.editor, at: query.item) }
-        let version = item.versions.first { $0.number == number }
-        if query.version != nil, version == nil { throw Refusal(code: .noVersion) }
-        guard case .manifest(let told) = answer else { return false }
-        let ids = Self.ids(of: told.chunks)
-        return told.version == number && told.byteCount == version?.byteCount ?? 0
-            && told.data == version?.data
-            && (version?.chunks ?? []).starts(with: ids)
-            && (told.pageCount > 1 || ids.count == version?.chunks.count ?? 0)
-    }
-
-    private func known(_ chunks: [UInt8]) -> [UInt8] {
-        let saved = (items.values.map { $0 } + deleted.values).flatMap {
-            $0.versions.flatMap(\.chunks)
-        }
-        return stride(from: 0, to: chunks.count, by: 32).map {
-            actor.user == owner && saved.contains(Array(chunks[$0..<($0 + 32)])) ? 1 : 0
-        }
-    }
-
-    private func isRight(
         _ answer: DriveQueryAnswerAnswer, to query: LinkQuery
     ) throws(Refusal) -> Bool {
         guard let link = links[query.token], !link.isDisabled, link.expires ?? .max > time,
@@ -259,16 +267,20 @@ extension Model {
         let way = way(up: query.item)
         let grants = withOriginals(way).flatMap { step in
             ((items[step] ?? deleted[step])?.grants ?? []).filter { $0.expires ?? .max > time }
-                .map { grant in
-                    var other = self
-                    other.actor = Actor(only: grant.principal)
-                    let role = other.right(along: way)?.role
-                    return GrantInfo(item: step, grant: grant, role: role)
-                }
+                .map { GrantInfo(item: step, grant: $0, role: role(of: $0.principal, along: way)) }
         }
         let links = links.filter { way.contains($0.value.item) }
-        return told.grants.count == grants.count && grants.allSatisfy(told.grants.contains)
-            && told.links.count == links.count
+        return (told.isCut || max(grants.count, links.count) <= limits.pageCountMax)
+            && isListed(told, grants, links, along: way)
+    }
+
+    private func isListed(
+        _ told: AccessAnswer, _ grants: [GrantInfo], _ links: [FixedBytes<32>: LinkRow],
+        along way: [UInt64]
+    ) -> Bool {
+        told.grants.count == min(grants.count, limits.pageCountMax)
+            && told.grants.allSatisfy(grants.contains)
+            && told.links.count == min(links.count, limits.pageCountMax)
             && told.links.allSatisfy { info in
                 guard let link = links[info.token] else { return false }
                 var visitor = self
@@ -294,48 +306,15 @@ extension Model {
             .filter { !$0.1.isEmpty || !$0.2.isEmpty }
         return told.before == nil && told.items.map(\.info.entry.item) == shared.map(\.0)
             && zip(told.items, shared).allSatisfy { item, own in
-                item.grants.count == own.1.count && item.links.count == own.2.count
+                item.grants.count == min(own.1.count, limits.pageCountMax)
+                    && item.links.count == own.2.count
                     && item.grants.allSatisfy { own.1.contains($0.grant) }
                     && item.links.allSatisfy { own.2[$0.token] != nil }
             }
     }
 
-    private func requireFeed() throws(Refusal) {
-        let isShared = items.values.contains { item in
-            item.grants.contains { $0.role != .denied && appliesToActor($0) }
-        }
-        let isLinked = actor.link.map { usableLink($0.token) != nil } ?? false
-        if actor.user != owner, !isShared, !isLinked { throw Refusal(code: .noDrive) }
-    }
-
-    private func isRight(
-        _ answer: DriveQueryAnswerAnswer, to query: ActivityQuery
-    ) throws(Refusal) -> Bool {
-        try requireFeed()
-        if let item = query.item { _ = try self.item(item) }
-        guard case .activity(let told) = answer else { return false }
-        return told.before == nil && told.changes.map(\.change) == activity(query)
-    }
-
-    private func isRight(
-        _ answer: DriveQueryAnswerAnswer, to query: ChangesQuery
-    ) throws(Refusal) -> Bool {
-        try requireFeed()
-        let first = changes.count - min(changes.count, Int(limits.changeCountMax))
-        if query.after > UInt64(changes.count) || query.after < UInt64(first) {
-            throw Refusal(code: .resync)
-        }
-        guard case .changes(let told) = answer else { return false }
-        var model = self
-        model.changes = Array(changes[Int(query.after)...])
-        return told.changes.map(\.change) == model.visibleChanges()
-            && told.sequenceSeen == UInt64(changes.count)
-    }
-
-    /// Queries that together show each actor everything it may see.
-    package func everyQuery(
-        drive: UInt64, as actors: [Actor], time: UInt64
-    ) -> [DriveQuery] {
+    /// The questions that aren't about one item.
+    var generalQuestions: [DriveQueryQuestion] {
         let first = UInt64(changes.count) - min(UInt64(changes.count), limits.changeCountMax)
         var questions: [DriveQueryQuestion] = [
             .driveStat(DriveStatQuery()), .devices(DevicesQuery()),
@@ -363,6 +342,14 @@ extension Model {
         questions += Workload.tokens.map { .link(LinkQuery(token: $0)) }
         questions += uploads.keys.sorted().map { .upload(UploadQuery(upload: $0, page: 0)) }
         questions.append(.knownChunks(KnownChunksQuery(chunks: Workload.chunkIDs.flatMap(\.self))))
+        return questions
+    }
+
+    /// Queries that together show each actor everything it may see.
+    package func everyQuery(
+        drive: UInt64, as actors: [Actor], time: UInt64
+    ) -> [DriveQuery] {
+        var questions = generalQuestions
         for number in items.keys.sorted() + deleted.keys.sorted() {
             questions += Self.questions(about: number)
             if let path = path(of: number) { questions.append(.stat(StatQuery(path: path))) }

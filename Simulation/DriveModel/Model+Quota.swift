@@ -15,7 +15,9 @@ extension Model {
     package var byteCountUsed: UInt64 {
         storedItems.reduce(0) { sum, item in
             item.versions.indices.reduce(sum) {
-                $0 + charge(of: item.versions[$1], after: item.versions[..<$1])
+                let version = item.versions[$1]
+                return $0
+                    + (version.fixedCharge ?? charge(of: version, after: item.versions[..<$1]))
             }
         }
     }
@@ -74,8 +76,8 @@ extension Model {
         if rest > 0 {
             version.pieces.append(ContentSegment(name: Array("\(manifest)".utf8), byteCount: rest))
         }
+        version.pages = pages
         version.hasManifest = manifest != 0
-        version.pageCount = pages.count
         version.lengths = pages.flatMap { page in
             stride(from: 0, to: page.count, by: 36).map {
                 Self.byteCount(of: Array(page[$0..<($0 + 36)]))

@@ -42,12 +42,17 @@ extension Model {
             expires: time + uploadTime, size: begin.byteCount, label: begin.label,
             limitingLink: limitingLink, actor: actor)
         upload.isIncremental = isIncremental
+        upload.replaced = editableFile(numbered: begin.replaced)
         if let token = limitingLink { links[token]?.uploadCount = ofLink + 1 }
         try store(begin.byteCountStored ?? 0, in: &upload, fee: 0)
         return progress(number, upload)
     }
 
-    private func extendable(_ place: ItemReference) throws(Refusal) -> UInt64 {
+    func editableFile(numbered number: UInt64?) -> UInt64? {
+        number.flatMap { items[$0]?.kind == .file && isEditor(role(at: $0)) ? $0 : nil }
+    }
+
+    func extendable(_ place: ItemReference) throws(Refusal) -> UInt64 {
         if hasUploadLink(to: place) { return place.number ?? 0 }
         let item = try visible(place)
         if way(up: item).contains(2) { throw Refusal(code: .noItem) }
@@ -62,7 +67,7 @@ extension Model {
         return upload
     }
 
-    private func extendableUpload(_ number: UInt64) throws(Refusal) -> Upload {
+    func extendableUpload(_ number: UInt64) throws(Refusal) -> Upload {
         let upload = try upload(number)
         if actor.user != owner { _ = try extendable(.item(upload.item)) }
         return upload
@@ -76,11 +81,16 @@ extension Model {
 
     mutating func add(_ add: AddChunks) throws(Refusal) -> DriveResult {
         var upload = try extendableUpload(add.upload)
-        if add.page != upload.pages.count { throw Refusal(code: .uploadPage) }
+        if add.page != upload.pages.count || add.page >= limits.pageCountOfManifestMax {
+            throw Refusal(code: .uploadPage)
+        }
+        try Self.requireWellFormed(add.chunks)
+        if add.chunks.isEmpty || add.missing.map({ 36 * $0.count != add.chunks.count }) ?? false {
+            throw Refusal(code: .chunksMalformed)
+        }
         let oldFee = fee(of: upload)
         upload.pages.append(add.chunks)
-        let missing = add.missing ?? []
-        upload.missing.append(Set(missing.indices.filter { missing[$0] == 1 }))
+        upload.missing.append(Self.missingPlaces(add.missing))
         if upload.byteCount > upload.size ?? .max { throw Refusal(code: .uploadTooLong) }
         if upload.size == nil, upload.byteCount > upload.stored {
             try store(upload.byteCount - upload.stored, in: &upload, fee: oldFee)
@@ -146,33 +156,6 @@ extension Model {
         {
             throw Refusal(code: .tooManyAbandoned)
         }
-    }
-
-    // MARK: Sweeping
-
-    mutating func sweepIdleUploads() {
-        for (number, upload) in uploads {
-            if upload.expires < time {
-                endUpload(number, isSaved: false)
-            } else if upload.lapses ?? .max < time {
-                uploads[number]?.reserved = upload.stored
-                uploads[number]?.lapses = nil
-            }
-        }
-    }
-
-    mutating func sweepRevokedUploads() {
-        guard isUploadCheckDue else { return }
-        isUploadCheckDue = false
-        let sweeper = actor
-        for (number, upload) in uploads {
-            actor = upload.actor
-            let isPermitted =
-                items[upload.item] != nil
-                && (upload.user == owner || (try? extendable(.item(upload.item))) != nil)
-            if !isPermitted { endUpload(number, isSaved: false) }
-        }
-        actor = sweeper
     }
 
     // MARK: Links

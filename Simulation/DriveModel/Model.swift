@@ -45,12 +45,15 @@ package struct Model {
         package var isKept = false
         package var checksum: FixedBytes<32>?
         var pieces: [ContentSegment] = []
+        /// The encoded chunk list, page by page.
+        var pages: [[UInt8]] = []
+        /// The charge of a deleted file's version, once a sweep has begun to remove the file.
+        var fixedCharge: UInt64?
         var chargedChunkCount = 0
         /// The length of each of `chunks`.
         package var lengths: [UInt64] = []
         var isByOwner = false
         var hasManifest = false
-        var pageCount = 0
         /// The upload's number and its user, if a commit made the content from an upload.
         var committedUpload: [UInt64] = []
     }
@@ -79,6 +82,8 @@ package struct Model {
         package var actor: Actor
         package var pages: [[UInt8]] = []
         var isIncremental = false
+        /// The file that the upload will replace.
+        var replaced: UInt64?
         /// For each page of the upload's chunk list, the chunks that haven't arrived yet.
         package var missing: [Set<Int>] = []
     }
@@ -118,6 +123,10 @@ package struct Model {
     var unswept: [ModelFileVersion] = []
     /// Whether the next cleanup checks that the users with unfinished uploads still have access.
     var isUploadCheckDue = false
+    /// The time of the first sweep of that check, while the check is unfinished.
+    var uploadCheckStart: UInt64?
+    /// Whether the last sweep has left due work to the next.
+    var isSweepUnfinished = false
     /// The answers stored to deduplicate retried requests, oldest first.
     package var requests:
         [(request: Request, digest: FixedBytes<32>?, time: UInt64, answer: DriveAnswer)] = []
@@ -189,9 +198,14 @@ package struct Model {
                 ? known.answer : DriveAnswer(refused: DriveError(code: .requestReused))
         }
         var results: [DriveResult] = []
+        // The model doesn't count work. A batch that exceeds its budget may refuse any operation.
+        let isOverBudget = answered.results.contains { exceedsBudget($0.refused) }
         for (place, operation) in transaction.operations.enumerated() {
             let previous = self
             do throws(Refusal) {
+                if isOverBudget, let refused = answered.results[place].refused {
+                    throw Refusal(code: refused.code)
+                }
                 var result = try carryOut(operation)
                 try checkMetadata(after: operation.action, since: previous)
                 // Copy `outcome` from the real drive's result: it is the answer to a query, and
@@ -224,6 +238,12 @@ package struct Model {
             results: results, changeLast: UInt64(changes.count), memo: transaction.memo)
         if let request { keep(answer, to: request, transaction.requestDigest) }
         return answer
+    }
+
+    /// Whether the refusal is for too much work, and the limits are low enough to explain that.
+    package func exceedsBudget(_ refusal: DriveError?) -> Bool {
+        limits.hasLowWorkBudgets
+            && (refusal?.code == .transactionTooLarge || refusal?.code == .readLimit)
     }
 
     mutating func keep(
@@ -440,7 +460,7 @@ package struct Model {
                 version: item.versionLast == 0 || kind == .commented ? nil : item.versionLast,
                 principal: principal))
         if [.access, .moved, .trashed, .deleted].contains(kind), !uploads.isEmpty {
-            isUploadCheckDue = true
+            (isUploadCheckDue, uploadCheckStart) = (true, nil)
         }
         let sequence = UInt64(changes.count)
         for start in [item.parent, parentBefore ?? 0] {

@@ -9,7 +9,9 @@ package struct Workload {
     package var told: [UInt64: UInt64] = [:]
     /// A chunk that no other drive has.
     package var ownChunk: [UInt8]?
-    private var made = 0
+    var made = 0
+    /// The paths of the latest queries by path.
+    var paths: [String] = []
 
     package init(seed: UInt64) {
         draws = SeededRandom(seed: seed)
@@ -105,7 +107,7 @@ package struct Workload {
 
     static let tokens = (1...3 as ClosedRange<UInt8>).map { byte in FixedBytes<32> { _ in byte } }
 
-    private mutating func action(_ model: Model) -> DriveOperationAction {
+    mutating func action(_ model: Model) -> DriveOperationAction {
         switch draws.below(255) {
         case 230..<255: return .write(write(model))
         case 160..<205: return accessAction(model)
@@ -178,14 +180,14 @@ package struct Workload {
         }
     }
 
-    private mutating func draft(_ model: Model) -> FileDraft {
+    mutating func draft(_ model: Model) -> FileDraft {
         let number = item(model)
         return FileDraft(
             name: draws.chance(70) ? name() : nil, conditions: conditions(number, model),
             copiesOnConflict: draws.chance(30) ? true : nil)
     }
 
-    private mutating func accessAction(_ model: Model) -> DriveOperationAction {
+    mutating func accessAction(_ model: Model) -> DriveOperationAction {
         switch draws.below(45) {
         case 0..<20:
             var grant = GrantAccess(
@@ -297,11 +299,11 @@ package struct Workload {
         }
     }
 
-    private mutating func role() -> AccessRole {
+    mutating func role() -> AccessRole {
         draws.pick([.denied, .denied, .viewer, .commenter, .editor, .editor, .editor, .owner])
     }
 
-    private mutating func expires(_ model: Model) -> UInt64? {
+    mutating func expires(_ model: Model) -> UInt64? {
         guard draws.chance(30) else { return nil }
         let seconds = UInt64(draws.below(40))
         return seconds < 38 ? model.time + seconds * 1_000_000_000 : seconds == 38 ? 1 << 63 : .max
@@ -385,7 +387,7 @@ package struct Workload {
     /// The workload uses few distinct chunks, so that files share them.
     package static let chunkIDs = (0..<8 as Range<UInt8>).map { [UInt8](repeating: $0, count: 32) }
 
-    private mutating func chunks(_ count: Int) -> [UInt8] {
+    mutating func chunks(_ count: Int) -> [UInt8] {
         (0..<count).flatMap { _ -> [UInt8] in
             let isOwn = ownChunk != nil && draws.chance(30)
             let id = (isOwn ? ownChunk : nil) ?? draws.pick(Self.chunkIDs)
@@ -417,7 +419,7 @@ package struct Workload {
         return uploads.isEmpty || draws.chance(5) ? UInt64(draws.below(40)) : draws.pick(uploads)
     }
 
-    private mutating func trashed(_ model: Model) -> ItemReference {
+    mutating func trashed(_ model: Model) -> ItemReference {
         let trashed = model.items.filter { $0.value.parent == 2 }.keys.sorted()
         return trashed.isEmpty || draws.chance(10) ? reference(model) : .item(draws.pick(trashed))
     }
@@ -454,7 +456,7 @@ package struct Workload {
         draws.pick([0, 1, 2, 3, 4, 1 << 32, 1 << 63 - 1, 1 << 63, .max])
     }
 
-    private mutating func uploadSize() -> UInt64 {
+    mutating func uploadSize() -> UInt64 {
         let size = UInt64(draws.below(900))
         let huge: [UInt64] = [1 << 32, 1 << 44, 1 << 44 + 1, 1 << 63, .max]
         return size < 870 ? size : huge[Int(size) % huge.count]

@@ -9,6 +9,7 @@ enum SimulatorSubcommand: Sendable {
     case histories
     case raft
     case chunks
+    case shards
     case disks
     case devices
     case explore
@@ -175,6 +176,17 @@ let program = Program<SimulatorSubcommand>(
             ],
             sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
             action: .chunks),
+        Command(
+            "shards",
+            summary: "Run the drives' state machines alone, against a model of each drive.",
+            discussion: "Each seed draws limits, users' commands, sweeps, slot moves and failures "
+                + "of the store. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
+            examples: [
+                Example("cairn-sim shards --seeds 1..1000", "Search for a few minutes."),
+                Example("cairn-sim shards --seeds 17..17", "What happens in seed 17."),
+            ],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
+            action: .shards),
         Command(
             "disks",
             summary: "Run one chunk store and one storage node under disk faults.",

@@ -1,5 +1,6 @@
 internal import Cases
 internal import CommandLine
+internal import DriveShards
 internal import RaftCluster
 internal import Scenarios
 internal import Scripts
@@ -26,6 +27,7 @@ do throws(TextFileError) {
                 print: put)
         case .disks: DisksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .chunks: ChunksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
+        case .shards: ShardsCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .devices:
             SyncHuntCommand.run(
                 seeds: settings[SimulatorFlags.seeds],

@@ -1,6 +1,7 @@
 internal import Cluster
 internal import Control
 internal import Drive
+internal import DriveModel
 internal import KeyValue
 internal import Replication
 internal import Schema
@@ -44,13 +45,13 @@ struct RecordingStateMachines: StateMachine {
         guard let command = decoded(DriveCommand.self, bytes) else {
             return try machines.apply(bytes[...], index: index, time: time, to: &state)
         }
-        var swept: UInt64?
-        if case .sweep = command.body,
+        var sweptDrive: UInt64?
+        if case .sweep = command.body, index > record.shards.indexes[state.group] ?? 0,
             case .due(let next) = try drive.answer(
                 ShardQuery(question: .due(DueQuery())), from: state),
             let due = next.due, due <= time
         {
-            swept = next.drive
+            sweptDrive = next.drive
         }
         let answer = try machines.apply(bytes[...], index: index, time: time, to: &state)
         if case .transaction(let transaction) = command.body, !transaction.onlyReservesSpace {
@@ -60,6 +61,8 @@ struct RecordingStateMachines: StateMachine {
             let isDone = refused?.isAboutSlot != true && refused?.code != .noDrive
             record.note(record.ledger.executed(bytes, at: index, isDone: isDone))
         }
+        var swept: ShardChecker.Sweep?
+        if let sweptDrive { swept = (sweptDrive, try StoredDrive(sweptDrive, in: state)) }
         record.shards.executed(
             command, bytes, swept: swept, of: state.group, at: index, time: time, answer)
         return answer

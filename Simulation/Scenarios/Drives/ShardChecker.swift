@@ -20,11 +20,14 @@ final class ShardChecker: @unchecked Sendable {
         let model: Model
     }
 
+    /// The drive that a sweep command has worked on, and the rows that it has left.
+    typealias Sweep = (drive: UInt64, stored: StoredDrive)
+
     /// An entry of a group's log, kept for replay.
     private struct Entry {
         let command: DriveCommand
         let bytes: [UInt8]
-        let swept: UInt64?
+        let swept: Sweep?
         let index: UInt64
         let time: UInt64
         let answer: [UInt8]
@@ -78,24 +81,7 @@ final class ShardChecker: @unchecked Sendable {
     private(set) var surveyCount = 0
 
     init(_ plan: Plan) {
-        var limits = Self.lowLimits
-        // Vary the batch size for copying a slot to another shard. Slow copies overlap with more
-        // changes, and fast ones leave time for more moves.
-        limits.exportedRowCount = plan.seed % 2 == 0 ? 3 : 12
-        // For a third of the seeds, expiry takes longer than the run, so a deletion has to trigger
-        // its own cleanup. With other seeds, frequent expiries trigger cleanups anyway.
-        if plan.seed % 3 == 0 {
-            limits.uploadTime = Self.hour
-            limits.trashTime = Self.hour
-            limits.versionAge = Self.hour
-            limits.versionAgeMax = Self.hour
-        }
-        if plan.hasFiles {
-            // These two limits together must be less than the storage nodes' delay between marking
-            // and deleting a chunk (`condemnedTime`).
-            limits.checkTimeMax = 3 * Self.second
-            limits.clockSkewMax = Self.second
-        }
+        var limits = Limits(for: plan)
         if plan.hasSync { limits.drawForSync(seed: plan.seed) }
         self.limits = limits
         maySetBack = plan.hasSetbacks
@@ -124,41 +110,6 @@ final class ShardChecker: @unchecked Sendable {
 
     func isOpen(_ group: UInt64) -> Bool { slots[group] != nil }
 
-    /// Limits that are low enough for a run to reach each of them.
-    private static var lowLimits: Limits {
-        var limits = Limits()
-        limits.depthMax = 5
-        limits.childCountMax = 9
-        limits.itemCountMax = 40
-        limits.copiedCountMax = 8
-        limits.unorderedCountMax = 4
-        limits.changeCountMax = 30
-        limits.uploadCountMax = 3
-        limits.uploadTime = 5 * second
-        limits.reservationTime = 2 * second
-        limits.trashTime = 6 * second
-        limits.versionCount = 3
-        limits.versionAge = 4 * second
-        limits.versionAgeMax = 10 * second
-        limits.prunedVersionCount = 100
-        limits.keptVersionCountMax = 2
-        limits.grantCountMax = 3
-        limits.linkCountMax = 2
-        limits.deviceCountMax = 2
-        limits.deliveryCountMax = 8
-        limits.commentCountMax = 3
-        limits.auditCountMax = 30
-        // Never expire audit records: those written before the cluster agreed on the date would
-        // look a year old afterwards.
-        limits.auditTime = .max
-        limits.noticeCountMax = 8
-        limits.clearedRowCount = 20
-        return limits
-    }
-
-    private static let second: UInt64 = 1_000_000_000
-    private static let hour = 3_600 * second
-
     /// The drive's current model. Nil if the drive wasn't created yet.
     func model(of drive: UInt64) -> Model? { models[drive] }
 
@@ -171,7 +122,7 @@ final class ShardChecker: @unchecked Sendable {
     // MARK: Commands
 
     func executed(
-        _ command: DriveCommand, _ bytes: [UInt8], swept: UInt64?, of group: UInt64,
+        _ command: DriveCommand, _ bytes: [UInt8], swept: Sweep?, of group: UInt64,
         at index: UInt64, time: UInt64, _ answerBytes: [UInt8]
     ) {
         guard flaw == nil, index > indexes[group] ?? 0 else { return }
@@ -220,7 +171,7 @@ final class ShardChecker: @unchecked Sendable {
             return take(answer.slot, piece.slot, of: group)
         case .sweep:
             guard let swept else { return }
-            drive = swept
+            drive = swept.drive
         }
         let slot = slots[group]?[HashSlots.slot(of: drive)]
         let isServed = slot?.state == .serving || slot?.state == .leaving
@@ -238,7 +189,7 @@ final class ShardChecker: @unchecked Sendable {
         if let refused = answer.refused {
             plain.refused = DriveError(code: refused.code, operation: refused.operation)
         }
-        let expected = expected(command, drive, answer, time: time)
+        let expected = expected(command, drive, answer, time: time, left: swept?.stored)
         if expected != plain {
             note(
                 "drive \(drive), at \(index) of group \(group): \(command) got \(answer), and not "
@@ -305,7 +256,8 @@ final class ShardChecker: @unchecked Sendable {
 
     /// Applies the command to the model, and returns the model's answer.
     private func expected(
-        _ command: DriveCommand, _ drive: UInt64, _ answer: DriveAnswer, time: UInt64
+        _ command: DriveCommand, _ drive: UInt64, _ answer: DriveAnswer, time: UInt64,
+        left: StoredDrive?
     ) -> DriveAnswer {
         var model = models.removeValue(forKey: drive)
         defer { models[drive] = model }
@@ -319,7 +271,8 @@ final class ShardChecker: @unchecked Sendable {
             return DriveAnswer()
         }
         if case .deliver(let delivery) = command.body, model == nil {
-            let code = unmade[drive, default: Model.PreCreationDeliveries()].deliver(delivery)
+            let code = unmade[drive, default: Model.PreCreationDeliveries()].deliver(
+                delivery, time: time, limits)
             return DriveAnswer(refused: code.map { DriveError(code: $0) })
         }
         guard model != nil else { return DriveAnswer(refused: DriveError(code: .noDrive)) }
@@ -327,7 +280,11 @@ final class ShardChecker: @unchecked Sendable {
         // No caller in the simulation deletes a drive.
         case .createDrive, .deleteDrive, .openSlots, .stepSlot, .importRows: break
         case .setQuota(let set): model?.byteCountMax = set.byteCountMax
-        case .sweep: model?.sweep(time: time)
+        case .sweep:
+            model?.sweep(time: time, leaving: left)
+            if let difference = left.flatMap({ model?.difference(from: $0) }) {
+                note("in drive \(drive), \(difference), after a sweep")
+            }
         case .deliver(let delivery):
             deliveredCount += 1
             if delivery.after != nil { resumedCount += 1 }
@@ -445,12 +402,15 @@ final class ShardChecker: @unchecked Sendable {
             }
             let actors = [Actor(user: model.owner), Workload.others[0], Workload.others[3]]
             for query in model.everyQuery(drive: drive, as: actors, time: model.time + 1) {
-                guard
-                    case .drive(let answer) = try machine.answer(
-                        ShardQuery(question: .drive(query)), from: rows)
-                else { return "drive \(drive) is not there any more" }
-                if !model.agrees(with: answer.answer, to: query) {
-                    return "\(query) gets \(answer.answer) in the end"
+                let answer = try query.joiningPages { (query) throws(StoreError) in
+                    let answer = try machine.answer(ShardQuery(question: .drive(query)), from: rows)
+                    guard case .drive(let page) = answer else {
+                        return .refused(DriveError(code: .malformed))
+                    }
+                    return page.answer
+                }
+                if !model.agrees(with: answer, to: query) {
+                    return "\(query) gets \(answer) in the end"
                 }
             }
         }
