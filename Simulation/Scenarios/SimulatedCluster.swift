@@ -56,6 +56,7 @@ final class SimulatedCluster: @unchecked Sendable {
     private var version = releases.new.max
     let hasDrives: Bool
     private(set) var files: SimulatedStorageNodes?
+    private(set) var sharing: SharingGateways?
     private(set) var credentials: CredentialLedger?
     /// Present if the nodes manage their groups themselves.
     private(set) var memberships: MembershipChecker?
@@ -180,6 +181,7 @@ final class SimulatedCluster: @unchecked Sendable {
         if plan.isSelfManaged { groups[StateMachineFactory.map] = founders }
         if plan.isSelfManaged { memberships = MembershipChecker(self) }
         let founding = groups.mapValues { membership(of: $0) }
+        if plan.hasSharing { sharing = SharingGateways(plan, simulator) }
         if plan.hasAccounts { credentials = CredentialLedger() }
         if plan.hasFiles { files = SimulatedStorageNodes(plan, simulator, network, record.shards) }
         for node in founders {
@@ -190,6 +192,7 @@ final class SimulatedCluster: @unchecked Sendable {
                 (node.host, node.tasks) = (nil, nil)
                 record.ended(node.id)
                 files?.ended(node.id)
+                sharing?.ended(node.id)
                 credentials?.gateways[node.id.rawValue] = nil
                 if nodes.allSatisfy({ !$0.machine.isUp }) {
                     record.coverage.note(.allDownAtOnce)
@@ -285,7 +288,7 @@ final class SimulatedCluster: @unchecked Sendable {
         node.life += 1
         let watch = NodeObserver(node.id, life: node.life, record)
         // Only file services listen for changes of drives.
-        let notifier = files == nil ? nil : DriveChangeNotifier()
+        let notifier = files == nil && sharing == nil ? nil : DriveChangeNotifier()
         node.machine.boot { process in
             var setup = NodeSetup(
                 identity: NodeIdentity(
@@ -352,6 +355,9 @@ final class SimulatedCluster: @unchecked Sendable {
                                     machines: files.machines, world: world)
                             }
                             files.began(gateway, at: node.id)
+                        }
+                        if let sharing, let slots, let notifier {
+                            sharing.begin(node.id, on: host, process, slots, notifier, network)
                         }
                         node.isNew = false
                         reportVersions(of: node, versions)

@@ -44,6 +44,7 @@ package struct SimulationRun {
     private let people: [SimulatedFileUser]
     private let storyUsers: [StoryUser]
     private let devices: SimulatedSyncDevices?
+    private let teams: [SharingTeam]
     private let auditor: SimulatedClient
 
     /// How soon a caller has to be answered after healing. Nodes come back within 3 seconds, and
@@ -89,10 +90,15 @@ package struct SimulationRun {
             cluster.credentials.map { ledger in
                 (1...4).map { SimulatedAccountUser($0, cluster: cluster, ledger) }
             } ?? []
+        teams =
+            cluster.sharing.map { gateways in
+                plan.clients.indices.map { SharingTeam($0, of: plan, cluster, gateways) }
+            } ?? []
         users =
-            (plan.hasDrives && !plan.hasFiles
+            (plan.hasDrives && !plan.hasFiles && !plan.hasSharing
                 ? workers.map { DriveWorkload($0, of: plan, cluster: cluster) } : [])
             + (plan.hasMoves ? [ControlGroupWorkload(plan, cluster: cluster)] : []) + accountUsers
+            + teams
         auditor = SimulatedClient(auditing: cluster, keyCount: plan.keyCount)
     }
 
@@ -167,6 +173,7 @@ package struct SimulationRun {
             report.faults["access refused"] = files.access.refusedCount
         }
         report.faults.merge(cluster.credentials?.counts ?? [:], uniquingKeysWith: +)
+        for team in teams { report.faults.merge(team.counts, uniquingKeysWith: +) }
         report.faults["restart"] = cluster.restartCount
         report.faults["clean stop"] = cluster.stopCount
         report.faults["state given up"] = cluster.damagedCount

@@ -81,7 +81,7 @@ final class ShardChecker: @unchecked Sendable {
     private(set) var surveyCount = 0
 
     init(_ plan: Plan) {
-        var limits = Limits(for: plan)
+        var limits = plan.hasSharing ? Limits(forSharing: plan) : Limits(for: plan)
         if plan.hasSync { limits.drawForSync(seed: plan.seed) }
         self.limits = limits
         maySetBack = plan.hasSetbacks

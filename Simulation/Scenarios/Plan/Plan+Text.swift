@@ -14,6 +14,7 @@ internal import World
 ///     files true                      callers work on files, with storage nodes
 ///     sync true                       and they are three devices that sync a folder
 ///     accounts true                   users log in, and credentials are revoked
+///     sharing true                    callers are teams that share files
 ///     keys 1
 ///     value-bytes 400                 the minimum size of a value
 ///     leases                          leaders serve reads under leases
@@ -48,6 +49,7 @@ extension Plan {
         add("stories", \.hasStories)
         add("sync", \.hasSync)
         add("accounts", \.hasAccounts)
+        add("sharing", \.hasSharing)
         add("keys", \.keyCount)
         add("value-bytes", \.valueByteCount)
         if usesLeases { lines.append("leases") }
@@ -118,6 +120,7 @@ extension Plan {
         case "moves": hasMoves = try argument { Bool($0) }
         case "self-managed": isSelfManaged = try argument { Bool($0) }
         case "sync": hasSync = try argument { Bool($0) }
+        case "sharing": hasSharing = try argument { Bool($0) }
         case "accounts": hasAccounts = try argument { Bool($0) }
         case "files": hasFiles = try argument { Bool($0) }
         case "stories": hasStories = try argument { Bool($0) }

@@ -32,6 +32,8 @@ package struct Plan: Equatable, Sendable {
     package var hasSync = false
     /// Whether users log in and manage credentials through each node. Requires `hasMoves`.
     package var hasAccounts = false
+    /// Whether each caller is a team of users who share files. Requires `hasDrives`.
+    package var hasSharing = false
     /// The number of keys in each group.
     package var keyCount = 3
     /// The minimum size of a value. Large values cause early log compaction, and snapshots of many

@@ -31,6 +31,7 @@ package enum Scenario: String, CaseIterable, Sendable {
     case traps
     case accounts
     case sync
+    case sharing
 
     package var summary: String {
         switch self {
@@ -71,6 +72,8 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .accounts:
             "People log in while their tokens and passwords are revoked, with all other troubles."
         case .sync: "Three devices sync a folder while their users work, with all other troubles."
+        case .sharing:
+            "Teams share, list, search and follow small files, mostly with all other troubles."
         case .swarm: "Some of everything, differently with each seed."
         }
     }
@@ -80,6 +83,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         self == .swarm || self == .groups || self == .members || self == .quorum
             || self == .drives || self == .moves || self == .reconcilers || self == .backups
             || self == .upgrades || self == .files || self == .accounts || self == .sync
+            || self == .sharing
     }
 
     private var mayUseLeases: Bool {
@@ -88,7 +92,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             true
         case .calm, .disks, .rot, .liars, .full, .wipes, .rollbacks, .groups, .quorum, .setbacks,
             .idle, .drives, .moves, .reconcilers, .backups, .upgrades, .files, .traps, .accounts,
-            .sync:
+            .sync, .sharing:
             false
         }
     }
@@ -130,6 +134,17 @@ package enum Scenario: String, CaseIterable, Sendable {
             plan.hasMoves = random.chance(0.3)
             plan.groupCount = plan.hasMoves ? 2 : 1
             plan.clients = [100]
+            plan.add([.kill], every: .seconds(4), &random)
+        }
+        if self == .sharing {
+            plan.hasDrives = true
+            plan.hasSharing = true
+            plan.clients = [200, 200]
+            plan.groupCount = Int.random(in: 1...2, using: &random)
+            // Gateways without replicas hear of changes from the shards' leaders.
+            if random.chance(0.3) { plan.spareCount = 1 }
+            // Some seeds have no faults, so that a late answer to a long poll is a flaw.
+            if seed % 3 == 0 { return plan }
             plan.add([.kill], every: .seconds(4), &random)
         }
         if self == .backups {
@@ -191,7 +206,8 @@ package enum Scenario: String, CaseIterable, Sendable {
             var loss = Fault(at: .seconds(3), .lose)
             loss.amount = Int.random(in: 0...999, using: &random)
             plan.faults.append(loss)
-        } else if self != .reconcilers, !plan.hasSync, self != .files, self != .accounts,
+        } else if self != .reconcilers, !plan.hasSync, !plan.hasSharing, self != .files,
+            self != .accounts,
             draws(.members)
         {
             plan.spareCount = 2

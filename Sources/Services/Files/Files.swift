@@ -32,6 +32,11 @@ package struct Files: Sendable {
         package var uploads = UploadLimits()
         package var downloads = DownloadLimits()
         package var transfers = TransferLimits()
+        /// The maximum number of one drive's shared items that a feed's cursor lists. With more, a
+        /// change of these shares is reported as a `rescan`.
+        package var listedShareCountMax = 32
+        /// The maximum number of accounts whose links are in one page of `allLinks`.
+        package var accountCountPerPage = 100
 
         package init() {}
     }

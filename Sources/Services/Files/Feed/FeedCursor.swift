@@ -47,19 +47,19 @@ struct FeedCursor {
     // These limits keep the cursor's text under 5 kB, so that it fits in a URL (invariant 3).
     static let sharedDriveCountMax = 64
     private static let listedCountMax = 128
-    private static let listedCountPerDriveMax = 32
     private static let digestMark: UInt8 = 255
 
     /// Whether the cursor has space to list this many shared items for the drive at index `place`.
-    func canList(_ count: Int, at place: Int) -> Bool {
+    func canList(_ count: Int, at place: Int, _ settings: Files.Settings) -> Bool {
         let total = entries.reduce(0) { $0 + $1.shares.numbers.count }
         let others = total - entries[place].shares.numbers.count
-        return count <= Self.listedCountPerDriveMax && others + count <= Self.listedCountMax
+        return count <= settings.listedShareCountMax && others + count <= Self.listedCountMax
     }
 
-    mutating func remember(_ numbers: [UInt64], at place: Int) {
+    mutating func remember(_ numbers: [UInt64], at place: Int, _ settings: Files.Settings) {
         entries[place].shares =
-            canList(numbers.count, at: place) ? .listed(numbers) : Shares(digestOf: numbers)
+            canList(numbers.count, at: place, settings)
+            ? .listed(numbers) : Shares(digestOf: numbers)
     }
 
     fileprivate var bytes: [UInt8] {

@@ -73,7 +73,7 @@ struct FeedReader: Sendable {
             let known = shared[cursor.entries[place].drive].filter {
                 $0.shared.stored < since ?? .max
             }
-            cursor.remember(known.map(\.item.number), at: place)
+            cursor.remember(known.map(\.item.number), at: place, files.settings)
         }
     }
 
@@ -203,10 +203,11 @@ struct FeedReader: Sendable {
             hasMore = true
             return
         }
-        guard case .listed(var known) = entry.shares, cursor.canList(current.count, at: place)
+        guard case .listed(var known) = entry.shares,
+            cursor.canList(current.count, at: place, files.settings)
         else {
             report(.rescan, .root(of: entry.drive))
-            return cursor.remember(current, at: place)
+            return cursor.remember(current, at: place, files.settings)
         }
         for number in known.filter({ !current.contains($0) })
             + current.filter({ !known.contains($0) })

@@ -93,7 +93,7 @@ extension Files {
 
     // MARK: For administrators
 
-    /// Lists the links of all accounts, without their secrets. A page covers at most 100 accounts.
+    /// Lists the links of all accounts, without their secrets.
     package func allLinks(_ page: PageRequest, for caller: Caller) async throws -> ResultPage<Share>
     {
         try requireLinkAdministrator(caller)
@@ -104,7 +104,7 @@ extension Files {
         var finished: UInt64 = reader.fixed() ?? 0
         var before: UInt64? = reader.fixed()
         let accounts = try await directory.accounts(
-            after: finished, countMax: 100, withDisabled: true)
+            after: finished, countMax: settings.accountCountPerPage, withDisabled: true)
         var links: [Share] = []
         func ending(at numbers: [UInt64]?) async throws -> ResultPage<Share> {
             let position = numbers?.flatMap { [UInt8](fixed: $0) }
