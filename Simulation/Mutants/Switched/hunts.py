@@ -52,13 +52,14 @@ class Verdict:
 
 class Simulator:
     def __init__(self, program, folder, names):
-        """`names` picks hunts by their last word. If it is empty, all hunts are used."""
+        """Each of `names` picks a command, or else a scenario. No names pick all hunts."""
         self.program = program
         self.folder = folder
-        self.hunts = output([program, "hunts"], folder).splitlines()
-        if unknown := set(names) - {hunt.split()[-1] for hunt in self.hunts}:
+        known = output([program, "hunts"], folder).splitlines()
+        picked = [name if name in known else f"run --scenario {name}" for name in names]
+        if unknown := set(picked) - set(known):
             die(f"`cairn-sim hunts` doesn't list {', '.join(sorted(unknown))}")
-        self.hunts = [hunt for hunt in self.hunts if not names or hunt.split()[-1] in names]
+        self.hunts = picked or known
 
     def run(self, hunt, first, last, mutant="none", seconds_max=CLEAN_SECONDS_MAX):
         limits = f'ulimit -c 0; ulimit -d {MEMORY_KIB_MAX}; ulimit -St {int(seconds_max)}'
