@@ -30,6 +30,8 @@ package final class StorageMachines: @unchecked Sendable {
     private var followers: [any PlacementSubscriber] = []
     /// The partitions of the next placement that each node has confirmed.
     private var confirmed: [UInt64: [UInt8]] = [:]
+    /// The number of partitions, from the first, that all new owners are known to have confirmed.
+    private var confirmedCount = 0
     /// The first violation: a node could not start, or failed a check.
     package var flaw: String? { ledger.flaw }
     private(set) lazy var ledger = ReplicaLedger(self)
@@ -237,7 +239,7 @@ package final class StorageMachines: @unchecked Sendable {
         changeBegan = simulator.now
         view.next = PlacementTable(for: members, after: view.current)
         for node in nodes { view.addresses[node] = Self.address(node) }
-        confirmed = [:]
+        (confirmed, confirmedCount) = ([:], 0)
         simulator.note("placement \(view.epoch) on \(nodes)")
         publishPlacement()
         finishPlacement()
@@ -261,7 +263,8 @@ package final class StorageMachines: @unchecked Sendable {
     /// Finishes the placement change if all new owners have confirmed all partitions.
     private func finishPlacement() {
         guard let next = view.next else { return }
-        for partition in 0..<PlacementTable.partitionCount {
+        for partition in confirmedCount..<PlacementTable.partitionCount {
+            confirmedCount = partition
             let old = view.current.owners(of: partition)
             for node in next.owners(of: partition) where !old.contains(node) {
                 let bits = confirmed[node]?[partition / 8] ?? 0

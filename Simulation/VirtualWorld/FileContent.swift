@@ -5,12 +5,22 @@ internal import World
 /// Each sector keeps all versions since it was last durable. A disk writes whole sectors, and the
 /// kernel writes dirty ones in any order. So after a power cut each of these sectors has any of its
 /// versions, independently of the others.
+///
+/// Most writes are synced before any fault, so they are split into versions only on demand. No write
+/// in `recent` touches a sector in `dirty` or `unwritten`.
 final class FileContent {
     static let sectorSize = 512
 
     private struct Version {
         let writtenAt: Instant
         let bytes: [UInt8]
+    }
+
+    private struct Write {
+        let writtenAt: Instant
+        let offset: Int
+        let bytes: [UInt8]
+        let replaced: [UInt8]
     }
 
     private struct FileSizeChange {
@@ -27,6 +37,8 @@ final class FileContent {
     private(set) var bytes: [UInt8] = []
     /// For each dirty sector its versions since it was last durable, the durable one first.
     private var dirty: [Int: [Version]] = [:]
+    /// The writes that aren't durable, and aren't split into versions yet.
+    private var recent: [Write] = []
     /// The on-disk content of sectors whose sync failed. Programs still see their own writes, and
     /// the kernel won't retry.
     private var unwritten: [Int: [UInt8]] = [:]
@@ -36,7 +48,7 @@ final class FileContent {
     /// The offsets of the pages in punched holes. Nothing writes into a hole again.
     private var holes: Set<Int> = []
 
-    var isDirty: Bool { !dirty.isEmpty }
+    var isDirty: Bool { !dirty.isEmpty || !recent.isEmpty }
     var byteCountUsed: Int { max(0, bytes.count - holes.count * AlignedBuffer.alignment) }
 
     /// Zeroes the range and frees its space. The file keeps its size.
@@ -58,17 +70,47 @@ final class FileContent {
     func write(_ source: [UInt8], at offset: Int, time: Instant) {
         guard !source.isEmpty else { return }
         if offset + source.count > bytes.count { setByteCount(offset + source.count, time: time) }
-        let sectors = (offset / Self.sectorSize)...((offset + source.count - 1) / Self.sectorSize)
-        for sector in sectors { keepDurableVersion(ofSector: sector) }
+        let range = offset..<(offset + source.count)
+        let isClean =
+            dirty.isEmpty && unwritten.isEmpty
+            || Self.sectors(of: range).allSatisfy { dirty[$0] == nil && unwritten[$0] == nil }
+        guard isClean else {
+            splitRecentWrites()
+            return writeSectors(source, at: offset, time: time)
+        }
+        recent.append(
+            Write(writtenAt: time, offset: offset, bytes: source, replaced: Array(bytes[range])))
+        overwrite(at: offset, with: source)
+    }
+
+    private static func sectors(of range: Range<Int>) -> ClosedRange<Int> {
+        (range.lowerBound / sectorSize)...((range.upperBound - 1) / sectorSize)
+    }
+
+    private func overwrite(at offset: Int, with source: [UInt8]) {
         bytes.replaceSubrange(offset..<(offset + source.count), with: source)
+    }
+
+    private func writeSectors(_ source: [UInt8], at offset: Int, time: Instant) {
+        let sectors = Self.sectors(of: offset..<(offset + source.count))
+        for sector in sectors { keepDurableVersion(ofSector: sector) }
+        overwrite(at: offset, with: source)
         for sector in sectors { addVersion(ofSector: sector, time: time) }
+    }
+
+    /// Undoes the recent writes, and repeats them with a version for each sector.
+    private func splitRecentWrites() {
+        for write in recent.reversed() { overwrite(at: write.offset, with: write.replaced) }
+        for write in recent { writeSectors(write.bytes, at: write.offset, time: write.writtenAt) }
+        recent = []
     }
 
     func setByteCount(_ byteCount: Int, time: Instant) {
         if byteCount < bytes.count {
+            splitRecentWrites()
             holes = holes.filter { $0 < byteCount }
             // Truncated bytes are gone for programs, but may reappear after a power cut.
-            let sectors = (byteCount / Self.sectorSize)...((bytes.count - 1) / Self.sectorSize)
+            let sectors = Self.sectors(of: byteCount..<bytes.count)
             for sector in sectors { keepDurableVersion(ofSector: sector) }
             bytes.removeLast(bytes.count - byteCount)
             for sector in sectors { addVersion(ofSector: sector, time: time) }
@@ -87,6 +129,7 @@ final class FileContent {
     /// A sync that reports an error. The kernel marks the pages clean anyway, and the disk keeps
     /// the version of each that `choose` picks. So the page cache can't be trusted any more.
     func failSync(at time: Instant, keeps choose: (_ count: Int) -> Int) {
+        splitRecentWrites()
         // Data that an earlier, successful sync covered stays durable.
         let synced = syncs.last { $0.endedAt <= time }?.beganAt
         for sector in dirty.keys.sorted() {
@@ -104,6 +147,9 @@ final class FileContent {
     func settle(at time: Instant) {
         while let sync = syncs.first, sync.endedAt <= time {
             syncs.removeFirst()
+            recent.removeFirst(recent.prefix { $0.writtenAt <= sync.beganAt }.count)
+            // Writes of several lanes may be out of order.
+            if recent.contains(where: { $0.writtenAt <= sync.beganAt }) { splitRecentWrites() }
             for (sector, versions) in dirty {
                 guard let durable = versions.lastIndex(where: { $0.writtenAt <= sync.beganAt })
                 else { continue }
@@ -147,6 +193,7 @@ final class FileContent {
     /// Forgets the sizes and versions from after `time`, and syncs that had not returned by then.
     private func goBack(to time: Instant) {
         settle(at: time)
+        splitRecentWrites()
         syncs = []
         sizes.removeAll { $0.setAt > time }
         dirty = dirty.mapValues { versions in versions.filter { $0.writtenAt <= time } }
@@ -169,10 +216,11 @@ final class FileContent {
         }
     }
 
-    func discard() { (bytes, dirty, unwritten) = ([], [:], [:]) }
+    func discard() { (bytes, recent, dirty, unwritten) = ([], [], [:], [:]) }
 
     func flipBit(_ bit: Int) {
         guard bit / 8 < bytes.count else { return }
+        splitRecentWrites()
         bytes[bit / 8] ^= 1 << UInt8(bit % 8)
         let sector = bit / 8 / Self.sectorSize
         // Mark the sector as clean, so that the flipped bit survives a power cut.

@@ -197,11 +197,8 @@ final class UploadHistory {
 
         var bytes: [UInt8] {
             var generator = SeededGenerator(seed: seed, for: "content")
-            var word: UInt64 = 0
-            return (0..<byteCount).map { place in
-                if place % 8 == 0 { word = generator.next() }
-                return UInt8(truncatingIfNeeded: word >> (8 * UInt64(place % 8)))
-            }
+            let words = (0...byteCount / 8).map { _ in generator.next().littleEndian }
+            return unsafe words.withUnsafeBytes { unsafe Array($0.prefix(byteCount)) }
         }
     }
 
