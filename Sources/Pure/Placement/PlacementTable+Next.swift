@@ -23,6 +23,8 @@ private struct PlacementTableBuilder {
     private var loads: [Int]
     /// Members that lack partitions, grouped by zone to keep searches short.
     private var wanting: [[Int]]
+    /// The candidates of `underloadedMember`, kept here to reuse their memory.
+    private var allowed: [(member: Int, upTo: Int)] = []
     /// A fixed random sequence, so that equal members get equal tables.
     private var draws = SplitMix64()
 
@@ -120,7 +122,7 @@ private struct PlacementTableBuilder {
     /// together.
     private mutating func underloadedMember(for slot: Int) -> Int? {
         var total = 0
-        var allowed: [(member: Int, upTo: Int)] = []
+        allowed.removeAll(keepingCapacity: true)
         for members in wanting where !members.isEmpty {
             for member in members where isAllowed(member, in: slot) {
                 total += shares.quotas[member] - loads[member]
@@ -145,10 +147,6 @@ private struct PlacementTableBuilder {
     /// Places a partition replica through the shortest chain of moves: each member takes one
     /// replica and passes another one on. The chain ends at a member that is below its quota.
     private mutating func moveOverOthers(_ slot: Int) {
-        var held = [[Int]](repeating: [], count: loads.count)
-        for (slot, place) in places.enumerated() where place != Self.noOwner {
-            held[Int(place)].append(slot)
-        }
         // The partition replica that each member would take in the chain of moves.
         var taken = [Int?](repeating: nil, count: loads.count)
         var reached: [Int] = []
@@ -163,8 +161,10 @@ private struct PlacementTableBuilder {
         var end = reach(from: slot, &reached, &taken)
         var next = 0
         while end == nil, next < reached.count {
-            for slot in held[reached[next]] where end == nil {
+            let holder = UInt16(reached[next])
+            for slot in places.indices where places[slot] == holder {
                 end = reach(from: slot, &reached, &taken)
+                if end != nil { break }
             }
             next += 1
         }
