@@ -17,6 +17,20 @@ import World
         #expect(simulator.now == Instant(nanoseconds: 1_002_000_000))
     }
 
+    @Test func `a job that is queued by a long job waits for its end`() {
+        let simulator = Simulator(seed: 1)
+        let began = Mutex<UInt64>(0)
+        Machine(name: "a", simulator: simulator).boot { process in
+            let lane = process.makeLane("disk", mayBlock: true)
+            lane.run {
+                lane.run { began.withLock { $0 = simulator.now.nanoseconds } }
+                simulator.spend(.milliseconds(5))
+            }
+        }
+        simulator.run(for: .seconds(1))
+        #expect(began.withLock { $0 } >= 5_000_000)
+    }
+
     actor Counter {
         let lane: any Lane
         private(set) var count = 0
