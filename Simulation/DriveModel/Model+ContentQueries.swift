@@ -91,7 +91,8 @@ extension Model {
         let replaced = compared(among: (file?.versions ?? [])[...]).suffix(4).flatMap(\.chunks)
         let own = actor.user == owner ? (Array(items.values) + deleted.values) : []
         let versions = own.flatMap(\.versions)
-        let checksums = query.includesFiles == true ? versions.compactMap(\.checksum?.array) : []
+        let checksums =
+            query.includesFiles == true ? versions.compactMap { $0.checksum?.array } : []
         let mayGiveUp = limits.searchedRowCountMax < 1_000
         return told.areKnown.count == query.chunks.count / 32
             && told.areKnown.enumerated().allSatisfy { place, known in
