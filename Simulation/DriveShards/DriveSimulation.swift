@@ -33,8 +33,9 @@ package final class DriveSimulation {
     var unmade: [UInt64: Model.PreCreationDeliveries] = [:]
     var deletedDrives: Set<UInt64> = []
     var moves = SlotMoves()
+    var followers: [FolderFollower]
     private(set) var counts: [String: Int] = [:]
-    private(set) var timeline: [String]?
+    var timeline: [String]?
     private(set) var themes: [Workload.Theme] = [.anything]
     /// Each kind of step occurs as often as its weight says.
     private var steps: [Step] = []
@@ -47,6 +48,7 @@ package final class DriveSimulation {
         limits = machine.limits
         shards = (1...3).map { SimulatedShard($0, machine, budget, seed: draws.next()) }
         workload = Workload(seed: draws.next())
+        followers = (1...3).map { FolderFollower(seed: seed &* 3 &+ $0) }
         // The later start is just before the end of a leap day.
         time = draws.pick([4_000, 1_709_251_190]) * Self.second
         busyDrive = draws.pick(Self.drives)
@@ -101,6 +103,7 @@ package final class DriveSimulation {
                 time += draws.pick([1, 1_000_000, 30_000_000, 100_000_000])
                 if number == deletionStep { try deleteDrive(drawDrive()) }
                 try take(draws.pick(steps))
+                if draws.chance(40) { try follow() }
             }
             try settle()
             for _ in 0..<10 { try damageCopy(of: busyDrive) }

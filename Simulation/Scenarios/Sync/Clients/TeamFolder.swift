@@ -107,6 +107,7 @@ final class TeamFolder: @unchecked Sendable {
     private func audit() async {
         guard flaw == nil, let model else { return }
         checkRefusals(in: model)
+        await checkWaking()
         let ranges = model.items.sorted { $0.key < $1.key }.flatMap { number, item in
             item.versions.map {
                 FileRange(file: id(number), version: $0.number, range: 0..<$0.byteCount)
@@ -118,6 +119,30 @@ final class TeamFolder: @unchecked Sendable {
             await lane.sleep(.seconds(1))
         }
         fail(owner, "some files can't be read long after all faults have ended")
+    }
+
+    /// Checks that a change ends a long poll, now that the cluster is healthy.
+    private func checkWaking() async {
+        let root = root
+        let found = try? await gateways.call(as: owner) {
+            try await $0.files.subtree(of: root, limit: 1, for: $1).cursor
+        }
+        guard let cursor = found else { return }
+        let created = MutableBox<Instant?>(nil)
+        simulator.schedule(after: .milliseconds(100)) { [self] in
+            gateways.serve(as: owner) {
+                try await $0.files.createFolder("news", in: root, for: $1).id
+            } answer: { [simulator] in
+                if case .success = $0 { created.value = simulator.time }
+            }
+        }
+        let page = try? await gateways.call(as: owner) {
+            try await $0.files.changes(below: root, since: cursor, wait: .seconds(12), for: $1)
+        }
+        guard page != nil, let time = created.value, simulator.time > time + .seconds(8) else {
+            return
+        }
+        fail(owner, "a long poll sleeps through a change")
     }
 
     // MARK: For the clients
