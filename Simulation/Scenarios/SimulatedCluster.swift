@@ -33,6 +33,8 @@ final class SimulatedCluster: @unchecked Sendable {
     private(set) lazy var traps = PoisonInjector(self)
     /// Whether the plan takes backups.
     let hasBackups: Bool
+    /// Whether segments are so small that a journal often has three, and can lose the middle one.
+    private let hasSmallSegments: Bool
     let record: SharedCheckerState
     let machine: any StateMachine
     /// Changes the answers that callers get. For tests of the checkers.
@@ -119,6 +121,7 @@ final class SimulatedCluster: @unchecked Sendable {
         machine = plan.hasDrives ? RecordingStateMachines(record) : RecordingKeyValueMachine(record)
         hasDrives = plan.hasDrives
         hasBackups = plan.faults.contains { $0.kind == .backup }
+        hasSmallSegments = plan.faults.contains { $0.kind == .loseSegment }
         usesLeases = plan.usesLeases
         mayFail =
             plan.disk.syncErrorProbability + plan.disk.readErrorProbability
@@ -323,7 +326,7 @@ final class SimulatedCluster: @unchecked Sendable {
             }
             // A restored state may be compared at any index, so every index needs a digest.
             if hasBackups { setup.settings.digestInterval = 1 }
-            setup.journal = Self.journalSettings
+            setup.journal = journalSettings
             // Journal segments must grow with the number of groups, because each segment lists all
             // groups.
             setup.journal.segmentByteCount = max(
@@ -473,11 +476,11 @@ final class SimulatedCluster: @unchecked Sendable {
         return settings
     }
 
-    private static var journalSettings: JournalSettings {
+    private var journalSettings: JournalSettings {
         var settings = JournalSettings()
-        settings.segmentByteCount = 256 << 10
-        settings.batchByteCountMax = 128 << 10
-        settings.segmentCountMax = 16
+        settings.segmentByteCount = hasSmallSegments ? 64 << 10 : 256 << 10
+        settings.batchByteCountMax = settings.segmentByteCount / 2
+        settings.segmentCountMax = (4 << 20) / settings.segmentByteCount
         return settings
     }
 }

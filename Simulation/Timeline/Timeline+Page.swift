@@ -84,7 +84,8 @@ extension Timeline {
         .request { background: #c297ff; box-shadow: inset -1px 0 #6639ba; }
         .violation { background: #cf222e; }
         #log { flex: 1 1 0; overflow: auto; margin: 0; padding: 6px 16px; list-style: none;
-            border-top: 2px solid #d0d7de; font: 12px ui-monospace, monospace; white-space: pre; }
+            border-top: 2px solid #d0d7de; font: 12px ui-monospace, monospace; }
+        #log li { white-space: pre; }
         #log :target { background: #fff8c5; }
         """
 

@@ -74,9 +74,15 @@ package struct Plan: Equatable, Sendable {
     }
 
     /// A shorter version of the plan, for trying many seeds. Faults come four times as fast. Plans
-    /// with group rollbacks or self-managed memberships keep more time.
+    /// with group rollbacks or self-managed memberships keep more time. Plans that interrupt
+    /// snapshots only end earlier, because a member needs time to fall behind.
     package var brief: Plan {
         var plan = self
+        if faults.contains(where: { $0.kind == .interruptSnapshot }) {
+            (plan.healAt, plan.stopAt, plan.endAt) = (.seconds(6), .seconds(7), .seconds(19))
+            plan.faults = faults.filter { $0.at < .seconds(6) }
+            return plan
+        }
         for place in faults.indices {
             plan.faults[place].at = (faults[place].at / 4).roundedToMicroseconds
             plan.faults[place].duration = (faults[place].duration / 2).roundedToMicroseconds
