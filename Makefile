@@ -141,7 +141,8 @@ sim: deps ## Hunt with new seeds in the simulator (COUNT=500; SEEDS=… repeats 
 # The seeds are fixed, so that a change of the figures is a change of the code.
 COVERED = .build/coverage
 COVERAGE_HUNTS = 'run --seeds 1..200 --brief' 'run --seeds 1..20 --scenario files' 'raft --seeds 1..30' \
-	'chunks --seeds 1..60' 'shards --seeds 1..100' 'devices --seeds 1..200'
+	'chunks --seeds 1..60' 'shards --seeds 1..100' 'devices --seeds 1..200' \
+	'run --seeds 1..30 --scenario sharing'
 
 # The system's LLVM tools may be too old for the counters of Swift's compiler.
 sim-coverage: export PATH := $(dir $(realpath $(shell command -v swiftc))):$(PATH)

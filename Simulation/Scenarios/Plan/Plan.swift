@@ -77,6 +77,8 @@ package struct Plan: Equatable, Sendable {
     /// with group rollbacks or self-managed memberships keep more time. Plans that interrupt
     /// snapshots only end earlier, because a member needs time to fall behind.
     package var brief: Plan {
+        // Teams take a fixed number of steps, and waiting between them costs little.
+        if hasSharing { return self }
         var plan = self
         if faults.contains(where: { $0.kind == .interruptSnapshot }) {
             (plan.healAt, plan.stopAt, plan.endAt) = (.seconds(6), .seconds(7), .seconds(19))

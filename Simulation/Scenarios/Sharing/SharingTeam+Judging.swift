@@ -137,7 +137,7 @@ extension SharingTeam {
         let largest = pick([1, 2, 4, shards.limits.pageCountMax])
         for count in 1... {
             let request = PageRequest(limit: draw((largest + 1) / 2...largest), cursor: cursor)
-            if cursor != nil, count == 2, visitor.account != 0, chance(0.3) {
+            if cursor != nil, count == 2, chance(0.3) {
                 try await checkRefused(request, of: visitor, text, fetch)
             }
             let result = try await send(as: visitor) { try await fetch($0, request, $1) }
@@ -165,9 +165,14 @@ extension SharingTeam {
         _ request: PageRequest, of visitor: Visitor, _ text: String,
         _ fetch: @escaping (Files, PageRequest, Caller) async throws -> TextPage
     ) async throws {
-        let other = Visitor(account: pick(directory.activeUsers.filter { $0 != visitor.account }))
+        var other = Visitor(account: pick(directory.activeUsers.filter { $0 != visitor.account }))
+        // A guest's cursor is bound to its link.
+        let guests = links.filter { $0 !== visitor.link }.map { Visitor(account: 0, link: $0) }
+        if visitor.account == 0 { other = guests.first { refusal(of: $0) == nil } ?? other }
         let result = try await send(as: other) { try await fetch($0, request, $1) }
-        if case .failure(let error) = result, ["cursor_invalid", "forbidden"].contains(error.code) {
+        if case .failure(let error) = result,
+            ["cursor_invalid", "forbidden", refusal(of: other)].contains(error.code)
+        {
             return
         }
         throw Flaw(text: "\(text): \(other) uses the cursor, and gets \(result)")
@@ -235,7 +240,7 @@ extension SharingTeam {
         guard let after = shards.model(of: change.drive), isUndisturbed(before, after, change.key)
         else { return }
         let text = "the retry of \(change.text)"
-        try compare(text, told, isOther ? [Self.refused("request_reused")] : change.answer)
+        try compare(text, told, isOther ? [Self.refused("idempotency_key_reused")] : change.answer)
         try compare(text, after, before)
     }
 

@@ -114,7 +114,7 @@ final class SharingTeam: SimulatedCaller, @unchecked Sendable {
             try await take(step)
             pending = nil
             if count < Step.opening.count { continue }
-            await lane.sleep(random.duration(in: .zero...(.milliseconds(isCalm ? 2 : 16))))
+            await lane.sleep(random.duration(in: .zero...(.milliseconds(isCalm ? 2 : 10))))
         }
     }
 
