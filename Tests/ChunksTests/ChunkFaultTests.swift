@@ -123,6 +123,31 @@ import World
         #expect(try !host.hasContent())
     }
 
+    @Test(arguments: 0..<12 as Range<UInt64>)
+    func `a chunk that is written after its removal has failed survives a crash`(seed: UInt64) {
+        let host = Host(seed: seed)
+        host.run(keepingIndex: false) { store in
+            try store.write([chunk(Self.content)], at: 0)
+            host.machine.disk.injectedError = { $0 == .sync ? .inputOutput : nil }
+            #expect(throws: ChunkError.self) { try store.remove([x]) }
+            host.machine.disk.injectedError = nil
+            try store.write([chunk(Self.content)], at: 0)
+        }
+        host.run { store in
+            let found = try store.reader().content(of: x)
+            #expect(found == Self.content)
+        }
+    }
+
+    @Test func `a deletion may name a chunk twice`() {
+        Host().run { store in
+            try store.write([chunk(Self.content)], at: 0)
+            let number = try store.condemn([x], at: 1, until: 9)[0]
+            try store.delete([(x, number), (x, number)], at: 2)
+            #expect(store.digests == PartitionDigests())
+        }
+    }
+
     @Test func `writes resume after a failed folder sync`() {
         let host = Host()
         host.run { store in

@@ -15,7 +15,10 @@ extension ChunkStore {
             missing[start.volume] = 0
             try index.drop([], incompleteVolumes: missing)
         }
-        volumeNext = (byteCounts.keys + Array(missing.keys)).reduce(0, max) + 1
+        // A pending hole may lie in a volume that was removed after a failed write.
+        let holes = try index.pendingHoles()
+        volumeNext =
+            (Array(byteCounts.keys) + missing.keys + holes.map(\.volume)).reduce(0, max) + 1
         // A volume that was missing is back, for example because its disk is mounted again.
         let returned = missing.keys.filter { byteCounts[$0, default: 0] > missing[$0, default: 0] }
         if let first = returned.min(), first <= start.volume {
@@ -23,7 +26,7 @@ extension ChunkStore {
         }
         // The recovery scan must not index the records of failed writes, whose space is about to be
         // freed.
-        let unpunched = try index.pendingHoles().filter { (try? punch($0)) == nil }
+        let unpunched = holes.filter { (try? punch($0)) == nil }
         for number in byteCounts.keys.sorted() where number >= start.volume {
             try recover(
                 number, from: number == start.volume ? Int(start.blockCount) : 0,

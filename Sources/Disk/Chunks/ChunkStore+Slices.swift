@@ -38,6 +38,7 @@ extension ChunkStore {
     /// if the caller must use `write`: the chunk is small or already stored, or another sliced
     /// write is in progress.
     package func beginSlices(of chunk: ChunkBuffer) throws(ChunkError) -> Bool {
+        try catchUp()
         guard sliced == nil, chunk.recordByteCount > settings.sliceByteCount,
             try index.place(of: chunk.id) == nil
         else { return false }
@@ -63,9 +64,11 @@ extension ChunkStore {
     /// Writes the next slice of the chunk. An error aborts the write of the whole chunk.
     package func writeSlice() throws(ChunkError) -> SlicedWriteOutcome {
         guard var write = sliced.take() else { return .givenUp }
-        guard let volume = current, volume.number == write.place.volume, !write.isOvertaken else {
-            // Rule 2: abandon the write if its volume was closed, or another write has stored the
-            // chunk.
+        guard let volume = current, volume.number == write.place.volume, !write.isOvertaken,
+            unindexed == nil
+        else {
+            // Rule 2: abandon the write if its volume was closed, or another write may have stored
+            // the chunk.
             try discard(write.place)
             return .givenUp
         }

@@ -13,9 +13,10 @@ package import World
 /// present later. Writing the chunk again invalidates that number, so the chunk survives. `purge`
 /// frees the space of deleted chunks.
 ///
-/// **Errors.** After `full`, nothing was written, and reads and removals still work. After `disk`,
-/// the whole batch has failed, and the store continues in a new volume. `probe`, called every
-/// second, distinguishes transient errors from a failed disk. A failed disk accepts no more writes.
+/// **Errors.** An operation that throws may still take effect, even after a restart. After `full`,
+/// reads and removals still work. After `disk`, the store continues in a new volume. `probe`, called
+/// every second, distinguishes transient errors from a failed disk. A failed disk accepts no more
+/// writes.
 ///
 /// **Invariants**
 /// 1. After `write` returns, its chunks survive any crash intact, or are reported as damaged.
@@ -29,6 +30,8 @@ package import World
 ///    file.
 /// 6. A record that is no longer needed is freed, even across crashes. The index lists its location
 ///    until the hole is durable.
+/// 7. The index never skips a durable record. If it refuses a batch, no operation proceeds until it
+///    has accepted that batch.
 ///
 /// **On disk.** `RecordHeader` shows the record layout. Direct writes, which bypass the page cache,
 /// are several times as fast as buffered ones, so all lengths and offsets are whole blocks of 4
@@ -63,6 +66,12 @@ package final class ChunkStore {
     var volumeNext: UInt32 = 1
     /// The locations in volume files where holes were punched since the last checkpoint.
     private var punched: Set<ChunkLocation> = []
+    /// The changes that the index has yet to accept (invariant 7).
+    private(set) var unindexed: (changes: ChunkIndex.Changes, position: ChunkIndex.Position)?
+    private var unindexedHoles: [ChunkLocation] = []
+    /// Whether a failed write may have left a removal record, which recovery would obey. A stored
+    /// chunk then doesn't count as durable. This ends when all holes are durable.
+    private var mayHaveStrayRemoval = true
     /// The number of failed test writes minus successful ones, since a chunk write failed. Nil
     /// while the disk is healthy.
     private var probeFailureCount: Int?
@@ -93,6 +102,7 @@ package final class ChunkStore {
     package func write(
         _ chunks: [ChunkBuffer], at time: UInt64, areReplaced: Bool = false
     ) throws(ChunkError) {
+        try catchUp()
         var changes = ChunkIndex.Changes()
         var replaced: [ChunkRemovalRecord.Removal] = []
         var records: [AlignedBuffer] = []
@@ -102,7 +112,9 @@ package final class ChunkStore {
             let known = try index.entry(of: chunk.id)
             if let known {
                 let isCondemned = known.condemnation?.isActive(at: time) ?? false
-                if !isCondemned, !areReplaced, try isReadable(chunk.id) { continue }
+                if !isCondemned, !areReplaced, !mayHaveStrayRemoval, try isReadable(chunk.id) {
+                    continue
+                }
                 // Write the chunk again instead of clearing its deletion mark, which a power cut
                 // could bring back.
                 replaced.append(ChunkRemovalRecord.Removal(id: chunk.id, place: known.place))
@@ -133,6 +145,8 @@ package final class ChunkStore {
             byteCount += chunk.recordByteCount
             changes.put(chunk.id, at: place, before: known?.place)
             changes.blockChecksums[chunk.id] = chunk.blockChecksums
+            // Invariant 6: the replaced record is freed even if its removal record is never written.
+            if let known { changes.holes.append(known.place) }
         }
         if !records.isEmpty { try finish(records, changes) }
         try freeRecords(replaced) { _, _ in }
@@ -159,6 +173,7 @@ package final class ChunkStore {
 
     /// Removes the chunks and frees their space. Chunks that aren't stored are ignored.
     package func remove(_ ids: [Digest]) throws(ChunkError) {
+        try catchUp()
         var removals: [ChunkRemovalRecord.Removal] = []
         for id in Set(ids).sorted() {
             guard let place = try index.place(of: id) else { continue }
@@ -198,6 +213,7 @@ package final class ChunkStore {
     package func condemn(
         _ ids: [Digest], at time: UInt64, until end: UInt64
     ) throws(ChunkError) -> [UInt64] {
+        try catchUp()
         var condemned: [(id: Digest, place: ChunkLocation, condemnation: DeletionMark)] = []
         var numbers: [UInt64] = []
         for id in ids {
@@ -223,10 +239,13 @@ package final class ChunkStore {
     package func delete(
         _ chunks: [(id: Digest, number: UInt64)], at time: UInt64
     ) throws(ChunkError) {
+        try catchUp()
         var deleted: [(id: Digest, place: ChunkLocation)] = []
+        var seen: Set<Digest> = []
         for (id, number) in chunks {
             guard let entry = try index.entry(of: id), let condemnation = entry.condemnation,
-                condemnation.number == number, condemnation.isActive(at: time)
+                condemnation.number == number, condemnation.isActive(at: time),
+                seen.insert(id).inserted
             else { continue }
             deleted.append((id, entry.place))
         }
@@ -266,6 +285,7 @@ package final class ChunkStore {
 
     /// Frees the space of deleted chunks.
     package func purge(_ ids: [Digest]) throws(ChunkError) {
+        try catchUp()
         var removals: [ChunkRemovalRecord.Removal] = []
         for id in ids {
             guard let place = try index.deletedChunk(id)?.place else { continue }
@@ -291,12 +311,23 @@ package final class ChunkStore {
 
     /// Flushes the index, so that the next `init` doesn't have to scan earlier records.
     package func checkpoint() throws(ChunkError) {
-        let holes = Dictionary(grouping: try index.pendingHoles(), by: \.volume)
-        for (volume, places) in holes.sorted(by: { $0.key < $1.key }) {
+        try catchUp()
+        let pending = try index.pendingHoles()
+        // A hole may lack a removal record. The index must not fall back to its location then.
+        if !punched.isSuperset(of: pending) { try index.flush() }
+        var areDurable = true
+        for (volume, places) in Dictionary(grouping: pending, by: \.volume).sorted(by: {
+            $0.key < $1.key
+        }) {
             // Invariant 6: if syncing the punched holes fails, they stay in the index, and the next
             // checkpoint punches them again.
-            if (try? syncHoles(at: places, in: volume)) != nil { try index.removeHoles(at: places) }
+            if (try? syncHoles(at: places, in: volume)) != nil {
+                try index.removeHoles(at: places)
+            } else {
+                areDurable = false
+            }
         }
+        if areDurable { mayHaveStrayRemoval = false }
         punched = []
         try index.flush()
     }
@@ -305,14 +336,18 @@ package final class ChunkStore {
         for place in places where !punched.contains(place) { try punch(place) }
         do throws(FileError) { try open(volume).syncData() } catch {
             guard error.kind == .notFound else { throw .disk(error) }
+            // A power cut must not bring back a volume that was removed after a failed write.
+            do throws(FileError) { try files.syncFolder(".") } catch { throw .disk(error) }
         }
     }
 
     /// Tests the disk with a small write, if a write has failed lately. Only probes count against
     /// the disk, so that a short outage under heavy load doesn't take it out of service.
     package func probe() {
+        try? catchUp()
         guard failure == nil, let count = probeFailureCount else { return }
         do throws(ChunkError) {
+            try catchUp()
             let volume = try currentVolume(for: RecordHeader.blockByteCount, sparing: 0)
             let place = ChunkLocation(
                 volume: volume.number, block: volume.position.blockCount, byteCount: 0)
@@ -351,22 +386,39 @@ package final class ChunkStore {
 
     func changeVolume(_ body: () throws(FileError) -> Void) throws(ChunkError) {
         do { try body() } catch {
-            // Invariant 4: abandon the volume after an error, unless the disk was only full.
-            guard error.kind != .full else { throw .full(byteCountFree: 0) }
+            // Invariant 4: abandon the volume. Even a full disk may have taken a part of the write.
+            mayHaveStrayRemoval = true
             if let volume = current.take() {
                 if volume.byteCount == 0 { try? files.remove(Volume.name(volume.number)) }
                 if let tail = volume.tail { try? discard(tail) }
             }
-            throw noting(.disk(error))
+            throw error.kind == .full ? .full(byteCountFree: 0) : noting(.disk(error))
         }
     }
 
     /// Updates the index for records that are durable.
     func enter(_ changes: ChunkIndex.Changes) throws(ChunkError) {
         guard let volume = current else { preconditionFailure("records have a volume") }
+        unindexed = (changes, sliced?.start ?? volume.position)
+        try catchUp()
+    }
+
+    /// Writes the changes that the index has yet to accept (invariant 7).
+    func catchUp() throws(ChunkError) {
         do throws(ChunkError) {
-            try index.write(changes, through: sliced?.start ?? volume.position)
+            while let place = unindexedHoles.last {
+                try index.addHole(at: place)
+                unindexedHoles.removeLast()
+            }
+            guard let (changes, position) = unindexed else { return }
+            try index.write(changes, through: position)
+            unindexed = nil
+            summarize(changes)
         } catch { throw noting(error) }
+    }
+
+    /// Updates the digests and the inventory after the index has changed.
+    private func summarize(_ changes: ChunkIndex.Changes) {
         if let id = sliced?.id, changes.ids.contains(id) { sliced?.isOvertaken = true }
         for id in changes.ids {
             if let place = changes.before[id] {
@@ -430,7 +482,8 @@ package final class ChunkStore {
 
     /// Frees the disk space of a record that was never indexed (invariant 6).
     func discard(_ place: ChunkLocation) throws(ChunkError) {
-        try index.addHole(at: place)
+        unindexedHoles.append(place)
+        try catchUp()
         try punch(place)
     }
 

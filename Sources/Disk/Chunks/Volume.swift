@@ -66,7 +66,10 @@ final class Volume {
     private func reserve(through end: Int) throws(FileError) {
         while byteCountReserved < end {
             byteCountReserved += preallocationByteCount
-            try file.preallocate(byteCount: byteCountReserved)
+            do throws(FileError) { try file.preallocate(byteCount: byteCountReserved) } catch {
+                // A nearly full disk may still have space for the write, such as that of a removal.
+                guard error.kind == .full else { throw error }
+            }
         }
     }
 }
