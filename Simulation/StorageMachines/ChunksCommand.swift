@@ -10,6 +10,11 @@ package enum ChunksCommand {
         var faults: [String: Int] = [:]
         var failedCount = 0
         for seed in seeds {
+            if let (flaw, _) = StoresCommand.failure(of: seed, keepsTimeline: false, &faults) {
+                failedCount += 1
+                print("seed \(seed): chunks: \(flaw); `cairn-sim stores` shows the trace")
+                continue
+            }
             let run = ChunkStorageSimulation(seed: seed, keepsTimeline: seeds.count == 1)
             run.run()
             coverage.add(run.coverage)

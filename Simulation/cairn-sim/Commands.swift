@@ -10,7 +10,7 @@ enum SimulatorSubcommand: Sendable {
     case raft
     case chunks
     case shards
-    case disks
+    case stores
     case devices
     case explore
     case run
@@ -188,16 +188,16 @@ let program = Program<SimulatorSubcommand>(
             sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
             action: .shards),
         Command(
-            "disks",
+            "stores",
             summary: "Run one chunk store and one storage node under disk faults.",
             discussion: "Crashes them thousands of times a second, and checks each promise "
                 + "against a model. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
             examples: [
-                Example("cairn-sim disks --seeds 1..10000", "Search for a few minutes."),
-                Example("cairn-sim disks --seeds 17..17", "What leads to the failure of seed 17."),
+                Example("cairn-sim stores --seeds 1..10000", "Search for a few minutes."),
+                Example("cairn-sim stores --seeds 17..17", "What leads to the failure of seed 17."),
             ],
             sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
-            action: .disks),
+            action: .stores),
         Command(
             "devices",
             summary: "Run three devices that sync a folder through a model of the server.",

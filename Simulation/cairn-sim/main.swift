@@ -25,7 +25,7 @@ do throws(TextFileError) {
                 seeds: settings[SimulatorFlags.seeds],
                 memberCount: settings[SimulatorFlags.members],
                 print: put)
-        case .disks: DisksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
+        case .stores: StoresCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .chunks: ChunksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .shards: ShardsCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .devices:

@@ -68,12 +68,12 @@ extension ChunkStoreSimulation {
     /// Runs an operation on some chunks, and compares all chunks with its expected `effect`.
     /// Returns the index afterwards, or nil if the operation has failed.
     private func change(
-        _ name: String, _ some: [Int], _ body: () throws -> Void,
+        _ name: String, _ some: [Int], mayBeFull: Bool = false, _ body: () throws -> Void,
         effect: (Int, inout State) -> Void
     ) -> IndexRows? {
         simulator.note(
             "\(name) \(some.prefix(8).map { "\(chunks[$0].id)".prefix(6) }.joined(separator: " "))")
-        let outcome = attempt(body)
+        let outcome = attempt(isExpected: { mayBeFull && $0.isFull }, body)
         for number in some {
             chunks[number].isCheckpointed = false
             if outcome != .succeeded { chunks[number].mayReturn = true }
@@ -101,7 +101,7 @@ extension ChunkStoreSimulation {
         for number in some where chunks[number].promise == .gone { chunks[number].promise = .none }
         let isFull = (try? machine.disk.byteCountFree()) ?? 0 <= settings.reservedByteCount
         let buffers = some.map { chunks[$0].content.buffer }
-        let after = change(areReplaced ? "replace" : "write", some) {
+        let after = change(areReplaced ? "replace" : "write", some, mayBeFull: isSpaceLimited) {
             try store.write(buffers, at: time, areReplaced: areReplaced)
         } effect: { _, state in
             (state.isStored, state.mark) = (true, nil)
@@ -128,7 +128,9 @@ extension ChunkStoreSimulation {
         let number = sliced ?? candidate
         if chunks[number].promise == .gone { chunks[number].promise = .none }
         var outcome = ChunkStore.SlicedWriteOutcome.givenUp
-        let after = change(sliced == nil ? "begin slices" : "slice", [number]) {
+        let after = change(
+            sliced == nil ? "begin slices" : "slice", [number], mayBeFull: isSpaceLimited
+        ) {
             if sliced != nil {
                 outcome = try store.writeSlice()
             } else if try store.beginSlices(of: chunks[number].content.buffer) {
@@ -161,10 +163,18 @@ extension ChunkStoreSimulation {
 
     // MARK: Removing
 
-    private func remove(_ some: [Int], _ store: ChunkStore) {
+    /// A removal record needs only one free block, even of the reserved space.
+    private func isTooFull(toRemove some: [Int]) -> Bool {
+        let free = (try? machine.disk.byteCountFree()) ?? 0
+        return isSpaceLimited && (some.count > 50 || free <= RecordLocation.blockByteCount)
+    }
+
+    func remove(_ some: [Int], _ store: ChunkStore) {
         let affected = some.filter { !isSettled || rows.stored[chunks[$0].id] != nil }
-        for number in affected { chunks[number].promise = .none }
-        let after = change("remove", some) {
+        for number in affected {
+            (chunks[number].promise, chunks[number].voidedNumber) = (.none, 0)
+        }
+        let after = change("remove", some, mayBeFull: isTooFull(toRemove: some)) {
             try store.remove(some.map { chunks[$0].id })
         } effect: { _, state in
             (state.isStored, state.mark) = (false, nil)
@@ -176,8 +186,10 @@ extension ChunkStoreSimulation {
         let affected = some.filter {
             rows.deleted[chunks[$0].id] != nil && chunks[$0].promise != .stored
         }
-        for number in affected { chunks[number].promise = .none }
-        let after = change("purge", some) {
+        for number in affected {
+            (chunks[number].promise, chunks[number].voidedNumber) = (.none, 0)
+        }
+        let after = change("purge", some, mayBeFull: isTooFull(toRemove: some)) {
             try store.purge(some.map { chunks[$0].id })
         } effect: { _, state in
             state.deleted = nil
@@ -218,10 +230,10 @@ extension ChunkStoreSimulation {
         let valid = zip(some, requests).filter { _, request in
             state(of: request.id, in: rows).mark?.number == request.number
         }.map(\.0)
-        for number in valid {
+        for number in valid where chunks[number].promise != .none {
             chunks[number].promise = isDamaged(chunks[number].id, in: rows) ? .none : .retained
         }
-        _ = change("delete", some) {
+        _ = change("delete", some, mayBeFull: isTooFull(toRemove: some)) {
             try store.delete(requests, at: time)
         } effect: { number, state in
             if valid.contains(number) { state = State(isStored: false, deleted: time) }
@@ -237,4 +249,8 @@ extension ChunkStoreSimulation {
         noteCheckpoint()
         return true
     }
+}
+
+extension ChunkError {
+    fileprivate var isFull: Bool { if case .full = self { true } else { false } }
 }

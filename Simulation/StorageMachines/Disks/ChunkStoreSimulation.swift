@@ -101,6 +101,7 @@ final class ChunkStoreSimulation {
 
     func run() {
         open(isIndexKept: true)
+        guard random.chance(0.97) else { return runWithLargeChunk() }
         for _ in 0..<(chunks.count > 100 ? 25 : 80) {
             guard flaw == nil, let (store, reader) = opened else { return }
             if random.chance(0.7) { time += Self.tick }
@@ -110,6 +111,25 @@ final class ChunkStoreSimulation {
         guard flaw == nil else { return }
         restart()
         if let store = opened?.store, checkpoint(store, hasFaults: false) { checkSpace() }
+    }
+
+    /// Large chunks are slow to check, so they get only a few steps.
+    private func runWithLargeChunk() {
+        let byteCount = random.pick(1 << 20, (1 << 20) + 1, 4 << 20, ChunkBuffer.byteCountMax)
+        chunks.insert(Chunk(content: ChunkContent([UInt8](repeating: 1, count: byteCount))), at: 0)
+        count("large chunk")
+        for step in 0..<3 {
+            guard flaw == nil, let (store, reader) = opened else { return }
+            switch step {
+            case 0: write(Array(chunks.indices), store)
+            case 1:
+                read(0, store, reader)
+                if !injector.isDead { remove([0], store) }
+                freed = []
+            default: return read(1, store, reader)
+            }
+            restart(losingIndex: true)
+        }
     }
 
     func fail(_ reason: String) { flaw = flaw ?? reason }
@@ -148,7 +168,6 @@ final class ChunkStoreSimulation {
         } catch {
             guard !injector.isDead, injector.errorCount == errorCount, opened?.store.failure == nil
             else { return .failed }
-            if case .full? = error as? ChunkError, isSpaceLimited { return .failed }
             if (error as? ChunkError).map(isExpected) != true {
                 fail("an operation fails on a healthy disk: \(error)")
             }

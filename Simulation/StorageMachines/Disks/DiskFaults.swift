@@ -55,9 +55,7 @@ final class DiskFaults: @unchecked Sendable {
     private func begin(_ kind: Kind, _ node: UInt64, _ disk: StorageDisk) {
         switch kind {
         case .errors:
-            disk.injector.targets = disk.injector.drawTargets().filter {
-                $0 != .indexWrite && $0 != .file(.sync) && $0 != .file(.write)
-            }
+            disk.injector.targets = disk.injector.drawTargets()
             disk.injector.errorProbability = random.pick(0.05, 0.3, 1)
         case .cutInSync:
             disk.machine.disk.interrupt(afterSyncs: random.index(below: 3)) { [weak self] in

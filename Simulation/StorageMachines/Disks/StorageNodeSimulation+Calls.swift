@@ -109,17 +109,15 @@ extension StorageNodeSimulation {
             }
             guard case .piece(let piece)? = reply else { return }
             observe(chunk, in: [.stored, .condemned, .deleted], by: "read")
-            if !disk.hasSeenErrors { chunk.phases.remove(.deleted) }
-            let checksum = unsafe CRC32C.checksum(of: bytes.span.bytes)
-            if !isInside || bytes[...] != content.bytes[range]
-                || piece.checksum
-                    != (range == content.bytes.indices
-                        ? checksum : piece.checksum.map { _ in checksum })
-            {
-                fail(
-                    "a read of \(range) of chunk \(content.id) returns wrong bytes or a wrong checksum"
-                )
+            if !isInside || bytes[...] != content.bytes[range] {
+                fail("a read of \(range) of chunk \(content.id) returns wrong bytes")
             }
+            let checksum = unsafe CRC32C.checksum(of: bytes.span.bytes)
+            let needsChecksum = range == content.bytes.indices && chunk.phases == [.stored]
+            if piece.checksum != checksum, piece.checksum != nil || needsChecksum {
+                fail("a read of chunk \(content.id) lacks the right checksum")
+            }
+            if !disk.hasSeenErrors { chunk.phases.remove(.deleted) }
         }
         let read = ReadChunk(
             chunk: content.id.fixed, offset: UInt32(range.lowerBound),

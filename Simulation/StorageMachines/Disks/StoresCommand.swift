@@ -1,7 +1,7 @@
 internal import VirtualWorld
 
-/// `cairn-sim disks --seeds 1..1000`: runs one chunk store and one storage node with many seeds.
-package enum DisksCommand {
+/// `cairn-sim stores --seeds 1..1000`: runs one chunk store and one storage node with many seeds.
+package enum StoresCommand {
     /// The number of chunk stores that a seed runs, each with faults and settings of its own.
     private static let roundCount = 4
 
@@ -14,7 +14,7 @@ package enum DisksCommand {
             else { continue }
             failedCount += 1
             lines.forEach(print)
-            print("seed \(seed): disks: \(flaw)")
+            print("seed \(seed): stores: \(flaw)")
         }
         for (event, count) in counts.sorted(by: { $0.key < $1.key }) {
             print("  \(event): \(count)")
