@@ -254,6 +254,6 @@ extension FileStory {
         }
         try record(value(of: await save(sample.bytes)), sample, as: file, at: path)
         let other = sample.bytes.dropLast() + [(sample.bytes.last ?? 0) ^ 1]
-        try expect(await save(Array(other)), toBe: ["request_reused"], "a reused key")
+        try expect(await save(Array(other)), toBe: ["idempotency_key_reused"], "a reused key")
     }
 }

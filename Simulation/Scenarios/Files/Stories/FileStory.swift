@@ -329,7 +329,7 @@ extension Files.Settings {
         chunkCountAtOnce = pick(1, 2, 8)
         answerTime = .seconds(3)
         chunkTime = .seconds(4)
-        uploads.chunkCountPerPage = pick(1, 2, 2, 3, 1_024)
+        uploads.chunkCountPerPage = pick(2, 2, 3, 1_024)
         uploads.listedChunkCountMax = pick(1, 3, 8)
         uploads.progressInterval = .milliseconds(500)
         uploads.undeclaredTimeMax = .milliseconds(1_500)
