@@ -46,7 +46,7 @@ package struct Files: Sendable {
     let hashing: ChunkHasher
     let authenticator: Authenticator
     let notifier: DriveChangeNotifier
-    let clock: any Clock
+    package var clock: any Clock
     /// The cluster's epoch, which changes when the cluster is restored from a backup.
     let epoch: UInt64
     package var settings: Settings

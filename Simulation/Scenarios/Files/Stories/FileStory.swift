@@ -225,7 +225,8 @@ final class FileStory: @unchecked Sendable {
         _ text: String, as account: Int, with codes: String...,
         body: @escaping StoryUser.Body<Answer>
     ) async throws {
-        try expect(await send(text, as: account, body), toBe: codes, text)
+        let result = try await leavingNoUpload { try await send(text, as: account, body) }
+        try expect(result, toBe: codes, text)
     }
 
     /// Sends a change, and may repeat it (invariant 3).
@@ -235,7 +236,7 @@ final class FileStory: @unchecked Sendable {
     ) async throws -> Result<Answer, ServiceError> {
         let key = newKey(text)
         let again: @Sendable () async throws -> Result<Answer, ServiceError> = { [self] in
-            try await send(text, key: key, as: account, body)
+            try await leavingNoUpload { try await send(text, key: key, as: account, body) }
         }
         let result = chance(0.1) ? try await sendTwice(key, again) : try await again()
         guard case .success = result else { return result }
@@ -272,6 +273,19 @@ final class FileStory: @unchecked Sendable {
     }
 
     // MARK: Judging answers
+
+    /// Checks that a request ends the upload that holds its quota, whatever its answer. Only a fault
+    /// may keep it from doing so.
+    func leavingNoUpload<Answer>(_ request: () async throws -> Answer) async throws -> Answer {
+        func uploads() -> Set<UInt64> { Set((0...1).compactMap(model).flatMap(\.uploads.keys)) }
+        let (before, start) = (uploads(), user.simulator.now)
+        let answer = try await request()
+        let isCalm = user.cluster.healedAt.map { $0 + .seconds(4) < start } == true
+        try check(
+            !isCalm || hasRetried || user.plan.hasMoves || uploads().isSubset(of: before),
+            "a request has left its upload behind")
+        return answer
+    }
 
     func check(_ condition: Bool, _ flaw: @autoclosure () -> String) throws {
         if !condition { throw Flaw(flaw()) }

@@ -132,7 +132,10 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
         }
         while true {
             pendingText = "\(name) waits for \(key)"
-            switch await attempt(key, as: caller, story.settings, body) {
+            let timeout = random.chance(0.12) ? 1 << Int.random(in: 1...5, using: &random) : nil
+            let call = timeout.map { Int.random(in: 0..<$0, using: &random) }
+            let clock = call.map { TimeoutClock(at: $0, story) }
+            switch await attempt(key, as: caller, story.settings, clock, body) {
             case .success(let answer)?:
                 simulator.note("\(name): \(key) is done")
                 return .success(answer)
@@ -143,7 +146,7 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
             case nil: break
             }
             story.hasRetried = true
-            await lane.sleep(.milliseconds(200))
+            await lane.sleep(.milliseconds(clock?.hasFired == true ? 20 : 200))
         }
     }
 
@@ -156,7 +159,8 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
 
     /// Returns nil if no gateway runs, or if the gateway dies.
     private func attempt<Answer: Sendable>(
-        _ key: String, as caller: Caller, _ settings: Files.Settings, _ body: @escaping Body<Answer>
+        _ key: String, as caller: Caller, _ settings: Files.Settings, _ clock: TimeoutClock?,
+        _ body: @escaping Body<Answer>
     ) async -> Result<Answer, any Error>? {
         let gateways = storage.gateways.sorted { $0.key < $1.key }.map(\.value)
         guard let gateway = gateways.randomElement(using: &random) else { return nil }
@@ -171,6 +175,7 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
             gateway.run { gateway in
                 var (files, caller) = (gateway.files, caller)
                 files.settings = settings
+                if let clock { files.clock = clock.wrapping(files.clock) }
                 caller.device = device
                 caller.request = gateway.authenticator.idempotencyKey(key, content: [], for: caller)
                 do { reply.resume(.success(try await body(files, caller))) } catch {
@@ -223,6 +228,41 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
             for target in targets { network.mend(from: source, to: target) }
         }
     }
+}
+
+/// Makes one call of a request time out, by giving it a deadline that has passed. The call is still
+/// sent, so a command takes effect although its answer is lost.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+private final class TimeoutClock: Clock, @unchecked Sendable {
+    private let story: FileStory
+    private var readingsLeft: Int
+    private var base: (any Clock)?
+
+    var hasFired: Bool { readingsLeft < 0 }
+
+    init(at reading: Int, _ story: FileStory) {
+        self.story = story
+        readingsLeft = reading
+    }
+
+    func wrapping(_ clock: any Clock) -> any Clock {
+        base = clock
+        return self
+    }
+
+    func now() -> Instant {
+        let now = base?.now() ?? Instant(nanoseconds: 0)
+        readingsLeft -= 1
+        guard readingsLeft == -1 else { return now }
+        // The request may ignore the failure, as it does that of a cleanup.
+        story.hasRetried = true
+        story.user.count("call timed out")
+        let timeout = UInt64(story.settings.answerTime.nanoseconds)
+        return Instant(nanoseconds: max(now.nanoseconds, timeout) - timeout)
+    }
+
+    func wallTime() -> WallTime { base?.wallTime() ?? WallTime(nanosecondsSince1970: 0) }
 }
 
 extension SimulatedStorageNodes {
