@@ -55,6 +55,21 @@ extension SimulatedCluster {
         try? disk.syncFolder("journal")
     }
 
+    func damageSegment(_ node: Node, _ choice: Int, for downtime: Duration) {
+        crash(node, for: downtime)
+        let disk = node.machine.disk
+        guard let name = (try? disk.list("journal"))?.sorted().randomElement(using: &node.random),
+            var bytes = disk.content(of: "journal/\(name)"), !bytes.isEmpty
+        else { return }
+        switch choice {
+        case 0: bytes = []
+        case 1: bytes.removeLast(Int.random(in: 1...bytes.count, using: &node.random))
+        default: bytes[0] ^= 1
+        }
+        simulator.note("disk of \(node.machine.name) damages journal/\(name): \(bytes.count) bytes")
+        disk.setContent(of: "journal/\(name)", to: bytes)
+    }
+
     /// Corrupts only rows that callers don't read. Damage that passes checksums is served until a
     /// comparison of digests finds it.
     func rotSilently(_ node: Node) {

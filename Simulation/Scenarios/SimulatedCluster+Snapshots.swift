@@ -16,9 +16,9 @@ extension SimulatedCluster {
         }
     }
 
-    /// Isolates a group's leader, and gives it entries that it can't commit. The other members then
-    /// compact their shorter logs, because their disks are full. So the former leader needs a
-    /// snapshot that ends before its own log does.
+    /// Isolates a group's leader, and gives it entries that it can't commit, among them a harmless
+    /// change of the membership. The other members then compact their shorter logs, because their
+    /// disks are full. So the former leader needs a snapshot that ends before its own log does.
     func strandLeader() {
         guard let group = groupNumbers.first, let leader = record.leader(of: group).flatMap(node)
         else { return }
@@ -35,6 +35,14 @@ extension SimulatedCluster {
                 leader.host?.enter {
                     $0.ask(.open(ClientOpen(group: group)), ticket: 0, client: AbsentCaller())
                 }
+            }
+        }
+        continueFault(after: .milliseconds(120)) {
+            leader.host?.enter { host in
+                guard let status = host.status(of: group) else { return }
+                let voters = status.membership.members.map { Member($0.id, priority: 2) }
+                let plan = MembershipPlan(plannedOn: status.membershipIndex, voters: voters)
+                host.changeMembership(group, plan) { _ in }
             }
         }
         continueFault(after: .milliseconds(900)) { [self] in

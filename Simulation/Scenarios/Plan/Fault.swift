@@ -52,6 +52,9 @@ package struct Fault: Equatable, Sendable {
         case rotSnapshots = "rot-snapshots"
         /// The process is killed, and a file from the middle of the journal is gone.
         case loseSegment = "lose-segment"
+        /// The power fails, and a file of the journal is emptied, cut short or loses its header.
+        /// `amount` selects which.
+        case damageSegment = "damage-segment"
         /// `amount` rows of the store become unreadable.
         case rotState = "rot-state"
         /// A bit flips in a row that is never read, and no checksum detects it.
@@ -107,7 +110,7 @@ package struct Fault: Equatable, Sendable {
         var damagesDisks: Bool {
             switch self {
             case .rotLog, .rotSnapshots, .rotState, .rotSilently, .breakStore, .loseSegment,
-                .loseWrite, .misdirect, .lie, .wipe, .rollback, .rollbackInBlackout:
+                .damageSegment, .loseWrite, .misdirect, .lie, .wipe, .rollback, .rollbackInBlackout:
                 true
             default: false
             }
@@ -138,6 +141,8 @@ package struct Fault: Equatable, Sendable {
             case .rotLog, .rotSnapshots, .rotState: ParameterShape(nodes: 1, by: 1...4)
             case .rotSilently, .loseWrite, .misdirect: ParameterShape(nodes: 1)
             case .loseSegment: ParameterShape(nodes: 1, for: .milliseconds(5)...(.seconds(3)))
+            case .damageSegment:
+                ParameterShape(nodes: 1, for: .milliseconds(5)...(.seconds(3)), by: 0...2)
             case .lie: ParameterShape(nodes: 1, for: .milliseconds(5)...(.seconds(3)), by: 1...400)
             case .breakStore:
                 ParameterShape(nodes: 1, for: .milliseconds(5)...(.seconds(3)), by: 0...1)
@@ -259,6 +264,7 @@ package struct Fault: Equatable, Sendable {
             cluster.breakStore(
                 of: named[0], amount % 2 == 0 ? .whenOpened : .whenWritten, for: duration)
         case .loseSegment: cluster.loseSegment(named[0], for: duration)
+        case .damageSegment: cluster.damageSegment(named[0], amount, for: duration)
         case .loseWrite: named[0].machine.disk.play(.loses, in: "journal")
         case .misdirect: named[0].machine.disk.play(.misdirects, in: "journal")
         case .lie: cluster.lie(named[0], about: .milliseconds(amount), for: duration)

@@ -388,7 +388,7 @@ extension Plan {
             if random.chance(0.5) { groupCount = 2 }
             let kinds: [Fault.Kind] = [
                 .rotLog, .rotLog, .rotSnapshots, .rotState, .rotSilently, .breakStore,
-                .loseSegment,
+                .loseSegment, .damageSegment,
             ]
             let picked = kinds.filter { _ in random.chance(0.6) }
             add(picked.isEmpty ? kinds : picked, every: interval, to: minority(&random), &random)
