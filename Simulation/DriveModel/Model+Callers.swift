@@ -31,9 +31,11 @@ extension Model {
         return model.visibleChanges()
     }
 
-    /// The kept changes of the items that the actor sees, newest first.
-    package var activityLog: [ChangeRow] {
+    /// The kept changes of the items that the actor sees, newest first. With `number`, only those of
+    /// this item and of its children at the time.
+    package func activityLog(of number: UInt64? = nil) -> [ChangeRow] {
         changes.suffix(Int(limits.changeCountMax)).reversed()
+            .filter { number == nil || $0.item == number || $0.parent == number }
             .filter { actor.user == owner || role(at: $0.item) != nil }.map { shown($0) }
     }
 }

@@ -103,9 +103,10 @@ final class SharingGateway: @unchecked Sendable {
         }
     }
 
-    func files(of team: Int, _ settings: Files.Settings) -> Files {
+    func files(of team: Int, _ settings: Files.Settings, epoch: UInt64 = 1) -> Files {
         Files(
-            groups, storage, hasher, authenticators[team], notifier, clock: lane.clock, epoch: 1,
+            groups, storage, hasher, authenticators[team], notifier, clock: lane.clock,
+            epoch: epoch,
             settings)
     }
 

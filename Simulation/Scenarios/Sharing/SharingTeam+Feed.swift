@@ -61,8 +61,14 @@ extension SharingTeam {
         let text = "the feed of \(follower.visitor)"
         for count in 1... {
             let request = next.request(limit: limit)
+            // A wait that begins now only returns the cursor.
+            let isWaiting = if case .now = request.start { chance(0.5) } else { false }
             let result = try await send(as: follower.visitor) {
-                try await $0.changes(request, for: $1)
+                files, caller in
+                guard isWaiting else { return try await files.changes(request, for: caller) }
+                return try await files.waitForChanges(request, timeout: .seconds(99), for: caller) {
+                    caller
+                }
             }
             guard fingerprint == before else { return nil }
             guard try isAccepted(result, for: follower), let page = try? result.get() else {
@@ -105,9 +111,17 @@ extension SharingTeam {
         return refusal == nil
     }
 
-    /// A cursor works neither for another caller nor for another drive.
+    /// A cursor works neither for another caller, nor for another drive, nor after a restore.
     private func checkForeignCursor(_ follower: FeedFollower) async throws {
         let (visitor, own) = (anyUser(), follower.request(limit: 9))
+        let restored = try await retry { [self] gateway, _ in
+            let caller = try await gateway.authenticators[number].admit(
+                credentials(of: visitor, from: newAddress()), needing: Self.anyone)
+            return try await gateway.files(of: number, gateways.settings, epoch: 2)
+                .changes(own, for: caller).changes.map(\.line)
+        }
+        try compare(
+            "a cursor from before a restore", lines(restored.get), [Self.refused("rewound")])
         var request = own
         if visitor.account == follower.visitor.account {
             request.drive = DriveID(rawValue: pick(drives.filter { $0 != follower.drive }))

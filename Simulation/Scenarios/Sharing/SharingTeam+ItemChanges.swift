@@ -220,7 +220,7 @@ extension SharingTeam {
         }
     }
 
-    /// Sends a request that the gateway must refuse by itself.
+    /// Sends requests that the gateway must refuse by itself.
     func sendMalformed() async throws {
         let (id, long) = (anyItem(), String(repeating: "x", count: 33_000))
         let elsewhere = ItemID(pick(drives.filter { $0 != id.drive.rawValue }), 1)
@@ -247,6 +247,7 @@ extension SharingTeam {
             ("too_long", search(\.text, long)), ("search_empty", search(\.text, nil)),
             ("bad_query", search(\.owner, "group:group0")),
             ("no_link", { try await $0.accessLog(of: grant, page, for: $1) }),
+            ("cursor_invalid", { try await $0.markNotificationsRead(upTo: "x", for: $1) }),
             ("cursor_invalid", changes("x")), ("rewound", changes("1.x")),
             ("cursor_invalid", { try await $0.starred(PageRequest(cursor: "AAAA"), for: $1) }),
             (
@@ -254,6 +255,12 @@ extension SharingTeam {
                 { try await $0.list(id, .init(cursor: "x"), pageNumber: 2, for: $1) }
             ),
         ]
+        if ["ux", "lx", "x"].contains(where: { ShareID(id, recipient: $0[...]) != nil })
+            || ItemID("\(id)-1") != nil || EntityTag("\"1-2\"") != nil
+            || EntityTag("(1-2-3)") != nil
+        {
+            throw Flaw(text: "a malformed id is accepted")
+        }
         for (code, request) in (0..<3).map({ _ in pick(cases) }) {
             try await check(
                 "a malformed request", as: anyUser(), expecting: { [Self.refused(code)] }

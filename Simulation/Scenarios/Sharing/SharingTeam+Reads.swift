@@ -136,8 +136,7 @@ extension SharingTeam {
             if let id, !view.isVisible(id.number) {
                 throw DriveError(code: view.model.isFeedOpen ? .noItem : .noDrive)
             }
-            return view.model.activityLog
-                .filter { id == nil || $0.item == id?.number || $0.parent == id?.number }
+            return view.model.activityLog(of: id?.number)
                 .map { view.line(of: $0, withPath: false) }
         } _: {
             try await $0.activity(of: id, $1, for: $2).text(\.line)

@@ -88,7 +88,7 @@ extension SharingTeam {
             var saved: [(time: UInt64, line: String)] = []
             for view in reachableViews(of: visitor) {
                 var seen: Set<UInt64> = []
-                for change in view.model.activityLog
+                for change in view.model.activityLog()
                 where change.user == visitor.account && [.created, .content].contains(change.kind)
                     && view.model.items[change.item]?.kind == .file && view.isInTree(change.item)
                     && seen.insert(change.item).inserted

@@ -89,6 +89,26 @@ extension SharingTeam {
         if mayExpire, let imminent { try await waitForExpiry(imminent) }
     }
 
+    /// An owner shares many items with one recipient, so that they fill whole pages of its list.
+    func shareMany() async throws {
+        let (drive, (name, principal)) = (drives[draw(0...1)], drawRecipient())
+        let (owner, list) = (DriveID(rawValue: drive).owner, directory.shareList(of: principal))
+        guard let model = shards.model(of: drive), directory.disabled == nil else { return }
+        for number in model.items.keys.sorted().dropFirst(2).suffix(draw(3...9)) {
+            let id = ItemID(drive, number)
+            let grant = GrantAccess(
+                item: id.operand, principal: principal, role: .editor,
+                tell: list == drive ? nil : list)
+            let intention = Intention(
+                "sharing \(id) with \(name)", in: id.drive, by: Visitor(account: owner.rawValue),
+                [.grantAccess(grant)])
+            try await change(intention) {
+                _ = try await $0.share(id, with: [name], as: .editor, for: $1)
+                return []
+            }
+        }
+    }
+
     /// Returns an item and a principal, who usually has a grant on it.
     func anyGrant() -> (item: ItemID, principal: Principal) {
         let id = anyItem { !$0.grants.isEmpty }
@@ -134,7 +154,7 @@ extension SharingTeam {
     /// Settings of a link, and the role that the drive stores for them.
     private func drawLinkSettings(expires: UInt64??) -> (ShareSettings, role: AccessRole?) {
         let role = maybe(0.7, Self.roles)
-        let isUploadOnly = role != nil && chance(0.15)
+        let isUploadOnly = role != nil && chance(0.2)
         let settings = ShareSettings(
             access: isUploadOnly ? .uploadOnly : role.map { .role($0.role) },
             expires: Self.time(expires), password: maybe(0.35, [nil, "", "one", "two"]),
@@ -146,7 +166,9 @@ extension SharingTeam {
 
     /// The reasons to refuse the settings of a link that will have this access.
     private static func refusals(of settings: ShareSettings, _ access: ShareAccess?) -> [String] {
-        let hasLimit = (settings.uploadLimit ?? nil ?? settings.uploadFileLimit ?? nil) != nil
+        let hasLimit = [settings.uploadLimit, settings.uploadFileLimit].contains {
+            ($0 ?? nil) != nil
+        }
         return (access == .role(.owner) || access == .role(.denied) ? ["role_too_high"] : [])
             + (hasLimit && access != .uploadOnly && access != .role(.editor) ? ["bad_field"] : [])
     }

@@ -8,7 +8,7 @@ internal import VirtualWorld
 extension SharingTeam {
     enum Step: String, CaseIterable {
         case create, update, trash, restore, comment, device, requestAccess, repeatChange
-        case share, updateGrant, revokeGrant, createLink, updateLink, revokeLink
+        case share, shareMany, updateGrant, revokeGrant, createLink, updateLink, revokeLink
         case openLink, download, changeDirectory
         case item, list, comments, accessList, activity, malformed
         case sharedByMe, sharedWithMe, sharedTrash, audit, administer, notifications, devices
@@ -50,6 +50,7 @@ extension SharingTeam {
         case .requestAccess: try await requestAccess()
         case .repeatChange: try await repeatChange()
         case .share: try await share(mayExpire: true)
+        case .shareMany: try await shareMany()
         case .updateGrant: try await updateGrant()
         case .revokeGrant: try await revokeGrant()
         case .createLink: try await createLink()

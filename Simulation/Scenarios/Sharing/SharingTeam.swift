@@ -61,6 +61,8 @@ final class SharingTeam: SimulatedCaller, @unchecked Sendable {
     private let cluster: SimulatedCluster
     private let machine: Machine
     private let stepCount: Int
+    /// The probability that an attempt has almost no time.
+    private let hasteProbability: Double
     private var found: String?
     private var pending: String?
     private var addressCount = 0
@@ -72,6 +74,7 @@ final class SharingTeam: SimulatedCaller, @unchecked Sendable {
         directory = gateways.directories[number]
         machine = Machine(name: name, simulator: cluster.simulator)
         lane = machine.boot { _ in }.makeLane("steps", mayBlock: false)
+        hasteProbability = [0.1, 0.4, 0.7].randomElement(using: &random) ?? 0
         stepCount = plan.clients[number]
         isCalm = plan.faults.isEmpty && Plan.dice.allSatisfy { plan[keyPath: $0.path] == 0 }
     }
@@ -189,7 +192,7 @@ final class SharingTeam: SimulatedCaller, @unchecked Sendable {
     ) async throws -> Result<Value, ServiceError> {
         try await retry { [self] gateway, _ in
             var settings = gateways.settings
-            if chance(0.1) {
+            if chance(hasteProbability) {
                 settings.answerTime = random.duration(in: .zero...(.milliseconds(3)))
             }
             let authenticator = gateway.authenticators[number]
