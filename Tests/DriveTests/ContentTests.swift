@@ -374,6 +374,17 @@ import Testing
         #expect(try known() == [0, 0, 0])
     }
 
+    @Test func `a deleted file with kept versions is consistent between two sweeps`() throws {
+        var limits = Limits()
+        limits.sweptItemCount = 1
+        var shard = try Shard(limits: limits)
+        let file = try #require(try shard.done(Self.make("a", Self.content(Self.chunk(1)))).item)
+        _ = try shard.done(.keepVersion(KeepVersion(item: .item(file), version: 1, isKept: true)))
+        _ = try shard.done(.trash(TrashItem(item: .item(file))), .emptyTrash(EmptyTrash()))
+        _ = try shard.apply(.sweep(SweepDrives()))
+        #expect(try shard.problems() == [])
+    }
+
     @Test func `a chunk is pinned from when an upload names it until that is swept`() throws {
         var shard = try Shard()
         let upload = try #require(

@@ -152,12 +152,13 @@ extension Transaction {
     /// Removes all rows that belong to an item. Returns false if there are too many for one step.
     private func removeRows(of entry: EntryRow, countMax: Int) throws(Failure) -> Bool {
         let number = entry.item
-        let versions = try numbers(behind: keys.versions(of: number), countMax: countMax)
-        for version in versions { try drop(version: version, of: number) }
-        guard versions.count < countMax else { return false }
+        // The marks of kept versions go first, so that none outlasts its version.
         for version in try numbers(behind: keys.kept(of: number), countMax: .max) {
             try remove(keys.kept(number, version))
         }
+        let versions = try numbers(behind: keys.versions(of: number), countMax: countMax)
+        for version in versions { try drop(version: version, of: number) }
+        guard versions.count < countMax else { return false }
         let comments = try numbers(behind: keys.comments(on: number), countMax: countMax)
         for comment in comments { try removeComment(comment, on: number) }
         guard comments.count < countMax else { return false }
