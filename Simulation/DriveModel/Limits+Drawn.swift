@@ -78,8 +78,9 @@ extension Limits {
     /// Draws the limits for exceeding which users' requests are refused or cut short.
     package mutating func drawAllowances(_ draws: inout SeededRandom) {
         itemCountMax = draws.pick([12, 25, 40])
-        propertyCountMax = draws.pick([2, propertyCountMax])
-        tagCountMax = draws.pick([2, tagCountMax])
+        copiedCountMax = draws.pick([3, 8])
+        propertyCountMax = draws.pick([1, propertyCountMax])
+        tagCountMax = draws.pick([1, tagCountMax])
         versionCount = draws.pick([1, 3, 6, 100])
         uploadCountMax = draws.pick([3, 4, 8])
         linkUploadCountMax = draws.pick([1, 2, linkUploadCountMax])
@@ -103,10 +104,12 @@ extension Limits {
 
     /// Draws the work that one command may do. The model can't predict which commands exceed it.
     package mutating func drawWorkBudgets(_ draws: inout SeededRandom) {
-        changedRowCountMax = draws.pick([25, 60, changedRowCountMax])
-        readRowCountMax = draws.pick([40, 100, readRowCountMax])
-        lookupCountMax = draws.pick([60, lookupCountMax])
+        changedRowCountMax = draws.pick([15, 25, 60, changedRowCountMax])
+        readRowCountMax = draws.pick([30, 30, 60, readRowCountMax])
+        lookupCountMax = draws.pick([20, 40, lookupCountMax])
         comparedGrantCountMax = draws.pick([3, comparedGrantCountMax])
+        // A delivery to a drive that isn't created yet reads all earlier ones.
+        earlyCountMax = min(earlyCountMax, 2)
         // A sweep has to find its files within half of the read budget.
         (sweptFileCount, sweptUploadCount) = (min(sweptFileCount, 2), min(sweptUploadCount, 2))
     }

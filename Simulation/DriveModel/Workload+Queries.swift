@@ -25,7 +25,8 @@ extension Workload {
     ) -> DriveQueryQuestion {
         let files = model.items.filter { !$0.value.versions.isEmpty }.keys.sorted()
         let file = files.isEmpty ? item(model) : draws.pick(files)
-        let number = upload(model)
+        let committed = model.items[file]?.versions.last?.committedUpload.first
+        let number = (draws.chance(30) ? committed : nil) ?? upload(model)
         let ids = Self.chunkIDs + [ownChunk ?? Self.chunkIDs[0]]
         let kind = draws.below(10)
         if kind >= 6, draws.chance(80) { actor = model.uploads[number]?.actor ?? actor }
@@ -73,6 +74,9 @@ extension Workload {
             // An earlier path may lead to another item by now, whatever the drive has cached.
             if let path = model.path(of: number) { paths = paths.suffix(7) + [path] }
             return .stat(StatQuery(path: draws.pick(paths + ["a//b/"])))
+        case 8 where draws.chance(40): return .trashed(TrashedQuery(countMax: countMax()))
+        case 8 where draws.chance(40):
+            return .stat(StatQuery(item: number, path: draws.pick(["a", "b/a"])))
         case 8: return .stars(StarsQuery(countMax: countMax()))
         default:
             return .search(

@@ -11,6 +11,9 @@ extension Workload {
         case versions
         case trash
         case sharing
+        case collaboration
+        case guests
+        case commits
         /// Contents that no honest gateway sends.
         case hostile
     }
@@ -19,11 +22,14 @@ extension Workload {
         _ model: Model, on drive: UInt64, about theme: Theme
     ) -> DriveTransaction {
         made = 0
-        let target = draws.chance(60) ? busyFile(model) : item(model)
+        let target = theme == .versions || draws.chance(60) ? busyFile(model) : item(model)
         var actor = editor(of: target, model)
         let action: DriveOperationAction
         switch theme {
         case .anything: return transaction(model, on: drive)
+        case .commits: return commit(model, on: drive)
+        case .collaboration: action = collaboration(model, by: &actor)
+        case .guests: action = visit(model, by: &actor)
         case .uploads: action = uploadStep(for: target, model, by: &actor)
         case .versions: action = versionAction(on: target, model)
         case .trash: action = trashAction(model)
@@ -38,7 +44,14 @@ extension Workload {
             let latest = model.time + model.limits.clockSkewMax
             transaction.checked = draws.pick([nil, earliest &- 1, earliest, latest, latest + 1])
         }
-        if draws.chance(15) {
+        if theme != .hostile, actor.link == nil, draws.chance(25),
+            let part = commitPart(for: action, model)
+        {
+            (transaction.operations, transaction.commit) = ([], part)
+            transaction.request = FixedBytes(array: draws.bytes(16))
+        } else if draws.chance(15) {
+            transaction.operations[0].wantsOutcome = true
+        } else if draws.chance(15) {
             // A batch, in which a later operation may be refused after this one has changed rows.
             transaction.operations.append(DriveOperation(action: self.action(model)))
             transaction.isIndependent = draws.chance(50)
@@ -64,11 +77,12 @@ extension Workload {
     }
 
     /// Saves the content as the file's next version, or as a new file if the item isn't a file.
-    private mutating func store(
+    mutating func store(
         _ content: Content, in number: UInt64, _ model: Model
     ) -> DriveOperationAction {
         guard let item = model.items[number], item.kind == .file else {
-            let parent = draws.chance(50) ? .item(number) : folder(model)
+            let parent =
+                number != 1 || draws.chance(50) ? ItemReference.item(number) : folder(model)
             return draws.chance(50)
                 ? .write(WriteFile(item: parent, name: name(), content: content))
                 : .create(
@@ -84,12 +98,12 @@ extension Workload {
     }
 
     /// Begins an upload, or takes the next step of one as its user.
-    private mutating func uploadStep(
+    mutating func uploadStep(
         for target: UInt64, _ model: Model, by actor: inout Actor
     ) -> DriveOperationAction {
         let number = upload(model)
-        guard let upload = model.uploads[number], draws.chance(85) else {
-            let size = draws.pick([nil, nil, 600, 2_000, model.items[target]?.byteCount])
+        guard let upload = model.uploads[number], draws.chance(80) else {
+            let size = draws.pick([nil, nil, 1_200, 2_500, model.items[target]?.byteCount])
             return .beginUpload(
                 BeginUpload(
                     byteCount: size, item: .item(target),
@@ -104,7 +118,8 @@ extension Workload {
         }
         if draws.chance(5) { return .cancelUpload(CancelUpload(upload: number)) }
         if draws.chance(10) { return .reserveSpace(ReserveSpace(upload: number, byteCount: 300)) }
-        guard draws.chance(95 - 25 * upload.pages.count) else {
+        let hasRoom = upload.byteCount + 200 <= upload.size ?? .max
+        guard draws.chance(hasRoom ? 95 - 25 * upload.pages.count : 10) else {
             let content = Content(source: .upload(UploadReference(number: number)))
             return store(content, in: upload.item, model)
         }
@@ -131,7 +146,15 @@ extension Workload {
         case 0..<7:
             let list = ShortContent(chunks: edited(version, page: 0))
             return store(Content(source: .inlineChunks(list)), in: number, model)
-        case 7..<10: return store(content(model), in: number, model)
+        case 7: return store(content(model), in: number, model)
+        case 8..<10:
+            // A small file returns to earlier bytes, or only claims their checksum.
+            let small = versions.last { $0.data != nil }
+            var data = small?.data ?? [1, 2, 3]
+            if draws.chance(40) { data[data.count - 1] &+= 1 }
+            let content = Content(
+                checksum: small?.checksum, source: .small(SmallContent(data: data)))
+            return store(content, in: number, model)
         case 10..<13: return .restoreVersion(RestoreVersion(item: item, version: version.number))
         case 13..<16: return .deleteVersion(DeleteVersion(item: item, version: version.number))
         case 16..<19:
@@ -142,7 +165,9 @@ extension Workload {
     }
 
     private mutating func trashAction(_ model: Model) -> DriveOperationAction {
-        let item = ItemReference.item(item(model))
+        let inTree = model.items.keys.sorted().filter { $0 > 2 && model.way(up: $0).contains(1) }
+        guard inTree.count > 2 else { return store(content(model), in: 1, model) }
+        let item = ItemReference.item(draws.pick(inTree))
         switch draws.below(20) {
         case 0..<3:
             return .create(
@@ -167,12 +192,7 @@ extension Workload {
                 GrantAccess(
                     item: item, principal: Principal(kind: .user, number: user), role: role(),
                     expires: expires(model), tell: told[user]))
-        case 4:
-            let token = draws.pick(Self.tokens)
-            return .putLink(
-                PutLink(
-                    item: model.links[token].map { .item($0.item) } ?? item, token: token,
-                    role: .editor, isDisabled: false, isUploadOnly: draws.chance(30) ? true : nil))
+        case 4: return link(to: item.number ?? 1, model)
         case 5: return .move(MoveItem(item: item, parent: folder(model), onClash: .rename))
         default: return accessAction(model)
         }

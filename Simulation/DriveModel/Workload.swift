@@ -254,7 +254,7 @@ package struct Workload {
         return update
     }
 
-    private mutating func peopleAction(_ model: Model) -> DriveOperationAction {
+    mutating func peopleAction(_ model: Model) -> DriveOperationAction {
         let commented = model.items.filter { !$0.value.comments.isEmpty }.keys.sorted()
         let item = commented.isEmpty ? item(model) : draws.pick(commented)
         let comments = model.items[item]?.comments.keys.sorted() ?? []
@@ -288,7 +288,7 @@ package struct Workload {
         }
     }
 
-    private mutating func principal() -> Principal {
+    mutating func principal() -> Principal {
         switch draws.below(20) {
         case 0..<9: Principal(kind: .user, number: UInt64(20 + draws.below(3)))
         case 9..<14: Principal(kind: .group, number: UInt64(30 + draws.below(2)))

@@ -114,7 +114,9 @@ extension DriveSimulation {
             var granted: [Model.ForeignItemID: AccessRole] = [:]
             for (source, other) in models {
                 for (number, item) in other.items {
-                    let grant = item.grants.first { $0.told == drive && $0.role != .denied }
+                    let grant = item.grants.first {
+                        $0.told == drive && $0.principal.number == model.owner && $0.role != .denied
+                    }
                     granted[Model.ForeignItemID(drive: source, item: number)] = grant?.role
                 }
             }

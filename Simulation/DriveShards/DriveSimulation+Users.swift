@@ -25,11 +25,28 @@ extension DriveSimulation {
         guard answer.refused == nil else { return }
         count("accepted transactions")
         try compareRows(of: drive, after: transaction)
+        try checkOutcome(answer, of: transaction, model)
         // A backup copies the chunks that the commands in its log list.
         let listed = Self.ids(in: Drive.chunks(in: command[...]))
         let unlisted = model.chunks.subtracting(chunksBefore).subtracting(listed)
         try require(unlisted.isEmpty, "backups") {
             "\(transaction) adds chunks that it doesn't list"
+        }
+    }
+
+    /// Checks the item that comes with a result. A retry shows the item as it was at first.
+    private func checkOutcome(
+        _ answer: DriveAnswer, of transaction: DriveTransaction, _ model: Model
+    ) throws {
+        guard transaction.request == nil, let result = answer.results.last,
+            let outcome = result.outcome.flatMap({ decoded(DriveQueryAnswer.self, $0) }),
+            case .stat(let told) = outcome.answer
+        else { return }
+        let stat = StatQuery(item: result.item, wantsCollaborators: told.collaborators != nil)
+        let query = DriveQuery(
+            drive: transaction.drive, actor: transaction.actor, time: time, question: .stat(stat))
+        try require(model.agrees(with: outcome.answer, to: query), "queries") {
+            "\(transaction) has the outcome \(told)"
         }
     }
 
@@ -50,7 +67,7 @@ extension DriveSimulation {
     /// after its deletion, it refuses everybody.
     private func useMissingDrive(_ drive: UInt64) throws {
         let owner = Self.owner(of: drive)
-        guard !deletedDrives.contains(drive), drive == busyDrive || draws.chance(8) else {
+        guard !deletedDrives.contains(drive), drive == busyDrive || draws.chance(15) else {
             let empty = DriveTransaction(
                 drive: drive, actor: Actor(user: owner),
                 operations: [DriveOperation(action: .emptyTrash(EmptyTrash()))])

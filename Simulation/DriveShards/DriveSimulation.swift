@@ -11,7 +11,8 @@ internal import Schema
 /// each command, its answer and the drive's rows must be the model's.
 package final class DriveSimulation {
     private enum Step: CaseIterable {
-        case transaction, query, sweep, wait, deliver, move, restart, setQuota, corrupt, audit
+        case transaction, query, sweep, wait, deliver, move, restart, setQuota, corrupt, mistake,
+            audit
     }
 
     /// The drives are the first and last of one slot, and the first of the next.
@@ -19,7 +20,7 @@ package final class DriveSimulation {
         HashSlots.firstDrive(of: 5), HashSlots.firstDrive(of: 6) - 1, HashSlots.firstDrive(of: 6),
     ]
     static let second: UInt64 = 1_000_000_000
-    private static let stepCount = 500
+    private static let stepCount = 600
 
     let limits: Limits
     let shards: [SimulatedShard]
@@ -54,7 +55,7 @@ package final class DriveSimulation {
         busyDrive = draws.pick(Self.drives)
         timeline = keepsTimeline ? [] : nil
         for theme in Workload.Theme.allCases {
-            let weights = theme == .hostile ? [0, 1] : [0, 1, 2, 6]
+            let weights = theme == .hostile ? [0, 1] : [0, 0, 1, 2, 6]
             themes += Array(repeating: theme, count: draws.pick(weights))
         }
         for step in Step.allCases {
@@ -80,13 +81,13 @@ package final class DriveSimulation {
 
     private static func weights(of step: Step) -> [Int] {
         switch step {
-        case .transaction: [60]
+        case .transaction: [80]
         case .query: [20]
         case .sweep: [3, 8, 20]
         case .wait: [1, 2, 5]
         case .deliver: [1, 6]
         case .move: [0, 8, 25]
-        case .restart, .setQuota, .corrupt: [0, 1, 2]
+        case .restart, .setQuota, .corrupt, .mistake: [0, 1, 2]
         case .audit: [4]
         }
     }
@@ -98,10 +99,10 @@ package final class DriveSimulation {
     package func run() -> String? {
         do {
             _ = try apply(.openSlots(OpenSlots(first: 5, slotCount: 2)), on: shards[0])
-            let deletionStep = draws.below(3 * Self.stepCount)
+            let deletionStep = draws.below(2 * Self.stepCount)
             for number in 0..<Self.stepCount {
                 time += draws.pick([1, 1_000_000, 30_000_000, 100_000_000])
-                if number == deletionStep { try deleteDrive(drawDrive()) }
+                if number == deletionStep, number > 100 { try deleteDrive(drawDrive()) }
                 try take(draws.pick(steps))
                 if draws.chance(40) { try follow() }
             }
@@ -127,12 +128,15 @@ package final class DriveSimulation {
         case .restart: draws.pick(shards).restart()
         case .setQuota: try setQuota(of: drawDrive())
         case .corrupt: try corruptCommand(for: drawDrive())
+        case .mistake: try sendMistake()
         case .audit: try audit(draws.chance(70) ? home(of: busyDrive) : draws.pick(shards))
         }
     }
 
     private func drawDrive() -> UInt64 {
-        draws.chance(75) && !deletedDrives.contains(busyDrive) ? busyDrive : draws.pick(Self.drives)
+        let busy = Self.drives.filter { !deletedDrives.contains($0) }
+            .first { $0 == busyDrive || deletedDrives.contains(busyDrive) }
+        return (draws.chance(80) ? busy : nil) ?? draws.pick(Self.drives)
     }
 
     func home(of drive: UInt64) -> SimulatedShard { shards[homes[HashSlots.slot(of: drive)] ?? 0] }
