@@ -61,11 +61,12 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
     let shardDelayMax: Duration
     var isOver = false
 
-    private static let condemnedTime = StorageLimits().maintenance.condemnedTime
+    /// When the shards will have given all answers that they owe.
+    var answeredAt = Instant(nanoseconds: 0)
     /// The maximum age of an upload's chunk check (see `Drive.Limits`), scaled to the time for
     /// which chunks stay marked for deletion.
-    static let checkTimeMax = condemnedTime / 2
-    static let skewMax = condemnedTime / 8
+    let checkTimeMax: Duration
+    let skewMax: Duration
 
     var simulator: Simulator { machines.simulator }
     var ledger: ReplicaLedger { machines.ledger }
@@ -90,25 +91,30 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
             VirtualNetwork(simulator: simulator, settings: network), topology: topology)
         machines.drawsNodeSettings = true
         machines.drawLimits()
-        machines.limits.maintenance.deletedTime = .seconds(random.chance(0.7) ? 10 : 25)
+        // Most runs collect garbage so fast that it is deleted and purged between the faults.
+        let isFast = random.chance(0.75)
+        if isFast { machines.limits.hurry() }
+        let condemnedTime = machines.limits.maintenance.condemnedTime
+        (checkTimeMax, skewMax) = (condemnedTime / 2, condemnedTime / 8)
         pool = ChunkPool(using: &random)
-        skews = (0..<2).map { _ in random.duration(in: .zero...Self.skewMax) }
+        skews = (0..<2).map { _ in random.duration(in: .zero...(condemnedTime / 8)) }
         fileCountUsual = Int.random(in: 4...12, using: &random)
         chunkCountMax = random.chance(0.3) ? 6 : 3
         returnProbability = [0.02, 0.2, 0.6].randomElement(using: &random) ?? 0
         pauseMax = random.duration(in: .milliseconds(200)...(.milliseconds(600)))
         let hasSmallQueries = machines.limits.maintenance.limits.askedCountMax < 20
-        shardDelayMax = .milliseconds(hasSmallQueries ? 60 : 500)
+        shardDelayMax = .milliseconds(hasSmallQueries || isFast ? 60 : 500)
         hostilePeer = !isCalm && random.chance(0.5) ? HostilePeer(machines) : nil
         var plan = StorageFaults.Plan(
-            peers: topology.founders.map { "s\($0)" }, isPlacementFixed: random.chance(0.4))
+            peers: topology.founders.map { "s\($0)" }, isPlacementFixed: random.chance(0.35))
         (plan.isCalm, plan.hasDamage, plan.callDelayMax) = (isCalm, hasDamage, .seconds(15))
+        plan.pauseFactor = [1, 2, 5].randomElement(using: &random) ?? 1
         faults = StorageFaults(machines, plan)
         self.random = random
         machines.references = self
         machines.whenConfirmed = { [weak self] in self?.checkConfirmation(by: $0, of: $1) }
         ledger.isPromised = { [weak self] in self?.isPromised($0) == true }
-        ledger.gracePeriod = Self.condemnedTime + max(skews[0] - skews[1], skews[1] - skews[0])
+        ledger.gracePeriod = condemnedTime + max(skews[0] - skews[1], skews[1] - skews[0])
     }
 
     /// The number of faults of each kind.
@@ -130,7 +136,7 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
         if flaw == nil { checkEnd() }
         machines.stopMaintenance()
         // Let the shards' last answers arrive.
-        simulator.run(for: .seconds(5))
+        simulator.run(until: max(answeredAt, simulator.now) + .seconds(5))
         simulator.end()
     }
 

@@ -19,6 +19,8 @@ package final class StorageFaults: @unchecked Sendable {
         package var hasDamage = false
         /// The longest time by which a call to a storage node or its reply is late.
         var callDelayMax = Duration.seconds(2)
+        /// The factor by which the pauses between faults are longer than usual.
+        var pauseFactor = 1
 
         package init(peers: [String], isPlacementFixed: Bool) {
             self.peers = peers
@@ -59,7 +61,7 @@ package final class StorageFaults: @unchecked Sendable {
     }
 
     private func disturbLater() {
-        let pause = Duration.seconds(plan.isPlacementFixed ? 8 : 2)
+        let pause = Duration.seconds(plan.isPlacementFixed ? 8 : 2) * plan.pauseFactor
         machines.simulator.schedule(after: random.duration(in: .milliseconds(50)...pause)) {
             [self] in
             guard !isOver else { return }
@@ -89,7 +91,9 @@ package final class StorageFaults: @unchecked Sendable {
     }
 
     private func disturb() {
-        if plan.isCalm {
+        // Placement changes stay frequent, even if faults are rare.
+        let isChange = !plan.isPlacementFixed && random.chance(1 - 1 / Double(plan.pauseFactor))
+        if plan.isCalm || isChange {
             if !plan.isPlacementFixed { changePlacement() }
             return
         }

@@ -255,6 +255,7 @@ package final class StorageMachines: @unchecked Sendable {
     func confirm(_ epoch: UInt64, by node: UInt64, _ partitions: [UInt8]) {
         guard epoch == view.epoch else { return }
         whenConfirmed(node, partitions)
+        ledger.checkConfirmation(by: node, of: partitions)
         let known = confirmed[node] ?? [UInt8](repeating: 0, count: partitions.count)
         confirmed[node] = zip(known, partitions).map { $0 | $1 }
         finishPlacement()
@@ -289,7 +290,8 @@ package final class StorageMachines: @unchecked Sendable {
     }
 
     private var newsDelay: Duration {
-        random.duration(in: .zero...(.milliseconds(random.chance(0.2) ? 2_000 : 50)))
+        random.duration(
+            in: .zero...(.milliseconds(random.chance(limits.lateNewsProbability) ? 2_000 : 50)))
     }
 }
 
@@ -360,7 +362,13 @@ package actor StorageHost {
                 node, local: storage, on: lane, over: network, byteCountMax: 64 << 20,
                 limits: limits.client,
                 peerName: { _ in nil })
-            await client.follow(machines.view)
+            if machines.callFaults.delaysFirstPlacement() {
+                machines.simulator.schedule(after: .milliseconds(500)) { [self] in
+                    follow(machines.view)
+                }
+            } else {
+                await client.follow(machines.view)
+            }
             (self.storage, self.client) = (storage, client)
             let maintenanceClient = StorageClient(
                 node, local: storage, on: try world.makeLane("upkeep", false),

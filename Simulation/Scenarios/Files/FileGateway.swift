@@ -1,5 +1,6 @@
 internal import Cluster
 internal import Crypto
+internal import Drive
 internal import DriveModel
 internal import Files
 internal import Identity
@@ -91,6 +92,8 @@ final class SimulatedStorageNodes: @unchecked Sendable {
         machines = StorageMachines(
             nodes: topology.founders, in: simulator, network, topology: topology)
         machines.drawLimits()
+        machines.checkDefaults(
+            checkTime: .nanoseconds(Limits().checkTimeMax + Limits().clockSkewMax))
         let faults = StorageFaults.Plan(
             peers: (1...3).map { "n\($0)" }, isPlacementFixed: random.chance(0.5))
         self.random = random

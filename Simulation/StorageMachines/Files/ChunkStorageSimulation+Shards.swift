@@ -17,6 +17,7 @@ extension ChunkStorageSimulation: ChunkReferences {
             let factor = isOver ? 0.1 : random.chance(0.1) ? 16 : 1
             return random.duration(in: .zero...(shardDelayMax * factor))
         }
+        answeredAt = max(answeredAt, delays.reduce(simulator.now) { $0 + $1 })
         let isAnswered = drawIsAnswered()
         simulator.schedule(after: delays[0]) { [self] in
             let first = referenced(in: 0, isOfFiles)
@@ -34,11 +35,12 @@ extension ChunkStorageSimulation: ChunkReferences {
         for (id, isReferenced) in zip(chunks, areReferenced) {
             searchCounts[id] = isReferenced ? nil : searchCounts[id, default: 0] + 1
         }
-        guard !isOver, flaw == nil, random.chance(0.6),
+        guard !isOver, flaw == nil, random.chance(0.4),
             let id = chunks.filter({ searchCounts[$0, default: 0] > 1 })
                 .randomElement(using: &random), !pool[id].isEmpty
         else { return }
-        let file = File(shard: Int.random(in: 0...1, using: &random), chunks: [id], isKept: true)
+        let shard = Int.random(in: 0...1, using: &random)
+        let file = File(shard: shard, chunks: [id], isKept: random.chance(0.5))
         if random.chance(0.5) { saveShort(file) } else { saveNamed(file) }
     }
 

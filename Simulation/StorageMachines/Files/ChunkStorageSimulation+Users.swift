@@ -127,13 +127,13 @@ extension ChunkStorageSimulation {
     ) {
         let checked =
             time(of: Int.random(in: 0...1, using: &random))
-            + random.duration(in: .zero...Self.skewMax)
-        let pause = pause ?? random.duration(in: .zero...(Self.checkTimeMax * 1.2))
+            + random.duration(in: .zero...skewMax)
+        let pause = pause ?? random.duration(in: .zero...(checkTimeMax * 1.2))
         runSomewhere { run, client in
             for id in try await run.chunksToSend(of: file, client) { try await client.store(id) }
             whenChecked()
             await client.client.sleep(pause)
-            guard run.time(of: file.shard) <= checked + Self.checkTimeMax else {
+            guard run.time(of: file.shard) <= checked + run.checkTimeMax else {
                 return run.coverage.note(.checkTooOld)
             }
             run.add(file, isSaved: true)

@@ -67,6 +67,9 @@ final class CallFaults: @unchecked Sendable {
 
     func refusesConfirmation() -> Bool { losesConfirmations && random.chance(0.03) }
 
+    /// Whether a node that starts now serves users before it knows a placement.
+    func delaysFirstPlacement() -> Bool { !rules.isEmpty && random.chance(0.1) }
+
     func effect(on call: StorageCallCall, to host: String) -> Effect? {
         let (kind, now) = (Self.kind(of: call), Int64(machines.simulator.now.nanoseconds))
         for rule in rules where rule.kind == kind && (rule.host ?? host) == host {

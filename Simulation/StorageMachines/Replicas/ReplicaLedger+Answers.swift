@@ -23,8 +23,32 @@ extension ReplicaLedger {
 
     /// A chunk counts as stored only if a quorum has had it without a deletion mark.
     func checkStored(_ id: Digest, by call: Call) {
-        guard !hasQuorums(id, call, { $0.live.wasSometime(since: call.began) }) else { return }
-        fail("chunk \(id) counts as stored, and is only on \(holders(of: id, \.live))")
+        guard hasQuorums(id, call, { $0.live.wasSometime(since: call.began) }) else {
+            return fail("chunk \(id) counts as stored, and is only on \(holders(of: id, \.live))")
+        }
+        guard self[id].deletedAt.map({ $0 < call.began }) ?? true else { return }
+        self[id].storedEpoch = min(self[id].storedEpoch ?? .max, call.view.epoch)
+        for node in machines.view.next?.owners(of: id) ?? []
+        where machines.hasConfirmed(id.partitionNumber, by: node) && isOwed(self[id], to: node) {
+            fail(
+                "chunk \(id) counts as stored, and node \(node) has confirmed its partition without it"
+            )
+        }
+    }
+
+    /// A new owner confirms a partition only with all chunks that older placements have stored.
+    func checkConfirmation(by node: UInt64, of partitions: [UInt8]) {
+        let lacking = chunks.filter { id, chunk in
+            partitions[id.partitionNumber / 8] & 1 << UInt8(id.partitionNumber % 8) != 0
+                && isOwed(chunk, to: node)
+        }
+        guard let id = lacking.keys.min() else { return }
+        fail("storage node \(node) confirms a partition without its stored chunk \(id)")
+    }
+
+    private func isOwed(_ chunk: Chunk, to node: UInt64) -> Bool {
+        chunk.storedEpoch.map { $0 < machines.view.epoch } == true && !chunk.isExcused
+            && !chunk[node].held.isNow
     }
 
     /// An owner that doesn't answer never makes a chunk count as missing.

@@ -56,6 +56,10 @@ final class ReplicaLedger: @unchecked Sendable {
         /// When the shards were last asked, and then called the chunk unreferenced.
         fileprivate var unreferencedAt: Instant?
         fileprivate var unreferencedCount = 0
+        /// The earliest placement under which a client has counted the chunk as stored, since its
+        /// latest deletion on any node.
+        var storedEpoch: UInt64?
+        fileprivate(set) var deletedAt: Instant?
 
         subscript(node: UInt64) -> Replica {
             get { replicas[node] ?? Replica() }
@@ -168,6 +172,8 @@ final class ReplicaLedger: @unchecked Sendable {
             // A purge that began after an earlier deletion may hit this one, given so short a grace.
             replica.isProtected = replica.deletedAt.map { now - $0 > .seconds(60) } ?? true
             (replica.condemnedAt, replica.deletedAt, replica.isRetained) = (nil, now, true)
+            self[id].storedEpoch = nil
+            self[id].deletedAt = now
             if hasShrunk { self[id].isExcused = true }
         }
         if change != .purged {
@@ -210,7 +216,7 @@ final class ReplicaLedger: @unchecked Sendable {
             guard replica.releasedAt.map({ $0 >= deletedAt }) == true else {
                 return "which the shards haven't called unreferenced since its deletion"
             }
-            return now - deletedAt >= machines.limits.maintenance.deletedTime - .seconds(4)
+            return now - deletedAt >= machines.limits.maintenance.deletedTime - .seconds(1)
                 || fullNodes.contains(node) ? nil : "only \(now - deletedAt) after its deletion"
         case .dropped:
             if machines.view.current.owners(of: id).contains(node) { return "which it owns" }

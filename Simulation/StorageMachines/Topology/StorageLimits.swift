@@ -10,6 +10,8 @@ struct StorageLimits {
     var maintenanceByteCountMax = 32 << 20
     /// The number of unsent bytes at which a connection pauses its sender. Nil keeps the default.
     var highWatermark: Int?
+    /// How often a node learns of a placement up to two seconds late.
+    var lateNewsProbability = 0.2
 
     /// Creates settings that suit a run of a few seconds.
     init() {
@@ -21,6 +23,14 @@ struct StorageLimits {
         maintenance.deletedTime = .seconds(30)
         maintenance.purgeInterval = .seconds(2)
         maintenance.lossInterval = .seconds(10)
+    }
+
+    /// Lets garbage be found, deleted and purged within ten seconds.
+    mutating func hurry() {
+        maintenance.garbageCollectionInterval = .milliseconds(500)
+        maintenance.condemnedTime = .milliseconds(1_500)
+        maintenance.deletedTime = .seconds(6)
+        maintenance.purgeInterval = .seconds(1)
     }
 
     /// Makes each page or batch so small in half of the runs that a few chunks fill several.
@@ -40,7 +50,11 @@ struct StorageLimits {
         draw(&maintenance.limits.fetchedCountMaxBusy, 1...2)
         draw(&client.pieceByteCount, 1_000...4_000)
         draw(&client.answeredByteCountMax, 3_000...12_000)
-        if random.chance(0.2) { maintenanceByteCountMax = 100 << 10 }
+        if random.chance(0.2) {
+            // Some of the concurrent transfers get no buffer.
+            (maintenanceByteCountMax, maintenance.limits.fetchedCountMax) = (40 << 10, 6)
+        }
+        if random.chance(0.5) { lateNewsProbability = 0.7 }
         if random.chance(0.3) { highWatermark = 2_000 }
     }
 }

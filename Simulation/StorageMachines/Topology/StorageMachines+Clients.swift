@@ -12,6 +12,13 @@ extension StorageMachines {
         if random.chance(0.6) { colocated = numbers.filter { _ in random.chance(0.6) } }
     }
 
+    /// Checks the default grace period of garbage collection, which every run replaces with a short
+    /// one. A save may rely on its check of the chunks for `checkTime`.
+    package func checkDefaults(checkTime: Duration) {
+        guard StorageMaintenance.Settings().condemnedTime <= checkTime else { return }
+        ledger.fail("by default, chunks are deleted while a save may rely on its check")
+    }
+
     /// Creates the storage client of a gateway. As in a real server, it may call the storage node
     /// with its own number directly. The gateway's process then ends when that node does.
     package func makeClient(
