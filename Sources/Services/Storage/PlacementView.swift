@@ -75,6 +75,11 @@ extension PlacementTable {
         return nil
     }
 
+    /// The nodes that own at least one of the partitions.
+    func owners(ofAny partitions: [Int]) -> Set<UInt64> {
+        Set(members.map(\.node).filter { node in partitions.contains { includes(node, in: $0) } })
+    }
+
     /// Whether the node is an owner of the partition.
     func includes(_ node: UInt64, in partition: Int) -> Bool {
         firstOwner(of: partition) { $0 == node } != nil

@@ -41,11 +41,9 @@ extension StorageMaintenance {
             view.current.includes(own, in: $0)
         }
         let larger = view.largerTable
-        let owners =
-            view.current.members.map(\.node)
-            .filter { node in partitions.contains { view.current.includes(node, in: $0) } }
-            + [own] + (larger?.members.map(\.node) ?? [])
-        var digests = await client.digests(of: Set(owners))
+        let owners = view.current.owners(ofAny: partitions)
+            .union([own] + (larger?.members.map(\.node) ?? []))
+        var digests = await client.digests(of: owners)
         func differ(_ partition: Int) -> Bool {
             let known = view.current.owners(of: partition).compactMap { digests[$0]?[partition] }
             return known.contains { $0 != known[0] }
@@ -58,7 +56,7 @@ extension StorageMaintenance {
         if !differing.isEmpty {
             await pause(.seconds(1))
             // Rule 1: compare the digests again, because uploads in flight cause brief differences.
-            digests = await client.digests(of: Set(owners))
+            digests = await client.digests(of: owners)
             differing = differing.filter(differ)
         }
         guard !isStopped, digests[own] != nil, await client.view?.epoch == view.epoch else {

@@ -26,7 +26,7 @@ extension StorageMaintenance {
             view.isGaining(own, partition) && !confirmed.contains(partition)
         }
         statistics.awaitedCount = UInt32(missing.count)
-        let former = Set(missing.flatMap { view.current.owners(of: $0) })
+        let former = view.current.owners(ofAny: missing)
         let digests = await client.digests(of: former, since: view.epoch)
         missing = leastReplicatedFirst(missing, digests)
         backlogs.placement = await backlog(in: missing, digests)
@@ -35,7 +35,17 @@ extension StorageMaintenance {
         for start in stride(from: 0, to: missing.count, by: limits.confirmedCountMax) {
             var done: [Int] = []
             for partition in missing[start...].prefix(limits.confirmedCountMax) where !isStopped {
-                if await takeOver(partition, digests, view) { done.append(partition) }
+                let (owners, listCountMin) = sources(of: partition, view)
+                let known = owners.compactMap { digests[$0]?[partition] }
+                // Owners that gave no digests are down or behind, and would give no lists either.
+                guard known.count >= listCountMin else { continue }
+                // Most partitions of a small cluster are empty, so their chunks needn't be listed. A
+                // digest equal to this node's wouldn't be enough to skip the listing, because a local
+                // replica may be marked for deletion.
+                if known.contains(where: { $0.count > 0 }) {
+                    guard await takeOver(partition, view) else { continue }
+                }
+                done.append(partition)
             }
             guard !isStopped, await client.view?.epoch == view.epoch else { return }
             guard !done.isEmpty else { continue }
@@ -47,22 +57,22 @@ extension StorageMaintenance {
         }
     }
 
-    /// Fetches the chunks of a partition that is newly assigned to this node (rules 1 and 2), and
-    /// returns whether it now has all of them. `digests` come from the former owners.
-    private func takeOver(
-        _ partition: Int, _ digests: [UInt64: [PartitionDigests.Partition]], _ view: PlacementView
-    ) async -> Bool {
+    /// The partition's remaining owners, and how many of their lists include all of its chunks
+    /// (rules 1 and 2).
+    private func sources(
+        of partition: Int, _ view: PlacementView
+    ) -> (owners: [UInt64], listCountMin: Int) {
         let all = view.current.owners(of: partition)
         let owners = all.filter { view.addresses[$0] != nil }
         let copyCountMin = max(1, PlacementView.writeQuorum(of: all) - all.count + owners.count)
-        var listCountMissing = max(0, owners.count - copyCountMin + 1)
-        // Most partitions of a small cluster are empty, so their chunks needn't be listed. A digest
-        // equal to this node's wouldn't be enough to skip the listing, because a local replica may
-        // be marked for deletion.
-        let known = owners.compactMap { digests[$0]?[partition] }
-        // Owners that gave no digests are down or behind, and would give no lists either.
-        guard known.count >= listCountMissing else { return false }
-        if known.allSatisfy({ $0.count == 0 }) { return true }
+        return (owners, max(0, owners.count - copyCountMin + 1))
+    }
+
+    /// Fetches the chunks of a partition that is newly assigned to this node, and returns whether it
+    /// now has all of them.
+    private func takeOver(_ partition: Int, _ view: PlacementView) async -> Bool {
+        let (owners, listCountMin) = sources(of: partition, view)
+        var listCountMissing = listCountMin
         // Throttle under user load, because listing thousands of partitions in a row would delay
         // requests.
         if await client.isBusy { await pace(0, isThrottled: true) }

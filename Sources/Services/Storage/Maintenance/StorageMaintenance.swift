@@ -266,7 +266,7 @@ package actor StorageMaintenance {
     ) async -> Backlog {
         let own = await node.digests.partitions
         let count = partitions.reduce(0) { sum, partition in
-            let most = digests.values.map { Int($0[partition].count) }.max() ?? 0
+            let most = digests.values.reduce(0) { max($0, Int($1[partition].count)) }
             return sum + max(0, most - Int(own[partition].count))
         }
         return Backlog(
@@ -281,7 +281,7 @@ package actor StorageMaintenance {
         _ partitions: [Int], _ digests: [UInt64: [PartitionDigests.Partition]]
     ) -> [Int] {
         let ranked = partitions.map { (partition) -> (holderCount: Int, partition: Int) in
-            let counts = digests.values.map { Int($0[partition].count) }
+            let counts = digests.values.lazy.map { Int($0[partition].count) }
             let most = counts.max() ?? 0
             return (counts.count { $0 * 10 >= most * 9 }, partition)
         }
