@@ -142,7 +142,7 @@ sim: deps ## Hunt with new seeds in the simulator (COUNT=500; SEEDS=… repeats 
 COVERED = .build/coverage
 COVERAGE_HUNTS = 'run --seeds 1..200 --brief' 'run --seeds 1..20 --scenario files' 'raft --seeds 1..30' \
 	'chunks --seeds 1..60' 'shards --seeds 1..100' 'devices --seeds 1..200' \
-	'run --seeds 1..30 --scenario sharing'
+	'run --seeds 1..30 --scenario sharing' 'run --seeds 1..30 --scenario sync --brief'
 
 # The system's LLVM tools may be too old for the counters of Swift's compiler.
 sim-coverage: export PATH := $(dir $(realpath $(shell command -v swiftc))):$(PATH)

@@ -5,26 +5,30 @@ internal import Schema
 extension Workload {
     /// Generates a part of a commit. Some continue, repeat or close an earlier commit.
     mutating func commit(_ model: Model, on drive: UInt64) -> DriveTransaction {
-        let actor = draws.chance(65) ? Actor(user: model.owner) : draws.pick(Self.others)
+        let recovery = draws.chance(40) ? recovery(model) : nil
+        let actor =
+            recovery?.actor
+            ?? (draws.chance(65) ? Actor(user: model.owner) : draws.pick(Self.others))
         let folders = model.items.filter { $0.value.kind == .folder }.keys.sorted()
         let count = UInt64(model.changes.count)
         var part = CommitPart(
-            folder: draws.chance(60) ? 1 : draws.pick(folders),
+            folder: recovery?.folder ?? (draws.chance(60) ? 1 : draws.pick(folders)),
             sequence: count - min(count, draws.pick([0, 0, 3, 10, 60])),
             head: FeedPosition(sequence: draws.chance(98) ? count : count + 1), changeCount: 0,
             first: 0, reservation: draws.chance(10) ? upload(model) : nil)
         var id = FixedBytes<16> { _ in 0 }
         let stored = model.requests.filter { $0.request.user == actor.user }.suffix(3)
         var total: UInt32?
-        if !stored.isEmpty, draws.chance(25) {
-            let known = draws.pick(Array(stored))
+        let unfinished = stored.last { $0.answer.results.count < $0.answer.commitChangeCount ?? 0 }
+        if !stored.isEmpty, draws.chance(unfinished == nil ? 20 : 60) {
+            let known = unfinished ?? draws.pick(Array(stored))
             (id, total) = (known.request.id, known.answer.commitChangeCount)
             part.first = UInt32(draws.below(known.answer.results.count + 2))
         } else {
             let bytes = (0..<16).map { _ in UInt8(draws.below(256)) }
             id = FixedBytes { bytes[$0] }
         }
-        if draws.chance(90) {
+        if draws.chance(total == nil ? 92 : 75) {
             var changeCount = 1 + draws.below(4)
             if let total, total > part.first {
                 changeCount = min(changeCount, Int(total - part.first))
@@ -32,6 +36,7 @@ extension Workload {
             for _ in 0..<changeCount {
                 part.changes.append(change(model, after: part.changes.last))
             }
+            if let recovery { part.changes[0] = recovery.change }
             let end = part.first + UInt32(changeCount)
             part.changeCount = max(end, total ?? end + draws.pick([0, 0, 0, 2]))
         }
@@ -39,6 +44,33 @@ extension Workload {
         return DriveTransaction(
             drive: drive, actor: actor, request: id, checked: model.time,
             requestDigest: FixedBytes { _ in digest }, commit: part)
+    }
+
+    /// Aims at a file in the trash that another user could edit where it was. The change takes the
+    /// file back, or copies its content.
+    private mutating func recovery(_ model: Model)
+        -> (actor: Actor, folder: UInt64, change: CommitChange)?
+    {
+        var model = model
+        var found: [(actor: Actor, folder: UInt64, file: UInt64)] = []
+        for file in model.items.keys.sorted()
+        where model.items[file]?.kind == .file && model.way(up: file).last == 2 {
+            let former = model.formerWay(up: file)
+            for actor in Self.others {
+                model.actor = actor
+                guard model.isEditor(model.right(along: former)?.role),
+                    let folder = former.last(where: { model.isEditor(model.role(at: $0)) })
+                else { continue }
+                found.append((actor, folder, file))
+            }
+        }
+        guard !found.isEmpty else { return nil }
+        let (actor, folder, file) = draws.pick(found)
+        let state = CommitState(parent: folder, name: name(), kind: .file, mode: 0o644, modified: 1)
+        var change = CommitChange(
+            action: .create, item: draws.chance(50) ? file : nil, state: state)
+        change.version = VersionReference(item: file, version: model.items[file]?.versionLast ?? 1)
+        return (actor, folder, change)
     }
 
     private mutating func change(_ model: Model, after last: CommitChange?) -> CommitChange {

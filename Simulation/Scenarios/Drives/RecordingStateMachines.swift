@@ -59,7 +59,9 @@ struct RecordingStateMachines: StateMachine {
             // executed, because gateways retry it.
             let refused = decoded(DriveAnswer.self, answer)?.refused
             let isDone = refused?.isAboutSlot != true && refused?.code != .noDrive
-            record.note(record.ledger.executed(bytes, at: index, isDone: isDone))
+            if let flaw = record.ledger.executed(bytes, at: index, isDone: isDone) {
+                record.note(CheckFailure(flaw.checker, "\(flaw.reason): \(transaction)"))
+            }
         }
         var swept: ShardChecker.Sweep?
         if let sweptDrive { swept = (sweptDrive, try StoredDrive(sweptDrive, in: state)) }

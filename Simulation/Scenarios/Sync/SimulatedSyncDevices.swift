@@ -147,6 +147,9 @@ final class SimulatedSyncDevices: @unchecked Sendable {
         hunt.faults.removeAll { $0 == .slowNetwork }
         hunt.faults += [.smallChunks, .fullQuota, .lostRights].filter { _ in random.chance(0.4) }
         if plan.hasSetbacks { hunt.allowRewinds() }
+        if shards.limits.changeCountMax <= 30, random.chance(0.5) {
+            hunt.burstCount = Int(shards.limits.changeCountMax) + 1
+        }
         return hunt
     }
 

@@ -16,7 +16,7 @@ extension Files.Settings {
         commitPartByteCountMax = pick(300, 900, 3_000)
         commitGroupByteCountMax = pick(50, 1_200)
         uploads.chunkCountPerPage = pick(2, 3, 4, 1_024)
-        uploads.averageChunkByteCountMin = 1
+        (uploads.freePageCount, uploads.averageChunkByteCountMin) = (pick(1, 16), 1)
     }
 }
 

@@ -102,7 +102,7 @@ final class SyncGateways: @unchecked Sendable {
 /// A gateway whose file service has the settings that the seed has drawn.
 struct SyncGateway: Sendable {
     let node: FileGateway
-    private(set) var files: Files
+    var files: Files
 
     fileprivate init(_ node: FileGateway, _ settings: Files.Settings) {
         (self.node, files) = (node, node.files)

@@ -47,6 +47,8 @@ package struct HuntPlan: CustomStringConvertible {
     package var pauseMax = Duration.seconds(3)
     /// How long watching devices get to catch up without being asked. With nil, they are restarted.
     package var quietTime: Duration? = .seconds(100)
+    /// The number of files that a user creates at once, to outrun the feed of a real server.
+    package var burstCount = 0
 
     package init(seed: UInt64) {
         var random = SeededGenerator(seed: seed, for: "sync plan")

@@ -198,19 +198,23 @@ package final class SyncHunt: @unchecked Sendable {
     /// Replaces a device by a new one, which shows what the server really has.
     private func audit() async {
         for device in world.devices { device.own(nil) }
-        if random.chance(0.3) { await editOneTextTwice() }
+        if plan.burstCount > 0 || random.chance(0.3) { await editOneTextTwice() }
         world.devices[0].restore(Device.Backup(items: [:], tables: [:]), folder: true, state: true)
         await round()
         world.checkConverged()
         if world.ledger.mergeCount > 0 { coverage.note(.mergedText) }
     }
 
-    /// Two users change different lines of a synced text, which short random runs seldom do.
+    /// Two users change different lines of a synced text, which short random runs seldom do. The
+    /// second user may learn of the first only from a new listing.
     private func editOneTextTwice() async {
         world.devices[0].user.write("text", "first\n.1\n.2\nlast\n")
         await round()
         world.devices[0].user.write("text", "new first\n.1\n.2\nlast\n")
         world.devices[1].user.write("text", "first\n.1\n.2\nnew last\n")
+        for index in 0..<plan.burstCount {
+            world.devices[0].user.write("burst/\(index)", "burst \(index)")
+        }
         await round()
     }
 

@@ -56,20 +56,16 @@ final class CommitClient: @unchecked Sendable {
                 }
             } catch {
                 cursor = nil
-                await team.lane.sleep(.milliseconds(30))
             }
-            await team.lane.sleep(random.duration(in: .zero...(team.pause * 2)))
+            team.actionCount += 1
+            await team.rest(count: 1, random.duration(in: .zero...(.milliseconds(2))))
         }
     }
 
     func call<Answer: Sendable>(
         key: String? = nil, _ request: @escaping SyncGateways.Request<Answer>
     ) async throws -> Answer {
-        try await team.gateways.call(as: account, key: key) { gateway, caller in
-            var caller = caller
-            caller.device = 9
-            return try await request(gateway, caller)
-        }
+        try await team.call(as: account, key: key, request)
     }
 
     func knownCursor(isFresh: Bool = false) async throws -> String {
@@ -87,7 +83,7 @@ final class CommitClient: @unchecked Sendable {
         let commit = Commit(
             changes: changes, key: "commit \(count)", cursor: cursor, since: team.shards.step,
             setBackCount: team.setBackCount)
-        if random.chance(0.1) { closeSoon(commit) }
+        if random.chance(0.25) { race(with: commit) }
         var (outcomes, attempt): ([CommitOutcome]?, Int) = (nil, 0)
         while true {
             attempt += 1
@@ -119,13 +115,13 @@ final class CommitClient: @unchecked Sendable {
         }
     }
 
-    /// Closes a commit before, between or after its parts, as a device does that was restarted.
-    private func closeSoon(_ commit: Commit) {
-        let delay = random.duration(in: .zero...(.milliseconds(30)))
+    /// Closes or repeats a commit before, between or after its parts, as a restarted device does.
+    private func race(with commit: Commit) {
+        let (delay, closes) = (random.duration(in: .zero...(.milliseconds(3))), random.chance(0.5))
         team.lane.run { [self] in
             Task(executorPreference: team.lane) { [self] in
                 await team.lane.sleep(delay)
-                do { check(try await close(commit), of: commit) } catch {}
+                do { check(try await closes ? close(commit) : send(commit), of: commit) } catch {}
             }
         }
     }
@@ -185,7 +181,7 @@ final class CommitClient: @unchecked Sendable {
                 flaw =
                     defect.map { "is applied in spite of \($0)" }
                     ?? (isPartial ? "is applied without its group" : nil)
-                    ?? self.flaw(of: change, appliedAs: item, states)
+                    ?? self.flaw(of: change, appliedAs: item, states, isAlone: outcomes.count == 1)
             }
             if let flaw { team.fail(account, "in \(commit.key), \(change) \(flaw)") }
         }
@@ -193,7 +189,9 @@ final class CommitClient: @unchecked Sendable {
     }
 
     /// Checks invariants 2 and 3.
-    private func flaw(of change: DrawnChange, appliedAs item: SyncedItem?, _ states: [Model])
+    private func flaw(
+        of change: DrawnChange, appliedAs item: SyncedItem?, _ states: [Model], isAlone: Bool
+    )
         -> String?
     {
         guard let state = change.state else {
@@ -221,8 +219,11 @@ final class CommitClient: @unchecked Sendable {
             version.checksum ?? checksum == checksum
         else { return "is saved with other bytes, or with a wrong checksum" }
         let view = states.first.map { FolderView(of: 1, in: $0, as: Actor(user: team.owner)) }
-        // The gateway can't compute the digest of a version that its caller may no longer read.
-        guard item.digest?.fixed == version.digest || states.contains(where: { isHidden(item, $0) })
+        // The gateway gives up on a digest beyond its budget, or if the version is hidden by now.
+        let mayLackDigest = !isAlone || states.contains { isHidden(item, $0) }
+        guard
+            item.digest?.fixed == version.digest
+                || mayLackDigest && item.digest == Digest(bytes: .init { _ in 0 })
         else { return "is reported with a wrong digest" }
         guard view?.version(item.version, of: item.id.number) != nil else { return nil }
         return team.gateways.replicasFlaw(of: version)

@@ -40,10 +40,14 @@ final class FeedClient: @unchecked Sendable {
             setBackCount = team.setBackCount
             await step(limit: limits.randomElement(using: &random)!)
             if random.chance(isComplete ? 0.8 : 0.1) { _ = await fetch(drawRanges()) }
-            if random.chance(0.02) { await sendInvalidRequest() }
-            // A long pause lets the cursor fall behind the feed.
-            let factor = !isComplete ? 0.2 : random.chance(0.1) ? 30 : 2
-            await team.lane.sleep(random.duration(in: .zero...(team.pause * factor)))
+            if random.chance(0.03) { await sendInvalidRequest() }
+            let jitter = random.duration(in: .zero...(.milliseconds(1)))
+            if isComplete || random.chance(0.25) {
+                // A long pause lets the cursor fall behind the feed.
+                await team.rest(count: isComplete && random.chance(0.15) ? 8 : 1, jitter)
+            } else {
+                await team.lane.sleep(jitter)
+            }
         }
     }
 
@@ -83,7 +87,7 @@ final class FeedClient: @unchecked Sendable {
 
     private func list(_ folder: UInt64, from position: String?, _ limit: Int) async throws {
         let id = team.id(folder)
-        let (states, next, cursor) = try await team.gateways.call(as: account) {
+        let (states, next, cursor) = try await team.call(as: account) {
             let page = try await $0.files.subtree(of: id, page: position, limit: limit, for: $1)
             return (page.items.map(SyncedState.init), page.nextPage, page.cursor)
         }
@@ -94,13 +98,13 @@ final class FeedClient: @unchecked Sendable {
     }
 
     private func readChanges(since cursor: String, _ limit: Int) async throws {
-        let wait = random.chance(0.5) ? random.duration(in: team.pause...(team.pause * 8)) : .zero
+        let wait = random.chance(0.5) ? random.duration(in: team.pause...(team.pause * 4)) : .zero
         let isLoggedOut = wait > .zero && random.chance(0.1)
         // The gateway shortens a wait by up to a tenth.
         let (request, end) = (requestCount, team.simulator.time + wait * 0.89)
         let stepAtEnd = MutableBox<UInt64?>(nil)
         team.simulator.schedule(at: end) { [team] in stepAtEnd.value = team.shards.step }
-        let page = try await team.gateways.call(as: account) { [root = team.root] gateway, caller in
+        let page = try await team.call(as: account) { [root = team.root] gateway, caller in
             try await gateway.files.changes(
                 below: root, since: cursor, limit: limit, wait: wait, for: caller
             ) {
@@ -154,7 +158,7 @@ final class FeedClient: @unchecked Sendable {
     /// Checks invariant 1 for each range. Returns whether all of them got a final answer.
     func fetch(_ ranges: [FileRange]) async -> Bool {
         since = team.shards.step
-        let found = try? await team.gateways.call(as: account) {
+        let found = try? await team.call(as: account) {
             try await $0.files.fetch(ranges, for: $1).results
         }
         guard let found else { return false }
@@ -187,7 +191,7 @@ final class FeedClient: @unchecked Sendable {
         let nowhere = ItemID.root(of: DriveID(rawValue: team.drive.rawValue + 99))
         let other = team.gateways.storage.accounts.caller(
             account == team.owner ? team.member : team.owner)
-        let isServed = try? await team.gateways.call(as: account) { gateway, caller in
+        let isServed = try? await team.call(as: account) { gateway, caller in
             func fetch(_ files: [ItemID], byteCount: UInt64 = 1) async throws -> Bool {
                 let ranges = files.map { FileRange(file: $0, version: 0, range: 0..<byteCount) }
                 return try await gateway.files.fetch(ranges, for: caller).results

@@ -25,7 +25,7 @@ final class TeamFolder: @unchecked Sendable {
     let owner: UInt64
     let member: UInt64
     let lane: VirtualLane
-    /// The average pause between two actions of a client.
+    /// The time between two moments at which the clients act.
     let pause: Duration
     private(set) var root: ItemID
     /// The secret in each account's drive.
@@ -35,16 +35,22 @@ final class TeamFolder: @unchecked Sendable {
     /// The modification times of the refused changes. No item may ever get one of them.
     var refusedTimes: Set<UInt64> = []
     var setBackCount = 0
+    var actionCount = 0
     var isStopping = false
     private(set) var isFinished = false
     private(set) var flaw: String?
     private var chunks: [[UInt8]: [UInt8]] = [:]
     private var runningCount = 0
 
+    private static let actionCountMin = 120
+    /// The manifest pages of the clients' largest file. No request may need to hash more.
+    private static let pageCountMax = 6
+
     var simulator: Simulator { gateways.cluster.simulator }
     var shards: ShardChecker { gateways.cluster.record.shards }
     var model: Model? { shards.model(of: drive.rawValue) }
-    var isWorking: Bool { !isStopping && flaw == nil }
+    /// The clients make up for the commits that faults have delayed.
+    var isWorking: Bool { flaw == nil && (!isStopping || actionCount < Self.actionCountMin) }
 
     init(_ plan: Plan, _ gateways: SyncGateways) {
         self.gateways = gateways
@@ -52,7 +58,7 @@ final class TeamFolder: @unchecked Sendable {
         drive = DriveID(rawValue: shards.drives[1])
         (owner, member) = (shards.owner(of: shards.drives[1]), shards.owner(of: shards.drives[0]))
         root = .root(of: drive)
-        pause = plan.stopAt / 120
+        pause = plan.stopAt / 100
         lane = Machine(name: "team", simulator: gateways.cluster.simulator).boot { _ in }
             .makeLane("clients", mayBlock: false)
     }
@@ -146,6 +152,24 @@ final class TeamFolder: @unchecked Sendable {
     }
 
     // MARK: For the clients
+
+    /// Sleeps until one of the next moments at which all clients act. Requests take about a
+    /// millisecond, so they would seldom meet otherwise.
+    func rest(count: Int, _ jitter: Duration) async {
+        let passed = Duration.nanoseconds(Int64(simulator.time.nanoseconds) % pause.nanoseconds)
+        await lane.sleep(pause * count - passed + jitter)
+    }
+
+    func call<Answer: Sendable>(
+        as account: UInt64, key: String? = nil, _ request: @escaping SyncGateways.Request<Answer>
+    ) async throws -> Answer {
+        try await gateways.call(as: account, key: key) { gateway, caller in
+            var (gateway, caller) = (gateway, caller)
+            gateway.files.settings.hashedPageCountMax = Self.pageCountMax
+            caller.device = 9
+            return try await request(gateway, caller)
+        }
+    }
 
     func id(_ number: UInt64) -> ItemID { ItemID(drive: drive, number: number) }
 
