@@ -388,6 +388,8 @@ package final class ChunkStore {
         do { try body() } catch {
             // Invariant 4: abandon the volume. Even a full disk may have taken a part of the write.
             mayHaveStrayRemoval = true
+            // A failed sync may also have undone holes, so the next checkpoint punches them again.
+            punched = []
             if let volume = current.take() {
                 if volume.byteCount == 0 { try? files.remove(Volume.name(volume.number)) }
                 if let tail = volume.tail { try? discard(tail) }
