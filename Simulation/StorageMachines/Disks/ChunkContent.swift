@@ -15,6 +15,12 @@ struct ChunkContent {
             if !(2..<4_095).contains(content.id.partitionNumber) { found.append(content) }
         }
 
+    /// Random bytes, from which chunks are cut.
+    private static let noise: [UInt8] = {
+        var random = SeededGenerator(seed: 0)
+        return (0..<12_000).flatMap { _ in random.next().littleEndianByteArray }
+    }()
+
     init(_ bytes: [UInt8]) {
         self.bytes = bytes
         id = unsafe SHA256.digest(of: bytes.span.bytes)
@@ -31,12 +37,15 @@ struct ChunkContent {
     }
 
     init(byteCount: Int, _ random: inout SeededGenerator) {
-        var word: UInt64 = 0
-        self.init(
-            (0..<byteCount).map { place in
-                word = place % 8 == 0 ? random.next() : word >> 8
-                return UInt8(truncatingIfNeeded: word)
-            })
+        let start = random.index(below: Self.noise.count - byteCount)
+        self.init(random.next().littleEndianByteArray + Self.noise[start..<start + byteCount - 8])
+    }
+
+    /// Whether `found` is this range of the chunk. Hashes compare faster than arrays in a debug build.
+    func has(_ found: [UInt8], at range: Range<Int>) -> Bool {
+        guard range.upperBound <= bytes.count else { return false }
+        let expected = unsafe SHA256.digest(of: bytes.span.bytes.extracting(range))
+        return unsafe SHA256.digest(of: found.span.bytes) == expected
     }
 
     var buffer: ChunkBuffer {

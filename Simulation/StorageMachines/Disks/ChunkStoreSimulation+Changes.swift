@@ -16,14 +16,15 @@ extension ChunkStoreSimulation {
             case .condemn, .delete: 9
             case .remove, .purge, .restart: 6
             case .checkpoint, .read, .readRange, .readSlice: 4
-            case .replace, .list, .probe, .limitSpace: 2
-            case .forge, .loseIndex, .loseVolume, .flipBit, .outage: 1
+            case .replace, .list, .probe, .flipBit, .limitSpace: 2
+            case .forge, .loseIndex, .loseVolume, .outage: 1
             }
         }
     }
 
     func perform(_ action: Action, _ store: ChunkStore, _ reader: ChunkReader) {
-        let one = random.index(below: chunks.count)
+        let other = random.index(below: chunks.count)
+        let one = random.chance(0.2) ? sliced ?? other : other
         let some =
             random.chance(chunks.count > 100 ? 0.7 : 0.1)
             ? Array(chunks.indices)
@@ -45,7 +46,7 @@ extension ChunkStoreSimulation {
         case .restart: restart()
         case .loseIndex: restart(losingIndex: true)
         case .loseVolume: if unmounted == nil { loseVolume(store) } else { returnVolume() }
-        case .flipBit: flipBit(of: one, store)
+        case .flipBit: flipBit(of: one, store, reader)
         case .limitSpace: limitSpace()
         case .outage: failPermanently(store, reader)
         }
@@ -125,7 +126,11 @@ extension ChunkStoreSimulation {
 
     private func writeSlice(of candidate: Int, _ store: ChunkStore) {
         mayRescan = true
-        let number = sliced ?? candidate
+        if sliced == nil, chunks.count < 10, random.chance(0.3) {
+            chunks.append(Chunk(content: ChunkContent(byteCount: 9_000, &random)))
+        }
+        let isAbsent = rows.stored[chunks[candidate].id] == nil
+        let number = sliced ?? (isAbsent ? candidate : chunks.count - 1)
         if chunks[number].promise == .gone { chunks[number].promise = .none }
         var outcome = ChunkStore.SlicedWriteOutcome.givenUp
         let after = change(

@@ -5,7 +5,7 @@ internal import World
 
 // Damage to the disk. Data is lost only after a checkpoint, so that exactly its chunks are affected.
 extension ChunkStoreSimulation {
-    func flipBit(of number: Int, _ store: ChunkStore) {
+    func flipBit(of number: Int, _ store: ChunkStore, _ reader: ChunkReader) {
         guard checkpoint(store, hasFaults: false), number != sliced,
             let place = (rows.stored[chunks[number].id]?.place), damaged.insert(place).inserted
         else { return }
@@ -15,6 +15,8 @@ extension ChunkStoreSimulation {
             below: 8 * random.pick(header, header + place.byteCount, header + place.byteCount))
         machine.disk.flipBit(8 * place.range.lowerBound + bit, of: place.path)
         chunks[number].promise = .none
+        for _ in 0..<3 where !injector.isDead { readRange(of: number, reader) }
+        if !injector.isDead { read(number, store, reader) }
     }
 
     /// Removes or truncates a volume.

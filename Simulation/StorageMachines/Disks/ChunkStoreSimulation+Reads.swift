@@ -51,7 +51,7 @@ extension ChunkStoreSimulation {
         }
         guard outcome.isAcknowledged else { return nil }
         if let found {
-            if place == nil || found.withBytes({ [UInt8](copying: $0) }) != content.bytes {
+            if place == nil || found.id != content.id || !found.matchesHash {
                 fail("a read of chunk \(content.id) returns bytes that it shouldn't")
             }
         } else if isStored || (place != nil && isCertain && !isDamaged && outcome == .succeeded) {
@@ -73,7 +73,7 @@ extension ChunkStoreSimulation {
         }
         if let found {
             counts["range read alone", default: 0] += 1
-            if !isInside || rows.stored[content.id] == nil || found[...] != content.bytes[range] {
+            if rows.stored[content.id] == nil || !content.has(found, at: range) {
                 fail("a read of \(range) of chunk \(content.id) returns wrong bytes")
             }
         } else if outcome == .succeeded, isInside, rows.checksummed.contains(content.id),

@@ -105,7 +105,8 @@ final class ChunkStoreSimulation {
         for _ in 0..<(chunks.count > 100 ? 25 : 80) {
             guard flaw == nil, let (store, reader) = opened else { return }
             if random.chance(0.7) { time += Self.tick }
-            perform(actions[random.index(below: actions.count)], store, reader)
+            let action = actions[random.index(below: actions.count)]
+            perform(sliced != nil && random.chance(0.4) ? .slice : action, store, reader)
             if injector.isDead { restart() } else { observe() }
         }
         guard flaw == nil else { return }
@@ -188,6 +189,7 @@ final class ChunkStoreSimulation {
             device.wipe()
             // Without the index, the store may reuse the number of a lost volume.
             unmounted = nil
+            damaged = damaged.filter { machine.disk.content(of: $0.path) != nil }
         }
         open(isIndexKept: !losingIndex)
     }

@@ -20,6 +20,8 @@ final class DirectConnection: MessageNetwork, MessageConnection, Listener, @unch
 
     init(on lane: any Lane) { self.lane = lane }
 
+    var isOpen: Bool { handler != nil }
+
     /// Hands a call to the node. `StorageFrame` has the layout.
     func deliver(_ call: StorageCall, _ body: ArraySlice<UInt8> = []) {
         var head: [UInt8] = []

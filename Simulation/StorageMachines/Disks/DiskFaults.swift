@@ -10,6 +10,7 @@ internal import World
 final class DiskFaults: @unchecked Sendable {
     private enum Kind: String, CaseIterable {
         case errors = "disk errors"
+        case outage = "disk outage"
         case cutInSync = "power cut in a sync"
         case cutAtAcknowledgement = "power cut at an acknowledgement"
         case lostIndex = "index lost"
@@ -44,8 +45,8 @@ final class DiskFaults: @unchecked Sendable {
             count("storage \(kind.rawValue)")
             simulator.note("\(disk.machine.name): \(kind.rawValue)")
             begin(kind, node, disk)
-            simulator.schedule(after: random.duration(in: .seconds(0.5)...(.seconds(3)))) {
-                [self] in
+            let durationMax = Duration.seconds(kind == .outage ? 8 : 3)
+            simulator.schedule(after: random.duration(in: .seconds(0.5)...durationMax)) { [self] in
                 end(node, disk)
                 disturbLater()
             }
@@ -57,6 +58,7 @@ final class DiskFaults: @unchecked Sendable {
         case .errors:
             disk.injector.targets = disk.injector.drawTargets()
             disk.injector.errorProbability = random.pick(0.05, 0.3, 1)
+        case .outage: (disk.injector.targets, disk.injector.errorProbability) = ([.file(.write)], 1)
         case .cutInSync:
             disk.machine.disk.interrupt(afterSyncs: random.index(below: 3)) { [weak self] in
                 self?.restart(node)

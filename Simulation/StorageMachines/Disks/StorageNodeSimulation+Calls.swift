@@ -109,7 +109,7 @@ extension StorageNodeSimulation {
             }
             guard case .piece(let piece)? = reply else { return }
             observe(chunk, in: [.stored, .condemned, .deleted], by: "read")
-            if !isInside || bytes[...] != content.bytes[range] {
+            if !content.has(bytes, at: range) {
                 fail("a read of \(range) of chunk \(content.id) returns wrong bytes")
             }
             let checksum = unsafe CRC32C.checksum(of: bytes.span.bytes)

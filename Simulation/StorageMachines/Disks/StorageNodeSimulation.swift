@@ -101,9 +101,18 @@ final class StorageNodeSimulation: @unchecked Sendable {
         stepLater()
         simulator.run(for: .seconds(60))
         if !requests.isEmpty { fail("a call is never answered") }
+        removePeer()
         disk.machine.crash()
         disk.wipe()
         simulator.end()
+    }
+
+    /// The node has to close the connection of a peer that has left the cluster.
+    private func removePeer() {
+        guard let (node, lane) = running else { return }
+        lane.run { node.assumeIsolated { $0.closeRemovedPeers { _ in false } } }
+        simulator.run(for: .seconds(1))
+        if connection?.isOpen == true { fail("a removed peer stays connected") }
     }
 
     func fail(_ reason: String) { flaw = flaw ?? reason }
@@ -180,8 +189,13 @@ final class StorageNodeSimulation: @unchecked Sendable {
 
     private func disturb() {
         guard let (node, lane) = running else { return }
-        if random.chance(isDiskFailed ? 0.5 : cutProbability) { return restart() }
-        let choice = isLeaseExpired ? 0 : random.index(below: 10)
+        if errorProbability > 0, random.chance(0.05) {
+            disk.injector.targets.append(.file(.write))
+            disk.injector.errorProbability = 1
+        }
+        let isFailing = disk.injector.errorProbability == 1
+        if random.chance(isFailing || isDiskFailed ? 0.25 : cutProbability) { return restart() }
+        let choice = isLeaseExpired ? 0 : isFailing ? 9 : random.index(below: 10)
         lane.run { [self] in
             Task(executorPreference: lane) {
                 await self.disturb(node, choice, now: lane.clock.now())
@@ -205,6 +219,8 @@ final class StorageNodeSimulation: @unchecked Sendable {
         default:
             await node.probeDisk()
             isDiskFailed = node.diskFailure != nil
+            // The disk stays out of service even if its errors end.
+            if isDiskFailed { disk.injector.errorProbability = 0 }
         }
     }
 
