@@ -118,7 +118,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         if self == .files {
             plan.hasDrives = true
             plan.hasFiles = true
-            plan.hasStories = (7_000..<8_000).contains(seed)
+            plan.hasStories = true
             plan.hasMoves = random.chance(0.5)
             plan.groupCount = plan.hasMoves ? 3 : Int.random(in: 1...2, using: &random)
             plan.add([.kill], every: .seconds(4), &random)

@@ -260,8 +260,7 @@ extension FileStory {
         let path = try await drawPath()
         let (account, sample) = (try await drawAccount(for: path), user.drawUniqueSample())
         let stall = interruption { [user] in
-            let left = Instant(nanoseconds: 0) + user.plan.stopAt - user.simulator.now
-            await user.pause(upTo: max(.zero, min(left, .seconds(12))))
+            await user.pause(upTo: min(user.timeLeft, .seconds(12)))
         }
         let file = try request(for: path)
         let result = try await upload(

@@ -23,11 +23,8 @@ extension Sample {
     /// Makes a content that shares no chunk with any other.
     init(lengths: [Int], _ random: inout SeededGenerator) {
         parts = lengths.map { length in
-            var word: UInt64 = 0
-            return (0..<length).map { place in
-                if place % 8 == 0 { word = random.next() }
-                return UInt8(truncatingIfNeeded: word >> (8 * UInt64(place % 8)))
-            }
+            let words = (0...length / 8).map { _ in random.next() }
+            return unsafe words.withUnsafeBytes { unsafe Array($0.prefix(length)) }
         }
     }
 }

@@ -46,6 +46,7 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
 
     var simulator: Simulator { cluster.simulator }
     var shards: ShardChecker { cluster.record.shards }
+    var timeLeft: Duration { max(.zero, Instant(nanoseconds: 0) + plan.stopAt - simulator.now) }
     var hasBegun: Bool { answeredCount > 0 }
 
     init(
@@ -103,7 +104,9 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
                 }
                 simulator.note("\(name): story \(count) ends: \(error)")
             }
-            await pause(upTo: .milliseconds(100))
+            // Stories cost most of a run's time, and find most while there are faults.
+            await pause(
+                upTo: min(timeLeft, .seconds(cluster.healedAt == nil ? 1 : 5)) + .milliseconds(50))
         }
         isIdle = true
     }
