@@ -218,7 +218,7 @@ extension SharingTeam {
     private func makeAnyChange() async throws {
         switch draw(0...9) {
         case 0..<3: try await share(mayExpire: false)
-        case 3..<5: try await revokeGrant()
+        case 3..<5: try await revoke(anyGrant())
         case 5: try await trash(mayDelete: false)
         case 6..<8: try await create()
         default: try await update()

@@ -91,10 +91,12 @@ extension SharingTeam {
 
     /// An owner shares many items with one recipient, so that they fill whole pages of its list.
     func shareMany() async throws {
-        let (drive, (name, principal)) = (drives[draw(0...1)], drawRecipient())
+        let (drive, (name, principal)) = (
+            pick([drives[0], drives[0], pick(drives)]), drawRecipient()
+        )
         let (owner, list) = (DriveID(rawValue: drive).owner, directory.shareList(of: principal))
         guard let model = shards.model(of: drive), directory.disabled == nil else { return }
-        for number in model.items.keys.sorted().dropFirst(2).suffix(draw(3...9)) {
+        for number in model.items.keys.sorted().dropFirst(2).suffix(draw(4...9)) {
             let id = ItemID(drive, number)
             let grant = GrantAccess(
                 item: id.operand, principal: principal, role: .editor,
@@ -137,8 +139,18 @@ extension SharingTeam {
         try await change(intention) { [try await $0.updateShare(share, settings, for: $1).line] }
     }
 
-    func revokeGrant() async throws {
-        let (id, principal) = anyGrant()
+    /// Revokes all grants that apply to one user in one drive, so that the drive leaves its feed.
+    func revokeMany() async throws {
+        guard let view = try? view(of: pick(drives), for: anyUser()) else { return }
+        for number in view.numbers {
+            for grant in view.model.actorsGrants(on: number) {
+                try await revoke((view.id(number), grant.principal))
+            }
+        }
+    }
+
+    func revoke(_ grant: (item: ItemID, principal: Principal)) async throws {
+        let (id, principal) = grant
         let share = try ShareID(parsing: shareID(id, principal))
         let intention = Intention(
             "revoking \(share)", in: id.drive, by: visitor(of: id, mayUseLink: false),

@@ -8,7 +8,8 @@ internal import VirtualWorld
 extension SharingTeam {
     enum Step: String, CaseIterable {
         case create, update, trash, restore, comment, device, requestAccess, repeatChange
-        case share, shareMany, updateGrant, revokeGrant, createLink, updateLink, revokeLink
+        case share, shareMany, updateGrant, revokeGrant, revokeMany, createLink, updateLink,
+            revokeLink
         case openLink, download, changeDirectory
         case item, list, comments, accessList, activity, malformed
         case sharedByMe, sharedWithMe, sharedTrash, audit, administer, notifications, devices
@@ -16,15 +17,15 @@ extension SharingTeam {
 
         /// The first steps, which give the later ones something to work on.
         static let opening: [Step] =
-            Array(repeating: .create, count: 10) + Array(repeating: .share, count: 6)
-            + [.createLink, .createLink, .follow, .follow]
+            Array(repeating: .create, count: 16) + Array(repeating: .share, count: 6)
+            + [.createLink, .follow, .follow, .shareMany, .shareMany, .createLink]
 
         /// The steps of one team, each as often as its weight says. Some are missing or frequent.
         static func drawMix(_ random: inout SeededGenerator) -> [Step] {
             allCases.flatMap { step in
                 let factor = [0, 1, 1, 1, 1, 3].randomElement(using: &random) ?? 1
                 return Array(repeating: step, count: step.weight * factor)
-            } + [.create, .share]
+            } + [.create, .share, .share, .share]
         }
 
         private var weight: Int {
@@ -33,7 +34,7 @@ extension SharingTeam {
             case .create, .search, .listen: 4
             case .updateLink, .download, .list, .comment, .item, .repeatChange, .sharedWithMe: 3
             case .trash, .createLink, .revokeGrant, .updateGrant, .openLink, .accessList: 2
-            case .changeDirectory, .audit, .notifications, .administer: 2
+            case .shareMany, .changeDirectory, .audit, .notifications, .administer: 2
             default: 1
             }
         }
@@ -52,7 +53,8 @@ extension SharingTeam {
         case .share: try await share(mayExpire: true)
         case .shareMany: try await shareMany()
         case .updateGrant: try await updateGrant()
-        case .revokeGrant: try await revokeGrant()
+        case .revokeMany: try await revokeMany()
+        case .revokeGrant: try await revoke(anyGrant())
         case .createLink: try await createLink()
         case .updateLink: try await updateLink()
         case .revokeLink: try await revokeLink()
