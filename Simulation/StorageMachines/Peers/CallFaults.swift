@@ -70,6 +70,20 @@ final class CallFaults: @unchecked Sendable {
     /// Whether a node that starts now serves users before it knows a placement.
     func delaysFirstPlacement() -> Bool { !rules.isEmpty && random.chance(0.1) }
 
+    /// Sometimes fills the disk of a node that is about to store a deleted chunk again. There is
+    /// still space for the record that purges the chunk.
+    func hinderRevival(at node: UInt64) {
+        guard !rules.isEmpty, random.chance(0.4), let disk = machines.machine(node)?.disk else {
+            return
+        }
+        machines.counts["storage full", default: 0] += 1
+        machines.ledger.fullNodes.insert(node)
+        disk.settings.byteCountMax = disk.byteCountUsed + 6_000
+        machines.simulator.schedule(after: .milliseconds(100)) {
+            disk.settings.byteCountMax = DiskSettings().byteCountMax
+        }
+    }
+
     func effect(on call: StorageCallCall, to host: String) -> Effect? {
         let (kind, now) = (Self.kind(of: call), Int64(machines.simulator.now.nanoseconds))
         for rule in rules where rule.kind == kind && (rule.host ?? host) == host {

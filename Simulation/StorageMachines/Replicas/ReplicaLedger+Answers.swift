@@ -107,8 +107,8 @@ extension ReplicaLedger {
 
     /// Whether losing one more disk could destroy the last replica of a file's chunk.
     var hasLastReplicas: Bool {
-        chunks.contains {
-            $0.value.isExcused && holders(of: $0.key).count < 2 && isPromised($0.key)
+        chunks.contains { id, chunk in
+            chunk.replicas.values.count { $0.held.isNow } < 2 && isPromised(id)
         }
     }
 

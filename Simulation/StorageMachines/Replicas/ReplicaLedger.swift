@@ -13,7 +13,8 @@ internal import World
 ///    disk was full, it is retained for `deletedTime`.
 /// 4. A node drops a replica only if it doesn't own it, and all owners have had the chunk.
 /// 5. A chunk of a file is on a write quorum of its owners when the file is saved, after each
-///    deletion and when a placement change finishes. Excused chunks are exempt.
+///    deletion and when a placement change finishes. Lost nodes count as holders, and excused
+///    chunks are exempt.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class ReplicaLedger: @unchecked Sendable {
@@ -123,7 +124,10 @@ final class ReplicaLedger: @unchecked Sendable {
             var (replica, states) = (self[id][node], found[id] ?? [])
             replica.isRetained = states.contains(.deleted)
             states.removeAll { $0 == .deleted }
-            if replica.held.isNow, states.isEmpty { self[id].isExcused = true }
+            // A placement change allows for a lost node, but not for a disk that has lost chunks.
+            if replica.held.isNow, states.isEmpty, !machines.lost.contains(node) {
+                self[id].isExcused = true
+            }
             replica.held.set(!states.isEmpty, at: now)
             replica.live.set(states == [.stored], at: now)
             // A crash may undo a deletion, and so bring an earlier mark back.
@@ -248,7 +252,8 @@ final class ReplicaLedger: @unchecked Sendable {
     func checkQuorum(of id: Digest, _ occasion: @autoclosure () -> String) {
         let (chunk, owners) = (self[id], machines.view.current.owners(of: id))
         let holders = owners.filter { chunk[$0].held.isNow }
-        guard holders.count < min(2, owners.count), !chunk.isExcused, isPromised(id) else { return }
+        let needed = min(2, owners.count) - owners.count(where: machines.lost.contains)
+        guard holders.count < needed, !chunk.isExcused, isPromised(id) else { return }
         fail("\(occasion()), chunk \(id) of a file is only on \(holders) of its owners \(owners)")
     }
 }

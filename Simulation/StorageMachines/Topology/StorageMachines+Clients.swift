@@ -59,8 +59,12 @@ extension StorageMachines {
                     ledger.fullNodes.insert(node)
                 }
                 let answer = await ask { $0.areReferenced(chunks, isOfFiles: false, $1) }
-                for (id, isReferenced) in zip(chunks, answer ?? []) where !isReferenced {
-                    ledger.noteUnreferenced(id, toldTo: node, askedAt: asked)
+                for (id, isReferenced) in zip(chunks, answer ?? []) {
+                    if !isReferenced {
+                        ledger.noteUnreferenced(id, toldTo: node, askedAt: asked)
+                    } else if ledger[id][node].isRetained, !ledger[id][node].held.isNow {
+                        callFaults.hinderRevival(at: node)
+                    }
                 }
                 return answer
             },
