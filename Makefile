@@ -260,9 +260,10 @@ schema-check: ## Fail if the checked-in code is not what Sources/Base/Schema/Pro
 format: ## Lay out the Swift code
 	swift format -i -r -p $(SWIFT_SOURCES)
 
-lint: ## Check layout, what is deployed, and that each mutant still fits the code
+lint: ## Check layout, what is deployed, and that mutants and coverage lists still fit the code
 	swift format lint --strict -r -p $(SWIFT_SOURCES)
 	@cluster/check
+	@Simulation/Coverage/report --check
 	@for patch in Simulation/Mutants/*.patch Simulation/Mutants/unfound/*.patch; do \
 	    git apply --check "$$patch" && for field in Bug Layer Checker Hunt; do \
 	        sed '/^--- /q' "$$patch" | grep -q "^$$field: " || \
