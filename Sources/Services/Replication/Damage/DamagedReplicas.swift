@@ -10,8 +10,6 @@ struct DamagedReplicas {
 
     /// Replicas that are out of service because of damage.
     private(set) var fenced: Set<UInt64> = []
-    /// The number of times that a damaged replica was taken out of service for repair.
-    private(set) var repairCount = 0
     /// Damaged replicas whose repair waits until the journal has recorded which entries they had
     /// acknowledged.
     var retiring: [UInt64: RetiringReplica] = [:]
@@ -30,8 +28,6 @@ struct DamagedReplicas {
 
     /// Marks a replica as back in service. Returns whether it was out of service for repair.
     mutating func unfence(_ group: UInt64) -> Bool { fenced.remove(group) != nil }
-
-    mutating func countRepair() { repairCount += 1 }
 
     func isOnlyCopy(_ group: UInt64) -> Bool { onlyCopies.contains(group) }
 

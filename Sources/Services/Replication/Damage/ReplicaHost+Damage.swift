@@ -32,7 +32,6 @@ extension ReplicaHost {
         if isNeeded, core.baseIndex > .zero || damaged.isOnlyCopy(group) && !isGivenUp {
             return keep(group, damage, isGivenUp)
         }
-        damaged.countRepair()
         if damage.isDiskFault { disk.noteDamage(at: tick) }
         tell(.fenced(group: group, damage))
         // Mark the replica as damaged before failing its requests, so that a caller that retries at

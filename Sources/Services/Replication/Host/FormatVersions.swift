@@ -33,8 +33,6 @@ package struct FormatVersions: Hashable, Sendable, CustomStringConvertible {
         min == max ? "format version \(max)" : "format versions \(min) to \(max)"
     }
 
-    func meets(_ other: FormatVersions) -> Bool { min <= other.max && other.min <= max }
-
     /// The highest version that all `nodes` support. Nil if there is none, or if `nodes` is empty.
     package static func agreed(by nodes: [FormatVersions]) -> UInt32? {
         guard let max = nodes.map(\.max).min(), nodes.allSatisfy({ $0.min <= max }) else {

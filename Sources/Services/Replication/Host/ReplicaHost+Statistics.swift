@@ -73,9 +73,6 @@ extension ReplicaHost {
         return statistics
     }
 
-    /// The number of times that a damaged replica was taken out of service for repair.
-    package var fencedCount: Int { damaged.repairCount }
-
     /// The number of finished checks of a group's state.
     package var checkedCount: Int { stateChecks.finishedCount }
 
