@@ -90,7 +90,7 @@ extension Limits {
         freeChunkCount = draws.pick([0, 1, freeChunkCount])
         chargesMetadata = draws.chance(60)
         metadataGraceMax = draws.pick([0, 1_500, metadataGraceMax])
-        abandonedByteCountMin = draws.pick([0, 20_000, abandonedByteCountMin])
+        abandonedByteCountMin = draws.pick([0, 0, 4_000, abandonedByteCountMin])
         abandonedTime = draws.pick([20 * Self.second, abandonedTime])
         requestCountMax = draws.pick([2, 6, requestCountMax])
         requestTime = draws.pick([10 * Self.second, requestTime])

@@ -115,9 +115,17 @@ extension Workload {
                 isSymbolicLink: draws.chance(10) ? true : nil, mode: 0o644, modified: 2)
         default: return nil
         }
+        let files = model.items.filter { !$0.value.versions.isEmpty }.keys.sorted()
+        if change.content != nil, !files.isEmpty, draws.chance(30) {
+            // The content is a stored version, which the actor may not be allowed to read.
+            let file = draws.pick(files)
+            let version = draws.pick(model.items[file]?.versions ?? []).number
+            (change.content, change.version) = (nil, VersionReference(item: file, version: version))
+        }
         let count = UInt64(model.changes.count)
         return CommitPart(
             folder: draws.pick([1, change.state?.parent ?? 1]), sequence: count,
-            head: FeedPosition(sequence: count), changeCount: 1, first: 0, changes: [change])
+            head: FeedPosition(sequence: count), changeCount: draws.pick([1, 2]), first: 0,
+            changes: [change], reservation: draws.chance(15) ? upload(model) : nil)
     }
 }

@@ -108,6 +108,7 @@ extension Workload {
                 BeginUpload(
                     byteCount: size, item: .item(target),
                     draft: draws.chance(20) ? FileDraft() : nil, declaresChunks: true,
+                    byteCountStored: draws.pick([nil, nil, 500]),
                     replaced: target))
         }
         actor = upload.actor

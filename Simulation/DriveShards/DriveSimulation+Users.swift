@@ -85,7 +85,8 @@ extension DriveSimulation {
     }
 
     private func drawQuota() -> UInt64 {
-        draws.pick([limits.chargesMetadata ? 12_000 : 2_000, 24_000, 60_000, 1 << 30, .max])
+        draws.pick(
+            (limits.chargesMetadata ? [12_000, 24_000] : [700, 2_000]) + [60_000, 1 << 30, .max])
     }
 
     /// Changes a drive's quota, or tries to create the drive again.
