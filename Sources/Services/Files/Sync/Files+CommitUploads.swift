@@ -81,7 +81,8 @@ extension Files {
                 throw DriveError(code: .folderGone, item: folder.number)
             }
             // A viewer of the synced folder may still be an editor of an item in it.
-            guard error.code == .forbidden, let replaced = begin.replaced else { throw error }
+            guard error.code == .forbidden, let replaced = begin.replaced, replaced != folder.number
+            else { throw error }
             var narrower = begin
             narrower.item = ItemReference(number: replaced)
             return try await change(.beginUpload(narrower), in: drive, caller).upload ?? 0
