@@ -15,7 +15,7 @@ package struct HuntPlan: CustomStringConvertible {
 
     package enum Action: CaseIterable, Sendable {
         case create, edit, saveByRename, saveWithBackup, append, delete, move, swap
-        case makeFolder, makeLink, setMode, touch, copyFromOtherDevice
+        case makeFolder, makeLink, setMode, touch, copyFromOtherDevice, litter
     }
 
     package enum Fault: CaseIterable, Sendable {

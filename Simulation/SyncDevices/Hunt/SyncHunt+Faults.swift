@@ -3,6 +3,11 @@ internal import Sync
 internal import VirtualWorld
 
 extension SyncHunt {
+    private static let ignoreRules = [
+        "a", "b/", "/b", "*.txt", "a/*", "a/**", "**/a/b", "[!b-z]", "[[:alpha:]]\r", "\\a  ",
+        "?\n!b",
+    ]
+
     /// Turns on the faults that strike by probability during a whole phase.
     func beginLastingFaults() {
         for device in world.devices {
@@ -69,7 +74,7 @@ extension SyncHunt {
         case .ignoreRules:
             let user = world.devices[0].user
             guard world.devices[0].disk.isMounted else { return }
-            let rule = ["a", "b/", "/b", "*.txt", "a/*"].randomElement(using: &random)!
+            let rule = Self.ignoreRules.randomElement(using: &random)!
             hold("\(rule) is ignored") {
                 if $0 {
                     user.write(".cairnignore", rule + "\n")

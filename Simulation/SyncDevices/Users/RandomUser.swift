@@ -39,6 +39,7 @@ final class RandomUser {
         case .setMode: setMode()
         case .touch: if let file = pick(.file) { user.touch(file.path, offset: .seconds(-100)) }
         case .copyFromOtherDevice: copyFromOtherDevice()
+        case .litter: if let folder = pick(.folder) { user.write(folder.path + "/.DS_Store", "") }
         }
     }
 
@@ -102,7 +103,8 @@ final class RandomUser {
     private func pick(_ kind: SyncItem.Kind? = nil) -> Inode? {
         device.disk.inode(at: home!)?.descendants
             .filter {
-                $0.isVisible && $0.path != ".cairnignore" && (kind == nil || $0.kind == kind)
+                $0.isVisible && $0.path != ".cairnignore" && !device.world.isDisposable($0.path)
+                    && (kind == nil || $0.kind == kind)
             }
             .randomElement(using: &random)
     }
@@ -149,6 +151,12 @@ final class RandomUser {
             lines.insert(newLine(), at: Int.random(in: 1...lines.count, using: &random))
         } else if bytes.first != 0 {
             lines[index] = newLine()
+        }
+        // Repeated lines make the differences between two texts ambiguous.
+        for _ in 0..<2 where bytes.first != 0 && random.chance(0.25) {
+            guard let line = lines.filter({ $0.hasPrefix(".") }).randomElement(using: &random)
+            else { break }
+            lines.insert(line, at: Int.random(in: 1...lines.count, using: &random))
         }
         return Array((lines.joined(separator: "\n") + "\n").utf8)
     }

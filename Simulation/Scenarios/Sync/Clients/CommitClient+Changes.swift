@@ -53,6 +53,18 @@ extension CommitClient {
         return changes
     }
 
+    /// Several files whose contents travel with the commit.
+    func drawCreations() -> [DrawnChange] {
+        (0..<4).map { _ in
+            let state = DrawnChange.State(
+                kind: .file, parent: drawFolder(), name: drawName(), mode: 0o644,
+                modified: nextTime())
+            var change = DrawnChange(state: state)
+            addBytes(to: &change, false)
+            return change
+        }
+    }
+
     private func nextTime() -> UInt64 {
         count += 1
         return 2 * count + (account == team.owner ? 0 : 1)

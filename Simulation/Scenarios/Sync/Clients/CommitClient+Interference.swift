@@ -20,7 +20,9 @@ extension CommitClient {
         if isQuotaLow, random.chance(0.5) { return try await setQuota(isLow: false) }
         if grant?.role != .editor, random.chance(0.6) { return try await share(root, as: .editor) }
         switch (Int.random(in: 0..<13, using: &random), item) {
-        case (0, _): try await setQuota(isLow: true)
+        case (0, _):
+            try await setQuota(isLow: true)
+            _ = try await commit(drawCreations(), at: knownCursor())
         case (1, _): try await share(root, as: pick([.viewer, .viewer, .denied])!)
         case (2...4, let item?): try await share(item, as: pick([.denied, .viewer, .editor])!)
         case (5...6, let item?): try await move(item, to: top)
@@ -49,7 +51,7 @@ extension CommitClient {
     /// A low quota has room for only some of a commit's contents.
     private func setQuota(isLow: Bool) async throws {
         guard let model = team.model else { return }
-        let low = model.byteCountUsed + model.byteCountOfMetadata + pick([0, 200, 600, 1_500])!
+        let low = model.byteCountUsed + model.byteCountOfMetadata + pick([0, 100, 300, 1_000])!
         isQuotaLow = true
         try await call { [drive = team.drive] in
             try await $0.setQuota(isLow ? low : $1.quota, of: drive.rawValue)

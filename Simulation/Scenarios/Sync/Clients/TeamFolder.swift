@@ -41,6 +41,8 @@ final class TeamFolder: @unchecked Sendable {
     private(set) var flaw: String?
     private var chunks: [[UInt8]: [UInt8]] = [:]
     private var runningCount = 0
+    private var random: SeededGenerator
+    private let hasteRate: Double
 
     private static let actionCountMin = 120
     /// The manifest pages of the clients' largest file. No request may need to hash more.
@@ -58,6 +60,8 @@ final class TeamFolder: @unchecked Sendable {
         drive = DriveID(rawValue: shards.drives[1])
         (owner, member) = (shards.owner(of: shards.drives[1]), shards.owner(of: shards.drives[0]))
         root = .root(of: drive)
+        random = gateways.cluster.simulator.draws(for: "team")
+        hasteRate = [0, 0.05, 0.2].randomElement(using: &random)!
         pause = plan.stopAt / 100
         lane = Machine(name: "team", simulator: gateways.cluster.simulator).boot { _ in }
             .makeLane("clients", mayBlock: false)
@@ -160,12 +164,18 @@ final class TeamFolder: @unchecked Sendable {
         await lane.sleep(pause * count - passed + jitter)
     }
 
+    /// Sends a request. Some get so little time that a step of them fails, or takes effect late.
     func call<Answer: Sendable>(
         as account: UInt64, key: String? = nil, _ request: @escaping SyncGateways.Request<Answer>
     ) async throws -> Answer {
-        try await gateways.call(as: account, key: key) { gateway, caller in
+        let time =
+            random.chance(hasteRate) ? random.duration(in: .zero...(.microseconds(800))) : nil
+        let isForChunks = random.chance(0.6)
+        return try await gateways.call(as: account, key: key) { gateway, caller in
             var (gateway, caller) = (gateway, caller)
             gateway.files.settings.hashedPageCountMax = Self.pageCountMax
+            if let time, isForChunks { gateway.files.settings.chunkTime = time }
+            if let time, !isForChunks { gateway.files.settings.answerTime = time }
             caller.device = 9
             return try await request(gateway, caller)
         }
