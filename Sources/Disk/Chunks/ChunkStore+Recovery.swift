@@ -5,6 +5,8 @@ internal import World
 extension ChunkStore {
     /// Brings the chunk index up to date with the volume files. Later writes go to a new volume.
     func recover() throws(ChunkError) {
+        // A killed process may have removed a volume, which a power cut could still bring back.
+        do throws(FileError) { try files.syncFolder(".") } catch { throw .disk(error) }
         let byteCounts = try volumeByteCounts()
         var missing = try index.incompleteVolumes()
         var start = try index.position() ?? ChunkIndex.Position(volume: 0, blockCount: 0)
