@@ -1,5 +1,6 @@
 import Files
 import Identity
+import Schema
 import Testing
 import VirtualWorld
 import World
@@ -41,6 +42,29 @@ import World
         return try node.begin { [bob] in
             try await $0.waitForChanges(request, timeout: .seconds(30), for: bob) { bob }
         }
+    }
+
+    @Test func `shares with one's own group don't make one's drive a shared one`() throws {
+        try node.command(.createGroup(CreateGroup(name: "staff", notes: "")))
+        let directory = try #require(node.authenticator).directory
+        let staff = try #require(
+            try node.run { _ in try await directory.principal("group:staff") }.0.number)
+        var member = anna
+        // With so many groups, a page of each group's list has 31 items.
+        member.actor.groups = (0..<256).map { ActorGroup(group: staff + $0) }
+        for number in 1...32 {
+            let item = try folder("report \(number)", of: anna)
+            try node.run { [anna] in
+                try await $0.share(item, with: ["group:staff"], as: .viewer, for: anna)
+            }
+        }
+        node.simulator.run(for: .seconds(5))
+        var filter = SearchFilter()
+        filter.text = "report"
+        let found = try node.run { [member, filter] in
+            try await $0.search(filter, PageRequest(), for: member)
+        }
+        #expect(found.items.count == 32)
     }
 
     @Test func `a wait ends for a visible change or at its timeout, and for nothing else`() throws {

@@ -36,9 +36,9 @@ extension Files {
             var reader = KeyReader((page.next ?? [])[...])
             guard let last = reader.fixed().map({ DriveID(rawValue: $0) }) else { continue }
             // Skip the rest of a drive's shares if it has reached the limit, or if a whole page had
-            // only expired shares.
+            // only expired shares. The lists of the caller's groups also have the caller's own items.
             if found[last].count == Self.shareCountPerDriveMax || page.shares.isEmpty {
-                if found.drives.last != last { found.drives.append(last) }
+                if last != caller.drive, found.drives.last != last { found.drives.append(last) }
                 position = end(of: last)
             }
         }
