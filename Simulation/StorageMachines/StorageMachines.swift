@@ -247,6 +247,11 @@ package final class StorageMachines: @unchecked Sendable {
 
     package var isPlaced: Bool { view.next == nil }
 
+    /// A cluster of two takes no writes from the loss of a node until the placement has changed.
+    package var hasLostQuorum: Bool {
+        view.current.members.count == 2 && view.current.members.contains { lost.contains($0.node) }
+    }
+
     /// Whether the node has confirmed the partition in a change that is still unfinished.
     func hasConfirmed(_ partition: Int, by node: UInt64) -> Bool {
         !isPlaced && (confirmed[node]?[partition / 8] ?? 0) & 1 << UInt8(partition % 8) != 0

@@ -79,6 +79,8 @@ final class SimulatedStorageNodes: @unchecked Sendable {
     let record = UploadHistory()
     let access = AccessHistory()
     var storyCounts: [String: Int] = [:]
+    /// The latest time at which a request failed because a lost node's successor wasn't ready.
+    private(set) var degradedUntil = Instant(nanoseconds: 0)
     let accounts: SimulatedAccounts
     private let faults: StorageFaults?
     private var random: SeededGenerator
@@ -116,6 +118,11 @@ final class SimulatedStorageNodes: @unchecked Sendable {
 
     func ended(_ node: NodeID) {
         if let gateway = gateways.removeValue(forKey: node.rawValue) { machines.remove(gateway) }
+    }
+
+    /// Time without a write quorum doesn't count as a caller's wait.
+    func noteFailure(_ error: any Error) {
+        if error is StorageError, machines.hasLostQuorum { degradedUntil = machines.simulator.now }
     }
 
     func heal() { faults?.heal() }

@@ -236,6 +236,7 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
         case .failure(let error):
             guard let refusal = Self.refusal(in: error) else {
                 simulator.note("\(name): \(request.action): \(error)")
+                storage.noteFailure(error)
                 // Invariant 1: retry after a full disk or a lost answer. Another gateway may succeed.
                 simulator.schedule(after: .milliseconds(200)) { [self] in ask() }
                 return
@@ -247,7 +248,8 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
         answeredCount += 1
         self.request = nil
         if let healedAt = cluster.healedAt {
-            longestWait = max(longestWait, simulator.now - max(calledAt, healedAt))
+            let start = max(calledAt, healedAt, storage.degradedUntil)
+            longestWait = max(longestWait, simulator.now - start)
         }
         if unread == nil { begin() } else { next() }
     }

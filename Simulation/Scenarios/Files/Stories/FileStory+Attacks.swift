@@ -256,4 +256,84 @@ extension FileStory {
         let other = sample.bytes.dropLast() + [(sample.bytes.last ?? 0) ^ 1]
         try expect(await save(Array(other)), toBe: ["idempotency_key_reused"], "a reused key")
     }
+
+    /// Repeats a batch with other bytes in its second file. The batch must stop there.
+    func reuseBatchKey() async throws {
+        try await open(0, to: 0)
+        let paths = (0..<3).map { _ in "0/" + uniqueName("new") }
+        let (files, key) = (try paths.map(request), newKey("batch"))
+        let contents = paths.map { _ in Sample(lengths: [400], &user.random).bytes }
+        func save(_ contents: [[UInt8]]) async throws -> [Bool] {
+            let batch = zip(files, contents).map { BatchUploadFile($0, $1[...]) }
+            let result = try await send("", key: key, as: 0) {
+                try await $0.upload(batch: batch, for: $1).map { result in
+                    guard case .failure(let error) = result else { return true }
+                    guard ServiceError(error)?.kind == .keyReused else { throw error }
+                    return false
+                }
+            }
+            return try value(of: result)
+        }
+        _ = try await save(Array(contents.prefix(2)))
+        for place in 0...1 { expected[paths[place]] = ExpectedItem(versions: [1: contents[place]]) }
+        let areSaved = try await save([contents[0], contents[2], contents[2]])
+        try check(areSaved == [true, false, false], "a batch with a reused key saves \(areSaved)")
+        try verify()
+    }
+
+    /// Asks for copies and moves that can't be made.
+    func requestWrongTransfer() async throws {
+        let path = try await existingFile()
+        let (account, other) = (path.side, "\(1 - path.side)")
+        try await open(other.side, to: account)
+        let (file, folder) = (try id(of: path), try id(of: other))
+        let (root, top) = (ItemID.root(of: file.drive), try id(of: path.parent))
+        let (source, update, mover, code) = pick([
+            (root, ItemUpdate(parent: folder), account, "root"),
+            (file, ItemUpdate(parent: folder, description: "lost"), account, "cross_drive"),
+            (file, ItemUpdate(parent: .root(of: folder.drive)), account, "no_item"),
+            (top, ItemUpdate(parent: folder), other.side, "forbidden"),
+        ])
+        try await open(path.side, to: mover)
+        try await refuse("a wrong move", as: mover, with: code) {
+            try await $0.moveToAnotherDrive(source, update, for: $1)
+        }
+        try await refuse("a copy into a file", as: account, with: "not_a_folder") {
+            try await $0.copy(folder, to: file, for: $1)
+        }
+    }
+
+    /// Uploads through an upload-only link, under the name of an existing file. The guest must neither
+    /// replace that file nor learn of it.
+    func uploadAsGuest() async throws {
+        try await open(0, to: 0)
+        if expected["0/a"] == nil { try await put("0/a") }
+        let folder = try id(of: "0")
+        if linkCode.isEmpty {
+            linkCode = try await require("create a link", as: 0) {
+                try await $0.createLink(to: folder, ShareSettings(access: .uploadOnly), for: $1)
+                    .code
+            }
+        }
+        // A guest's upload expires within a moment.
+        hasRetried = true
+        let (file, sample) = (UploadRequest(.name("a", in: folder)), user.drawSample())
+        let result = try await upload(sample, as: file, by: pick(UploadMethod.allCases), Self.guest)
+        let receipt = try value(of: result)
+        let path = "0/\(stored(receipt.id)?.name ?? "")"
+        try check(receipt.name == nil, "an upload-only link reveals the name \(path)")
+        try check(expected[path] == nil, "an upload-only link has replaced \(path)")
+        expected[path] = ExpectedItem(versions: [1: sample.bytes])
+        let way = number(in: 0...2)
+        try await refuse("misuse \(way) of a link", as: Self.guest, with: "forbidden") {
+            var symlink = file
+            symlink.mediaType = "inode/symlink"
+            let elsewhere = ItemID.root(of: self.user.accounts[1].drive)
+            switch way {
+            case 0: _ = try await $0.uploads(in: folder.drive, page: PageRequest(), for: $1)
+            case 1: _ = try await $0.upload(symlink, from: InMemoryByteSource([]), for: $1)
+            default: _ = try await $0.copy(receipt.id, to: elsewhere, for: $1)
+            }
+        }
+    }
 }

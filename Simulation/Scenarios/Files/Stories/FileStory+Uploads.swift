@@ -85,6 +85,7 @@ extension FileStory {
             file.target = .file(id)
         }
         file.modified = WallTime(nanosecondsSince1970: Int64(number(in: 1...3)) * 1_000_000_000)
+        if chance(0.2) { file.mediaType = "text/csv" }
         if chance(0.3) { file.mode = pick([0o600, 0o755]) }
         return file
     }
@@ -158,6 +159,7 @@ extension FileStory {
             swap(&sender.file.copiesOnConflict, &completion.copiesOnConflict)
         }
         if chance(0.5) { swap(&sender.file.checksum, &completion.checksum) }
+        if chance(0.15) { try await sendConcurrently(sender, as: account) }
         let id: UploadID
         switch try await send("send chunks", as: account, sender.send) {
         case .success(let sent): id = sent.id
@@ -174,6 +176,16 @@ extension FileStory {
         let result = try await complete(id, completion, as: account)
         if case .failure = result { try await cancel(id, as: account) }
         return result
+    }
+
+    /// Begins an upload, and lets two clients continue it at the same time.
+    private func sendConcurrently(_ sender: ChunkSender, as account: Int) async throws {
+        var first = sender
+        first.pageCountMax = 1
+        _ = try await send("begin", as: account, first.send)
+        _ = try await sendTwice("chunks") { [self] in
+            try await send("send chunks", as: account, sender.send).map { _ in true }
+        }
     }
 
     func complete(_ id: UploadID, _ completion: UploadCompletion = .init(), as account: Int)

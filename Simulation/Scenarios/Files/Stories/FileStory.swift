@@ -25,10 +25,11 @@ final class FileStory: @unchecked Sendable {
         case versions, trash, emptyTrash
         case copy, move
         case stolenHashes, wrongBytes, wrongLengths, wrongChecksum, wrongPages, foreignUpload
-        case brokenBody, reusedKey
+        case brokenBody, reusedKey, reusedBatchKey, wrongTransfer, guestUpload
 
         /// The steps that take little time. Those with many variants come more often.
-        static let brisk = allCases.filter { $0 != .slowSave } + [.save, .read, .move, .move]
+        static let brisk =
+            allCases.filter { $0 != .slowSave } + [.save, .read, .copy, .move, .move]
     }
 
     /// When a change is sent again (invariant 3).
@@ -50,6 +51,9 @@ final class FileStory: @unchecked Sendable {
         init(_ description: String) { self.description = description }
     }
 
+    /// Stands for an account in requests of a guest, who presents `linkCode`.
+    static let guest = 2
+
     let name: String
     let user: StoryUser
     let settings: Files.Settings
@@ -58,6 +62,8 @@ final class FileStory: @unchecked Sendable {
     var hidden: Set<String> = []
     /// Whether any request had several attempts, whose commands may overtake each other.
     var hasRetried = false
+    /// The code of an upload-only link to the folder of side 0, once there is one.
+    var linkCode = ""
     var acknowledged: Set<UploadHistory.Version> = []
     private var sharedSides: Set<Int> = []
     /// Each drive's time when its folder was created.
@@ -113,6 +119,9 @@ final class FileStory: @unchecked Sendable {
         case .foreignUpload: try await useForeignUpload()
         case .brokenBody: try await breakBody()
         case .reusedKey: try await reuseKey()
+        case .reusedBatchKey: try await reuseBatchKey()
+        case .wrongTransfer: try await requestWrongTransfer()
+        case .guestUpload: try await uploadAsGuest()
         }
     }
 
@@ -209,7 +218,7 @@ final class FileStory: @unchecked Sendable {
         _ text: String, key: String? = nil, as account: Int,
         _ body: @escaping StoryUser.Body<Answer>
     ) async throws -> Result<Answer, ServiceError> {
-        try await user.send(key ?? newKey(text), as: user.accounts[account], in: self, body)
+        try await user.send(key ?? newKey(text), as: account, in: self, body)
     }
 
     /// Sends a request that must succeed.
@@ -253,7 +262,7 @@ final class FileStory: @unchecked Sendable {
         return result
     }
 
-    private func sendTwice<Answer: Equatable & Sendable>(
+    func sendTwice<Answer: Equatable & Sendable>(
         _ key: String, _ send: @escaping @Sendable () async throws -> Result<Answer, ServiceError>
     ) async throws -> Result<Answer, ServiceError> {
         hasRetried = true

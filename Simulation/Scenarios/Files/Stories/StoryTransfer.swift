@@ -81,7 +81,21 @@ final class StoryTransfer: @unchecked Sendable {
                 try await story.put(story.pick([source, folder]) + "/" + name)
             }
         }
+        if source.side == target.side, story.chance(0.6) { try await fillSource() }
         try story.verify()
+    }
+
+    /// Adds so many files that a copy within the drive takes several commands.
+    private func fillSource() async throws {
+        let (folder, count) = (try story.id(of: source), story.paths(from: source).count)
+        let names = (count..<9).map { "file \($0)" }
+        let batch = names.map { BatchUploadFile(.init(.name($0, in: folder)), Array($0.utf8)[...]) }
+        try await story.require("fill \(source)", as: source.side) {
+            for result in try await $0.upload(batch: batch, for: $1) { _ = try result.get() }
+        }
+        for name in names {
+            story.expected["\(source)/\(name)"] = ExpectedItem(versions: [1: Array(name.utf8)])
+        }
     }
 
     // MARK: Requests
@@ -139,6 +153,9 @@ final class StoryTransfer: @unchecked Sendable {
         await story.user.pause(upTo: .milliseconds(story.pick([5, 20, 60])))
         let files = story.paths(from: source).filter { story.expected[$0]?.isFolder == false }
         guard let path = files.randomElement(using: &story.user.random) else { return }
+        if path != source, story.chance(0.25) {
+            return try await deleteFromSource(path.parent == source ? path : path.parent)
+        }
         let (id, bytes) = (try story.id(of: path), [UInt8](story.uniqueName("change").utf8))
         let (way, added) = (story.number(in: 0...(path == source ? 1 : 3)), path + " too")
         let parent = try story.id(of: path.parent)
@@ -158,6 +175,16 @@ final class StoryTransfer: @unchecked Sendable {
         case 1: story.expected[path]?.description = "changed"
         default: story.expected[path] = nil
         }
+    }
+
+    private func deleteFromSource(_ path: String) async throws {
+        let id = try story.id(of: path)
+        let result = try await story.send("delete \(path)", as: source.side) {
+            try await $0.delete(id, for: $1)
+        }
+        guard case .success = result else { return }
+        (isObstructed, changed) = (true, path)
+        for path in story.paths(from: path) { story.expected[path] = nil }
     }
 
     private func obstructCopy() async throws {

@@ -12,7 +12,7 @@ internal import World
 /// A caller with two accounts, whose drives nobody else uses. It plays one `FileStory` after the
 /// other, and sends their requests through any running gateway.
 ///
-/// 1. A request is retried with the same key until it succeeds or is refused for good.
+/// 1. A request is retried with the same key until it succeeds or gets a final refusal.
 /// 2. An attempt ends with its answer or with its gateway. Only its commands can outlive it.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
@@ -121,7 +121,7 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
 
     /// Sends a request until it has a final answer (invariant 1).
     func send<Answer: Sendable>(
-        _ key: String, as caller: Caller, in story: FileStory, _ body: @escaping Body<Answer>
+        _ key: String, as account: Int, in story: FileStory, _ body: @escaping Body<Answer>
     ) async throws -> Result<Answer, ServiceError> {
         await pause(upTo: .milliseconds(cluster.isPaused ? 500 : 1))
         guard !isStopping else { throw FileStory.Undecided("the run ends") }
@@ -129,7 +129,7 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
         defer {
             answeredCount += 1
             if let healedAt = cluster.healedAt {
-                let start = max(calledAt, healedAt, interruptedUntil)
+                let start = max(calledAt, healedAt, interruptedUntil, storage.degradedUntil)
                 longestWait = max(longestWait, simulator.now - min(start, simulator.now))
             }
         }
@@ -138,12 +138,13 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
             let timeout = random.chance(0.12) ? 1 << Int.random(in: 1...5, using: &random) : nil
             let call = timeout.map { Int.random(in: 0..<$0, using: &random) }
             let clock = call.map { TimeoutClock(at: $0, story) }
-            switch await attempt(key, as: caller, story.settings, clock, body) {
+            switch await attempt(key, as: account, story, clock, body) {
             case .success(let answer)?:
                 simulator.note("\(name): \(key) is done")
                 return .success(answer)
             case .failure(let error)?:
                 if error is FileStory.Flaw { throw error }
+                storage.noteFailure(error)
                 simulator.note("\(name): \(key): \(error)")
                 if let refusal = Self.refusal(in: error) { return .failure(refusal) }
             case nil: break
@@ -162,7 +163,7 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
 
     /// Returns nil if no gateway runs, or if the gateway dies.
     private func attempt<Answer: Sendable>(
-        _ key: String, as caller: Caller, _ settings: Files.Settings, _ clock: TimeoutClock?,
+        _ key: String, as account: Int, _ story: FileStory, _ clock: TimeoutClock?,
         _ body: @escaping Body<Answer>
     ) async -> Result<Answer, any Error>? {
         let gateways = storage.gateways.sorted { $0.key < $1.key }.map(\.value)
@@ -171,19 +172,25 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
         // A unique device number makes each command's bytes unique, so checkers can tell commands
         // apart.
         let device = UInt64(0x100 + number) << 32 | UInt64(attemptCount)
-        if random.chance(0.1) { occupyMemory(of: gateway, caller) }
+        let known = account == FileStory.guest ? nil : accounts[account]
+        if let known, random.chance(0.1) { occupyMemory(of: gateway, known) }
         if random.chance(0.01) { delayStorage(of: gateway) }
         return await withCheckedContinuation { continuation in
             let reply = Reply(continuation)
             gateway.run { gateway in
-                var (files, caller) = (gateway.files, caller)
-                files.settings = settings
+                var files = gateway.files
+                files.settings = story.settings
                 if let clock { files.clock = clock.wrapping(files.clock) }
-                caller.device = device
-                caller.request = gateway.authenticator.idempotencyKey(key, content: [], for: caller)
-                do { reply.resume(.success(try await body(files, caller))) } catch {
-                    reply.resume(.failure(error))
-                }
+                do {
+                    var caller =
+                        if let known { known } else {
+                            try await gateway.guest(with: story.linkCode)
+                        }
+                    caller.device = device
+                    caller.request = gateway.authenticator.idempotencyKey(
+                        key, content: [], for: caller)
+                    reply.resume(.success(try await body(files, caller)))
+                } catch { reply.resume(.failure(error)) }
             }
             watch(gateway, reply)
         }
