@@ -56,6 +56,21 @@ import World
         #expect(seen.readCount == 20 && seen.failures == [])
     }
 
+    @Test(arguments: 0..<4)
+    func `a node that returns during a comparison doesn't count as complete`(delay: Int) {
+        let cluster = Self.machines(1...3)
+        let seen = StorageMachines.Seen()
+        cluster.stop(1)
+        cluster.store((1...30).map { [UInt8](repeating: 1, count: $0) }, through: 2, seen)
+        cluster.simulator.run(for: .seconds(1))
+        // Only node 2 gets this chunk, so each of its comparisons asks for the digests twice.
+        for node in [1, 3] as [UInt64] { cluster.leaveRoom(0, at: node) }
+        cluster.store([[2]], through: 2, seen)
+        cluster.simulator.run(for: .seconds(8) + .milliseconds(500 * delay))
+        cluster.start(1)
+        for _ in 0..<8 { #expect(cluster.reports()[2]?.belowTargetCount ?? 0 > 1) }
+    }
+
     @Test func `without two owners a chunk is refused`() {
         let cluster = Self.machines(1...3)
         let seen = StorageMachines.Seen()

@@ -62,7 +62,8 @@ extension ChunkStorageSimulation {
         case 3:
             let error = random.chance(0.7) ? -1 : 1
             runSomewhere { _, client in try await client.keepStored(id, lengthOffBy: error) }
-        case 4: runSomewhere { run, client in await client.checkStatus(of: run.machines.numbers) }
+        case 4: runSomewhere { _, client in try await client.store(others[0]) }
+        case 5: runSomewhere { run, client in await client.checkStatus(of: run.machines.numbers) }
         default: read(number)
         }
         hostilePeer?.attack(id, byteCount: pool[id].count)

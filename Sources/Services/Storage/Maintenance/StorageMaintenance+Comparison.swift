@@ -56,8 +56,11 @@ extension StorageMaintenance {
         if !differing.isEmpty {
             await pause(.seconds(1))
             // Rule 1: compare the digests again, because uploads in flight cause brief differences.
+            let compared = Set(digests.keys)
             digests = await client.digests(of: owners)
-            differing = differing.filter(differ)
+            // An owner that answers only now may lack chunks in any partition.
+            differing = (compared.isSuperset(of: digests.keys) ? differing : partitions).filter(
+                differ)
         }
         guard !isStopped, digests[own] != nil, await client.view?.epoch == view.epoch else {
             return false
