@@ -52,7 +52,7 @@ struct FeedFollower {
         return begun.map { (.shared, $0) } + ended.map { (.deleted, $0) }
     }
 
-    /// Compares all that was read of one drive with its state.
+    /// Compares the changes that the client has read from one drive with the drive's model.
     func flaw(of told: [ItemChange], _ view: DriveView, listedCountMax: Int) -> String? {
         let (old, new) = (shares[view.drive] ?? [], view.incomingShares.map(\.number))
         let isMerged = view.drive != firstDrive

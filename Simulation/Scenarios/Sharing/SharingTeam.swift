@@ -275,7 +275,7 @@ final class RequestKey {
     init(_ address: String) { self.address = address }
 }
 
-/// A public link, as those who have received it know it.
+/// A public link's secrets, which its guests know.
 final class KnownLink {
     let drive: UInt64
     let token: FixedBytes<32>
