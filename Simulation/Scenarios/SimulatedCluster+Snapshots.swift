@@ -9,9 +9,18 @@ extension SimulatedCluster {
     /// Ends the process of the next node that has stored part of a snapshot and asks for more.
     func interruptNextSnapshot(for downtime: Duration, losesPower: Bool) {
         record.whenSnapshotContinues = { [unowned self] id in
-            simulator.schedule(after: .zero) { [self] in
-                guard healedAt == nil, let node = node(id) else { return }
+            continueFault(after: .zero) { [self] in
+                guard let node = node(id) else { return }
                 if losesPower { crash(node, for: downtime) } else { kill(node, for: downtime) }
+            }
+        }
+    }
+
+    /// Cuts the power of the next node that installs a snapshot, `delay` after it began.
+    func interruptNextInstallation(after delay: Duration, for downtime: Duration) {
+        record.whenSnapshotInstalls = { [unowned self] id in
+            continueFault(after: delay) { [self] in
+                if let node = node(id) { crash(node, for: downtime) }
             }
         }
     }

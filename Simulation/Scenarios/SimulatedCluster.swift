@@ -326,6 +326,10 @@ final class SimulatedCluster: @unchecked Sendable {
             }
             // A restored state may be compared at any index, so every index needs a digest.
             if hasBackups { setup.settings.digestInterval = 1 }
+            // With tiny blocks, an exported state takes several pages.
+            if hasBackups, files == nil, simulator.seed % 3 == 0 {
+                setup.settings.snapshotBlockByteCount = 8
+            }
             setup.journal = journalSettings
             // Journal segments must grow with the number of groups, because each segment lists all
             // groups.

@@ -30,6 +30,8 @@ final class BackupChecker: @unchecked Sendable {
     private var lane: VirtualLane?
     private var random: SeededGenerator
     private var attempt: RunningBackup?
+    /// The choices of backups that were requested while another ran.
+    private var queue: [Int] = []
     private var made: [CompletedBackup] = []
     private(set) var counts: [String: Int] = [:]
     private(set) var flaw: String?
@@ -89,6 +91,7 @@ final class BackupChecker: @unchecked Sendable {
     private func boot() {
         guard !vault.isUp else { return }
         vault.boot { lane = $0.makeLane("backup", mayBlock: true) }
+        beginNext()
     }
 
     // MARK: Taking
@@ -96,9 +99,18 @@ final class BackupChecker: @unchecked Sendable {
     var isRunning: Bool { attempt != nil }
 
     /// Takes a full backup. If `choice` is odd and an earlier backup exists, takes only the log.
+    ///
+    /// Few backups get through the faults. So some requests wait for the running one, and follow
+    /// it closely enough to continue its log and to reuse its blocks.
     func take(_ choice: Int) {
-        guard attempt == nil else { return }
+        if queue.count < (cluster.files == nil ? 3 : 1) { queue.append(choice) }
+        beginNext()
+    }
+
+    private func beginNext() {
         lane?.run { [self] in
+            guard attempt == nil, !queue.isEmpty else { return }
+            let choice = queue.removeFirst()
             do { try begin(isLogOnly: choice % 2 == 1) } catch {
                 note("a backup that begins", error)
             }
@@ -131,6 +143,7 @@ final class BackupChecker: @unchecked Sendable {
         simulator.note("a backup is given up: \(reason)")
         count("backup given up")
         attempt = nil
+        if vault.isUp { beginNext() }
     }
 
     private func carryOut(_ effects: BackupRun.Effects, _ attempt: RunningBackup) throws {
@@ -189,7 +202,7 @@ final class BackupChecker: @unchecked Sendable {
             count(attempt.isLogOnly ? "backup of the log made" : "backup made")
             simulator.note("backup \(name) is made")
             // Invariant 1: a completed backup stays intact.
-            if random.chance(0.5) { vault.crash() }
+            if random.chance(0.5) { vault.crash() } else { beginNext() }
         }
     }
 
@@ -214,13 +227,10 @@ final class BackupChecker: @unchecked Sendable {
         } else {
             node = members.randomElement(using: &random)
         }
-        simulator.schedule(after: .milliseconds(800)) { [self] in
-            guard !answered.isOver, self.attempt === attempt else { return }
-            answered.isOver = true
-            if case .page = ask { return giveUp("a state is not held any more") }
-            self.ask(ask, attempt)
+        answered.retry(after: .milliseconds(800))
+        guard let node, let host = node.host, let process = node.machine.process else {
+            return answered.retry()
         }
-        guard let node, let host = node.host, let process = node.machine.process else { return }
         answered.node = node
         answered.process = process
         host.enter { host in
@@ -253,23 +263,35 @@ final class BackupChecker: @unchecked Sendable {
             self.attempt = attempt
         }
 
+        /// Asks again, unless an answer comes first.
+        func retry(after delay: Duration = .milliseconds(50)) {
+            backups.simulator.schedule(after: delay) { [self] in
+                guard !isOver, backups.attempt === attempt else { return }
+                isOver = true
+                if case .page = ask { return backups.giveUp("a state is not held any more") }
+                backups.ask(ask, attempt)
+            }
+        }
+
         func answered(_ ticket: UInt64, _ answer: Answer) {
             guard case .done(let bytes) = answer, let mark = decoded(ClientMarked.self, bytes)
-            else { return }
+            else { return retry() }
             take(.success(mark)) { .marked($0) }
         }
 
         func take<Value: Sendable>(
             _ result: Result<Value, RequestRefusal>, _ answer: (Value) -> BackupRun.Answer
         ) {
-            guard case .success(let value) = result else { return }
+            guard case .success(let value) = result else { return retry() }
             let answer = answer(value)
             let simulator = backups.simulator
             let time = simulator.time + .microseconds(200)
             simulator.schedule(at: time) { [self] in
                 guard !isOver, process?.didDo(at: time) == true, backups.attempt === attempt
                 else { return }
-                if case .log(let log) = answer, log.entries.isEmpty, !log.isReleased { return }
+                if case .log(let log) = answer, log.entries.isEmpty, !log.isReleased {
+                    return retry()
+                }
                 isOver = true
                 backups.take(answer, to: ask, from: node, attempt)
             }
@@ -309,7 +331,7 @@ final class BackupChecker: @unchecked Sendable {
 
     /// Reads and restores all backups, and checks the results.
     func verifyBackups(with machine: any StateMachine) {
-        attempt = nil
+        (attempt, queue) = (nil, [])
         vault.disk.settings = DiskSettings()
         for made in made where flaw == nil {
             do {

@@ -150,6 +150,7 @@ final class NodeObserver: ReplicaObserver, @unchecked Sendable {
         switch step {
         case .install(let description):
             note(.snapshotInstalled)
+            record.whenSnapshotInstalls.take()?(node)
             if before.last > description.id.index { note(.snapshotOverLongerLog) }
             if core.abstains { note(.snapshotOntoDamagedLog) }
         case .discard: note(.snapshotDiscarded)

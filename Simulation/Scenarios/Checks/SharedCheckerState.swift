@@ -20,6 +20,8 @@ final class SharedCheckerState: @unchecked Sendable {
     /// The time since which each node has been reporting a bad disk.
     private var unfitSince: [NodeID: Instant] = [:]
     var isMended = false
+    /// Called once, when a node next begins to install a snapshot.
+    var whenSnapshotInstalls: ((NodeID) -> Void)?
     /// Called once, when a node next asks for a later piece of a snapshot.
     var whenSnapshotContinues: ((NodeID) -> Void)?
     /// The leadership transfers of each group since the cluster was healed.

@@ -34,6 +34,8 @@ package struct Fault: Equatable, Sendable {
         /// The next node that has received part of a snapshot is killed or, if `amount` is odd,
         /// loses power.
         case interruptSnapshot = "interrupt-snapshot"
+        /// The next node that installs a snapshot loses power after `amount` milliseconds.
+        case interruptInstallation = "interrupt-installation"
         /// From now on the monotonic clock runs fast by `amount` parts per million.
         case drift
         /// The wall clock jumps by `amount` milliseconds.
@@ -130,6 +132,8 @@ package struct Fault: Equatable, Sendable {
             case .strand: ParameterShape(nodes: 0)
             case .interruptSnapshot:
                 ParameterShape(nodes: 0, for: .milliseconds(5)...(.milliseconds(80)), by: 0...1)
+            case .interruptInstallation:
+                ParameterShape(nodes: 0, for: .milliseconds(5)...(.milliseconds(80)), by: 0...400)
             case .drift: ParameterShape(nodes: 1, by: -20_000...20_000)
             case .jump: ParameterShape(nodes: 1, by: -60_000...60_000)
             case .leap: ParameterShape(nodes: 1, by: 61...180)
@@ -246,6 +250,8 @@ package struct Fault: Equatable, Sendable {
         case .strand: cluster.strandLeader()
         case .interruptSnapshot:
             cluster.interruptNextSnapshot(for: duration, losesPower: amount % 2 == 1)
+        case .interruptInstallation:
+            cluster.interruptNextInstallation(after: .milliseconds(amount), for: duration)
         case .drift: named[0].machine.clock.setDrift(amount)
         case .jump: named[0].machine.clock.wallOffset += .milliseconds(amount)
         case .leap: named[0].machine.clock.wallOffset += .seconds(60 * amount)

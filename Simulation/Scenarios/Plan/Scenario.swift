@@ -295,8 +295,9 @@ extension Plan {
                 random.duration(in: .milliseconds(800)...(.seconds(2)))
                 .roundedToMicroseconds
             faults.append(cut)
-            if random.chance(0.6) {
-                faults.append(.draw(.interruptSnapshot, at: time, nodeCount: nodeCount, &random))
+            for kind in [Fault.Kind.interruptSnapshot, .interruptInstallation]
+            where random.chance(0.6) {
+                faults.append(.draw(kind, at: time, nodeCount: nodeCount, &random))
             }
             time += cut.duration
             for _ in 0..<Int.random(in: 1...3, using: &random) {
