@@ -171,17 +171,35 @@ extension FileStory {
         )
     }
 
+    /// Declares many pages of tiny chunks, or without sending any bytes. Each page costs rows.
+    func declareWithoutEnd() async throws {
+        let limits = settings.uploads
+        let count = limits.chunkCountPerPage * (limits.freePageCount + 1)
+        guard count < 12 else { return }
+        let (path, account, file) = try await drawTarget()
+        let isTiny = chance(0.5)
+        let sample = Sample(lengths: Array(repeating: isTiny ? 16 : 50, count: count), &user.random)
+        var flooder = sender(of: sample, as: file)
+        (flooder.declaresAll, flooder.withheld) = (false, Set(sample.hashes))
+        let result = try await send("declare many pages", as: account, flooder.send)
+        try expect(result, toBe: [isTiny ? "bad_chunks" : "chunks_missing"], "a flood of pages")
+        for id in try await uploads(in: path.side, as: account) {
+            try await cancel(id, as: account)
+        }
+    }
+
     /// Uses the id of the owner's upload, as an editor of its folder. The owner tries to complete
     /// its own streamed upload, whose chunks may not be stored yet.
     func useForeignUpload() async throws {
         let (path, _, file) = try await drawTarget()
         let (owner, sample) = (path.side, user.drawUniqueSample())
         try await open(owner, to: 1 - owner)
-        let (method, earlier) = (pick([UploadMethod.stream, .resumable]), model(owner)?.uploads)
+        let method = pick([UploadMethod.stream, .resumable])
         let attack = interruption { [self] in
-            // Other uploads may be left from lost attempts.
-            guard !hasRetried, earlier?.isEmpty != false else { return }
-            guard let id = try await uploads(in: owner, as: owner).first else { return }
+            let found = model(owner)?.uploads.filter { ($1.label == nil) == (method == .stream) }
+            guard let number = found?.keys.max(),
+                let id = UploadID("\(user.accounts[owner].drive)-\(number)")
+            else { return }
             let seen = try await uploads(in: owner, as: 1 - owner)
             try check(!seen.contains(id), "an editor sees the owner's upload")
             try await misuse(id, sample, as: method == .stream ? pick([0, 1]) : 1 - owner, owner)
@@ -271,6 +289,10 @@ extension FileStory {
                     guard ServiceError(error)?.kind == .keyReused else { throw error }
                     return false
                 }
+            }
+            // If an earlier file fails too, the whole batch is refused.
+            if case .failure(let refusal) = result, refusal.kind == .keyReused, hasRetried {
+                throw Undecided(refusal.code)
             }
             return try value(of: result)
         }

@@ -25,7 +25,7 @@ final class FileStory: @unchecked Sendable {
         case versions, trash, emptyTrash
         case copy, move
         case stolenHashes, wrongBytes, wrongLengths, wrongChecksum, wrongPages, foreignUpload
-        case brokenBody, reusedKey, reusedBatchKey, wrongTransfer, guestUpload
+        case brokenBody, reusedKey, reusedBatchKey, wrongTransfer, guestUpload, endlessPages
 
         /// The steps that take little time. Those with many variants come more often.
         static let brisk =
@@ -116,6 +116,7 @@ final class FileStory: @unchecked Sendable {
         case .wrongLengths: try await declareWrongLengths()
         case .wrongChecksum: try await stateWrongChecksum()
         case .wrongPages: try await declareWrongPages()
+        case .endlessPages: try await declareWithoutEnd()
         case .foreignUpload: try await useForeignUpload()
         case .brokenBody: try await breakBody()
         case .reusedKey: try await reuseKey()

@@ -74,7 +74,7 @@ final class StoryTransfer: @unchecked Sendable {
         var folder = source
         try await story.createFolder(folder)
         for name in ["a", "b", "c", "d", "e"].prefix(story.number(in: 1...5)) {
-            if folder == source, story.chance(0.25) {
+            if folder == source, story.chance(0.35) {
                 folder += "/" + name
                 try await story.createFolder(folder)
             } else {
@@ -153,8 +153,9 @@ final class StoryTransfer: @unchecked Sendable {
         await story.user.pause(upTo: .milliseconds(story.pick([5, 20, 60])))
         let files = story.paths(from: source).filter { story.expected[$0]?.isFolder == false }
         guard let path = files.randomElement(using: &story.user.random) else { return }
-        if path != source, story.chance(0.25) {
-            return try await deleteFromSource(path.parent == source ? path : path.parent)
+        if path != source, story.chance(0.3) {
+            let folder = story.paths(from: source).last { story.expected[$0]?.isFolder == true }
+            return try await deleteFromSource(folder == source ? path : folder ?? path)
         }
         let (id, bytes) = (try story.id(of: path), [UInt8](story.uniqueName("change").utf8))
         let (way, added) = (story.number(in: 0...(path == source ? 1 : 3)), path + " too")
