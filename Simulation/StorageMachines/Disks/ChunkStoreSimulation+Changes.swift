@@ -211,7 +211,7 @@ extension ChunkStoreSimulation {
     }
 
     private func condemn(_ some: [Int], _ store: ChunkStore) {
-        let end = time + Self.tick * random.pick(2, 10, 1_000)
+        let end = time + markDuration
         var numbers: [UInt64] = []
         _ = change("condemn", some) {
             numbers = try store.condemn(some.map { chunks[$0].id }, at: time, until: end)

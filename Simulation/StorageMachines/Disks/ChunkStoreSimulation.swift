@@ -49,6 +49,8 @@ final class ChunkStoreSimulation {
     let injector: DiskFaultInjector
     let device = InMemoryDisk()
     let settings: ChunkStore.Settings
+    /// All deletion marks last equally long, as those of a node do.
+    let markDuration: UInt64
     var random: SeededGenerator
     var chunks: [Chunk]
     var time = tick
@@ -93,6 +95,7 @@ final class ChunkStoreSimulation {
         }
         errorProbability = random.pick(0, 0.02, 0.1, 0.25)
         deathProbability = random.pick(0, 0.01, 0.04)
+        markDuration = Self.tick * random.pick(4, 12, 1_000)
         self.random = random
         injector.targets = injector.drawTargets()
         // The disk orders writes and syncs by their times.
