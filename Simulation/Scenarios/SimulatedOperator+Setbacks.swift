@@ -43,7 +43,8 @@ extension SimulatedOperator {
         _ loss: QuorumLoss, of group: UInt64, until deadline: Instant,
         then next: @escaping @Sendable () -> Void
     ) {
-        guard cluster.callersWaiting == 0 else {
+        // The checkers learn from the remaining members how far the group is rolled back.
+        guard cluster.callersWaiting == 0, loss.left.allSatisfy({ $0.host != nil }) else {
             guard simulator.now < deadline else {
                 for node in loss.left { cut(node, isMended: true) }
                 return next()

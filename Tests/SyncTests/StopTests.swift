@@ -190,6 +190,18 @@ import Testing
         story.converge(to: ["f": "2", "both": "old", "lost": "lost", "reuses the id": "other"])
     }
 
+    @Test func aCommitThatIsLostBeforeTheFeedShowsItIsSentAgain() {
+        let story = Story(["f": "1"])
+        let backup = story.server.state
+        story.a.user.write("lost", "lost")
+        story.before("commit", on: story.a) {
+            story.before("changes", on: story.a) { story.a.kill() }
+        }
+        story.sync(story.a)
+        story.server.rewind(to: backup, keepsCursors: true)
+        story.converge(to: ["f": "1", "lost": "lost"])
+    }
+
     @Test func aVersionThatWasSavedAfterARewindIsKept() {
         let story = Story(["f": "1"])
         let backup = story.server.state

@@ -233,11 +233,12 @@ package final class ModelServer {
     }
 
     /// Restores a backup. Later items get the ids of those that the backup lacks.
-    package func rewind(to backup: State) {
+    /// With `keepsCursors`, no device may have read the feed since the backup.
+    package func rewind(to backup: State, keepsCursors: Bool = false) {
         state = backup
         uploads = [:]
         logStart = 0
-        epoch += 1
+        if !keepsCursors { epoch += 1 }
         wakeWaiters()
     }
 

@@ -128,9 +128,13 @@ extension SyncEngine {
     private func record(_ outcomes: [ChangeOutcome], of intent: CommitIntent) {
         let confirmed = Set(saved.confirmedDeletions)
         var index = -1
+        var receipt: CommitReceipt?
         for entry in intent.entries {
             index += entry.changeCount
             let operation = entry.operation
+            if case .applied(let item) = outcomes[index] {
+                receipt = CommitReceipt(key: intent.key, id: operation.id, item)
+            }
             switch outcomes[index] {
             case .applied where operation.action == .deleteRemote:
                 noteRemoteDeletion(of: operation.id, confirmed: confirmed)
@@ -154,6 +158,7 @@ extension SyncEngine {
                 fail(operation.id, error)
             }
         }
+        if let receipt { saved.receipts.append(receipt) }
         forget(intent)
     }
 

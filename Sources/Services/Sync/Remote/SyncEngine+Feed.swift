@@ -81,6 +81,7 @@ extension SyncEngine {
         var steps: [FeedStep] = []
         var relist: [SyncID] = []
         var relistCount = 0
+        var unshown = saved.receipts
         var budget = PageBudget()
         var next = known == nil ? nil : first
         while true {
@@ -97,6 +98,7 @@ extension SyncEngine {
                 throw ServerError(.resync, ServerError.endlessPages.description)
             }
             steps.append(.page(page))
+            unshown.removeAll { $0.isShown(by: page) }
             cursor = page.cursor
             relist += page.relist
             if page.hasMore { continue }
@@ -106,6 +108,8 @@ extension SyncEngine {
             steps += try await listings(of: relist)
             (relist, relistCount) = ([], relistCount + 1)
         }
+        try await confirm(unshown, at: cursor)
+        saved.receipts = []
         for step in steps { apply(step, &lastSaved) }
         trees.pruneRemoved()
         saved.cursor = cursor

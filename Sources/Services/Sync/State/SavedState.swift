@@ -60,6 +60,7 @@ struct SavedState: Equatable {
     var folderBirthTime = WallTime.zero
     var attributes = AttributeSupport()
     var holds = Holds()
+    var receipts: [CommitReceipt] = []
 
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone]
 }
@@ -82,6 +83,7 @@ extension SavedState: StateValue {
         attributes.hasModes = try reader.takeNumber() != 0
         attributes.hasExactTimes = try reader.takeNumber() != 0
         if reader.remainingCount > 0 { holds = Holds(try reader.take()) }
+        if reader.remainingCount > 0 { receipts = try reader.take() }
     }
 
     func write(to writer: inout StateWriter) {
@@ -104,6 +106,7 @@ extension SavedState: StateValue {
         writer.put(number: attributes.hasModes ? 1 : 0)
         writer.put(number: attributes.hasExactTimes ? 1 : 0)
         writer.put(holds.all)
+        writer.put(receipts)
     }
 }
 
