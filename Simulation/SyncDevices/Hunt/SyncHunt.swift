@@ -100,12 +100,22 @@ package final class SyncHunt: @unchecked Sendable {
     /// Lets the user act, and the process die, between any two calls of the engine.
     private func interfere(with device: Device, _ user: RandomUser) {
         var budget = plan.stepCount / 3
+        // After an edit of a displaced file, the next few calls decide whether the edit survives.
+        var riskyCallCount = 0
         device.beforeCall = { [unowned self] call in
             // The calls around a change of the folder are few, and matter most.
             let isCritical = ["rename", "exchange", "remove", "hasWriter", "commit", "setAttr"]
                 .contains(where: call.hasPrefix)
-            let rate = isCritical ? 0.1 : 0.01
+            let rate = riskyCallCount > 0 ? 0.25 : isCritical ? 0.1 : 0.01
+            riskyCallCount = max(0, riskyCallCount - 1)
             guard budget > 0 else { return }
+            if plan.has(.racingUsers), isCritical, random.chance(0.3),
+                user.editFile(displacedBy: call)
+            {
+                budget -= 1
+                riskyCallCount = 4
+                return
+            }
             if plan.has(.racingUsers), random.chance(rate * 2) {
                 budget -= 1
                 coverage.note(.userActedDuringRun)

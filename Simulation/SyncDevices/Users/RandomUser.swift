@@ -43,6 +43,20 @@ final class RandomUser {
         }
     }
 
+    /// Edits the file that a call of the engine is about to displace. Returns whether there is one.
+    func editFile(displacedBy call: String) -> Bool {
+        guard let home, call.hasPrefix("exchange") || call.hasPrefix("rename") else { return false }
+        let files = device.disk.inode(at: home)?.descendants.filter(isEditable) ?? []
+        let found = files.first {
+            $0.kind == .file
+                && (call.hasSuffix(" and \($0.path)")
+                    || call.hasPrefix("rename \($0.path) to .cairn/"))
+        }
+        guard let found else { return false }
+        user.write(found.path, bytes: edited(found.bytes))
+        return true
+    }
+
     /// Completes the current save, and closes all files.
     func finish() {
         while !steps.isEmpty { steps.removeFirst()() }
@@ -102,11 +116,12 @@ final class RandomUser {
 
     private func pick(_ kind: SyncItem.Kind? = nil) -> Inode? {
         device.disk.inode(at: home!)?.descendants
-            .filter {
-                $0.isVisible && $0.path != ".cairnignore" && !device.world.isDisposable($0.path)
-                    && (kind == nil || $0.kind == kind)
-            }
+            .filter { isEditable($0) && (kind == nil || $0.kind == kind) }
             .randomElement(using: &random)
+    }
+
+    private func isEditable(_ item: Inode) -> Bool {
+        item.isVisible && item.path != ".cairnignore" && !device.world.isDisposable(item.path)
     }
 
     private func newPath() -> String {
