@@ -326,7 +326,7 @@ final class SimulatedCluster: @unchecked Sendable {
             }
             // A restored state may be compared at any index, so every index needs a digest.
             if hasBackups { setup.settings.digestInterval = 1 }
-            // With tiny blocks, an exported state takes several pages.
+            // With tiny blocks, a backup can reuse most blocks of the one before it.
             if hasBackups, files == nil, simulator.seed % 3 == 0 {
                 setup.settings.snapshotBlockByteCount = 8
             }
