@@ -98,9 +98,12 @@ import Testing
         story.converge(to: ["d/": "", "e/": "", name: "mine"])
     }
 
-    @Test func builtInNamesStayLocalAndDoNotKeepADeletedFolder() {
+    @Test(arguments: [0o755, 0o555] as [UInt16])
+    func builtInNamesStayLocalAndDoNotKeepADeletedFolder(mode: UInt16) {
         let story = Story(["d/f": "f", "d/.DS_Store": "store", "d/.f.swp": "swap"])
         story.expect(story.b, has: ["d/f": "f"])
+        story.a.user.setMode("d", mode)
+        story.sync(story.a, story.b)
         story.b.user.delete("d")
         story.world.forgive("store\nswap")
         story.converge(to: [:])

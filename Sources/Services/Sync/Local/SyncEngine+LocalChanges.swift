@@ -187,7 +187,9 @@ extension SyncEngine {
                 work.attemptCount += 1
                 return trees.keepFolder(operation.id)
             }
-            for (name, _) in listing.entries { try folder.removeFile(path.appending(name)) }
+            try whileWritable(operation.id) {
+                for (name, _) in listing.entries { try folder.removeFile(path.appending(name)) }
+            }
             try folder.removeFolder(path)
         }
         scanner.watched.remove(local.identity)

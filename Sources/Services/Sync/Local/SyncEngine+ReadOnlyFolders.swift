@@ -25,7 +25,7 @@ extension SyncEngine {
         return locked.map(\.key)
     }
 
-    /// Changes a folder's entries during a scan, whose trees aren't ready to be saved.
+    /// Changes a folder's entries during a scan or a batch, when the trees aren't ready to be saved.
     func whileWritable(_ id: SyncID, _ change: () throws -> Void) throws {
         guard let local = trees[id].local, local.item.mode & 0o700 != 0o700 else {
             return try change()
