@@ -56,7 +56,7 @@ final class FileStory: @unchecked Sendable {
 
     let name: String
     let user: StoryUser
-    let settings: Files.Settings
+    var settings: Files.Settings
     var expected: [String: ExpectedItem] = [:]
     /// The paths that only their drive's owner may see.
     var hidden: Set<String> = []

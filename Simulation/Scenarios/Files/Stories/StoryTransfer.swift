@@ -50,6 +50,14 @@ final class StoryTransfer: @unchecked Sendable {
         source = "\(from)/" + story.uniqueName("source")
         target = "\(to)/" + story.uniqueName("target")
         try await buildSource()
+        // These obstacles arise between two requests.
+        if obstacle == .impostor || obstacle == .trashedCopy {
+            story.settings.transfers.workMax = 1
+        }
+        if obstacle == .trashedCopy, story.expected[source]?.isFolder == true {
+            // The step that visits an empty folder writes nothing, so it doesn't notice the trash.
+            try await story.createFolder(source + "/0")
+        }
         if obstacle == .takenName {
             try await story.put(target)
             isObstructed = true
@@ -191,7 +199,8 @@ final class StoryTransfer: @unchecked Sendable {
     private func obstructCopy() async throws {
         let found = story.storedItems
         guard let copy = found[target], found[source] != nil else { return }
-        if obstacle == .trashedCopy {
+        let isWhole = story.paths(from: source).allSatisfy { found[copied($0)] != nil }
+        if obstacle == .trashedCopy, isWhole || story.chance(0.15) {
             try await story.require("trash the copy", as: target.side) {
                 try await $0.trash(copy, for: $1)
             }
