@@ -168,10 +168,12 @@ extension ChunkStoreSimulation {
 
     // MARK: Removing
 
-    /// A removal record needs only one free block, even of the reserved space.
+    /// A removal record needs only one free block, even of the reserved space. After a write in
+    /// slices it may need more, because a virtual disk charges for the gap that a write skips.
     private func isTooFull(toRemove some: [Int]) -> Bool {
         let free = (try? machine.disk.byteCountFree()) ?? 0
-        return isSpaceLimited && (some.count > 50 || free <= RecordLocation.blockByteCount)
+        return isSpaceLimited
+            && (some.count > 50 || mayRescan || free <= RecordLocation.blockByteCount)
     }
 
     func remove(_ some: [Int], _ store: ChunkStore) {

@@ -31,30 +31,32 @@ extension ChunkStoreSimulation {
             count(byteCount == nil ? "volume lost" : "volume truncated")
             machine.disk.setContent(of: path, to: byteCount.map { Array(bytes.prefix($0)) })
             var lost: [Int] = []
+            var deleted: [RecordLocation] = []
             for (number, chunk) in chunks.enumerated() {
                 let stored = rows.stored[chunk.id]?.place
                 for case let place? in [stored, rows.deleted[chunk.id]?.place]
                 where place.path == path && place.range.upperBound > byteCount ?? 0 {
                     (chunks[number].promise, chunks[number].isCheckpointed) = (.none, false)
                     // The index keeps the row of a deleted chunk until it is purged.
-                    if place != stored { damaged.insert(place) }
+                    if place != stored, damaged.insert(place).inserted { deleted.append(place) }
                     if place == stored, !damaged.contains(place) { lost.append(number) }
                 }
             }
             freed = []
             if byteCount == nil, !lost.isEmpty, random.chance(0.7) {
-                unmounted = (path, bytes, lost)
+                unmounted = (path, bytes, lost, deleted)
             }
         }
     }
 
     /// Brings a lost volume back, as mounting its disk again does.
     func returnVolume() {
-        guard let (path, bytes, lost) = unmounted.take() else { return }
+        guard let (path, bytes, lost, deleted) = unmounted.take() else { return }
         restart { [self] in
             count("volume returned")
             machine.disk.setContent(of: path, to: bytes)
             (mayRescan, freed) = (true, [])
+            damaged.subtract(deleted)
             for number in chunks.indices {
                 chunks[number].isCheckpointed = false
                 if chunks[number].promise == .gone { chunks[number].promise = .none }

@@ -66,8 +66,9 @@ final class ChunkStoreSimulation {
     var damaged: Set<RecordLocation> = []
     /// The records whose space the store has reported as freed.
     var freed: [RecordLocation] = []
-    /// A lost volume that can return, and its chunks that no operation has touched since.
-    var unmounted: (path: String, bytes: [UInt8], chunks: [Int])?
+    /// A lost volume that can return, its chunks that no operation has touched since, and its
+    /// intact records of deleted chunks.
+    var unmounted: (path: String, bytes: [UInt8], chunks: [Int], deleted: [RecordLocation])?
     /// Whether recovery may scan records again that a checkpoint has covered, which clears marks.
     var mayRescan = false
     private var opened: (store: ChunkStore, reader: ChunkReader)?
