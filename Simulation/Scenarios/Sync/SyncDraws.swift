@@ -3,7 +3,7 @@ internal import Files
 internal import VirtualWorld
 internal import World
 
-// What a seed of the scenario `sync` draws for its gateways, its drives and its plan.
+// A seed of the scenario `sync` draws these settings, limits and plans.
 
 extension Files.Settings {
     init(forSync seed: UInt64) {

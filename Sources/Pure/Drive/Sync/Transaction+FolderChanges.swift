@@ -26,7 +26,7 @@ extension Transaction {
         let start = answer.cursor.sequence
         let end = min(answer.cursor.head.sequence, start + 4 * UInt64(limits.pageCountMax))
         while answer.cursor.sequence < end, reported.count < countMax,
-            answer.cursor.sequence == start || mayContinue(after: answer.items)
+            answer.cursor.sequence == start || hasHashBudget
         {
             answer.cursor.sequence += 1
             let change = try storedChange(answer.cursor.sequence)
@@ -35,7 +35,12 @@ extension Transaction {
             guard change.item != query.folder else { continue }
             if let place = try place(of: change.item, inside: root) {
                 if reported.insert(change.item).inserted {
-                    answer.items.append(try syncedItem(at: place))
+                    let item = try syncedItem(at: place)
+                    if item.lacksDigest, answer.items.contains(where: { $0.lacksDigest }) {
+                        answer.cursor.sequence -= 1
+                        break
+                    }
+                    answer.items.append(item)
                 }
                 if try needsListing(after: change, place) { relisted.insert(change.item) }
             } else if try wasInside(root, before: change), reported.insert(change.item).inserted {

@@ -52,6 +52,10 @@ extension Transaction {
         return SubtreeAnswer(items: items, cursor: cursor, position: position)
     }
 
+    private func mayContinue(after items: [SyncedItemInfo]) -> Bool {
+        hasHashBudget && items.last?.lacksDigest != true
+    }
+
     /// Lists children of the innermost open folder, until one of them is opened, the folder is
     /// done, or the page is full.
     private func listChildren(

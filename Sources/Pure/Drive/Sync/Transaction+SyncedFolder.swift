@@ -65,12 +65,6 @@ extension Transaction {
             byteCount: entry.byteCount, digest: try digest(of: entry), saved: entry.saved)
     }
 
-    /// Whether a page may have more items. It ends with a file whose digest is left to the gateway,
-    /// so that one request makes the gateway read at most one chunk list.
-    func mayContinue(after items: [SyncedItemInfo]) -> Bool {
-        hasHashBudget && items.last.map { $0.kind == .folder || $0.digest != nil } ?? true
-    }
-
     /// Skips to the end of the feed if nothing below the folder has changed after `sequence`. So
     /// changes elsewhere in the drive cost little, and never make a cursor expire.
     func skippingOtherChanges(
@@ -104,6 +98,12 @@ extension Transaction {
         let hash = unsafe SHA256.digest(of: bytes.span.bytes)
         return (0..<8).reduce(0) { $0 << 8 | UInt64(hash.bytes[$1]) }
     }
+}
+
+extension SyncedItemInfo {
+    /// Whether the gateway has to compute the digest. A page has at most one such file, so that one
+    /// request reads at most one chunk list.
+    var lacksDigest: Bool { kind == .file && digest == nil }
 }
 
 extension EntryRow {
