@@ -20,7 +20,7 @@ struct PlacementChecker {
 
     static func flaw(using random: inout SeededGenerator) -> String? {
         var topology = StorageTopology(limits: 1...8, mayShrink: true, using: &random)
-        var members = topology.members(Array(topology.founders))
+        var members = topology.members(Array(1...UInt64.random(in: 1...8, using: &random)))
         var previous: PlacementChecker?
         for _ in 0..<4 {
             let table = PlacementTable(
@@ -39,14 +39,14 @@ struct PlacementChecker {
         return nil
     }
 
-    /// Adds, drains or changes a member. Sometimes nothing changes.
+    /// Adds, drains or changes a member, or gives all members new zones. Sometimes nothing changes.
     private static func changed(
         _ members: [PlacementMember], _ topology: inout StorageTopology,
         using random: inout SeededGenerator
     ) -> [PlacementMember] {
         var nodes = members.map(\.node)
         let place = Int.random(in: nodes.indices, using: &random)
-        switch Int.random(in: 0..<8, using: &random) {
+        switch Int.random(in: 0..<10, using: &random) {
         case 0..<2 where nodes.count > 1:
             var members = members
             members[place].weight = 0
@@ -54,6 +54,7 @@ struct PlacementChecker {
         case 2: topology.drawZone(of: nodes[place], using: &random)
         case 3: topology.drawWeight(of: nodes[place], using: &random)
         case 4: break
+        case 5..<7: topology.drawZones(using: &random)
         default:
             let spares = (1...9).filter { !nodes.contains($0) }.shuffled(using: &random)
             nodes += spares.prefix(Int.random(in: 1...2, using: &random))

@@ -37,6 +37,12 @@ package struct StorageTopology: Sendable {
         weights[node] = [1, 30, 100, 100, 137, 250, 4_000].randomElement(using: &random)
     }
 
+    /// Assigns zones to all nodes, as an operator does who introduces or corrects them.
+    mutating func drawZones(using random: inout SeededGenerator) {
+        zoneCount = Int.random(in: 2...4, using: &random)
+        for node in 1...9 as ClosedRange<UInt64> { drawZone(of: node, using: &random) }
+    }
+
     /// Some nodes have no zone, even if others have one.
     mutating func drawZone(of node: UInt64, using random: inout SeededGenerator) {
         let hasZone = zoneCount > 0 && random.chance(0.85)

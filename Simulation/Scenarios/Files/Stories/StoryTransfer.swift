@@ -21,6 +21,8 @@ final class StoryTransfer: @unchecked Sendable {
         case failedPrecondition
         /// The source changes between two requests, or during one.
         case changedSource
+        /// The source changes when all of it is copied, just before the last request.
+        case lateChange
         /// A file of the same name, size and time gets into the copy first.
         case impostor
         case trashedCopy
@@ -44,18 +46,20 @@ final class StoryTransfer: @unchecked Sendable {
     func play() async throws {
         let from = story.number(in: 0...1)
         let to = isMove || story.chance(0.6) ? 1 - from : from
-        obstacle = story.pick(Obstacle.allCases + [.nothing, .nothing, .changedSource])
+        obstacle = story.pick(
+            Obstacle.allCases + [.nothing, .nothing, .changedSource, .lateChange])
         account = obstacle == .hiddenItem ? 1 - from : story.number(in: 0...1)
         for side in [from, to] { try await story.open(side, to: account) }
         source = "\(from)/" + story.uniqueName("source")
         target = "\(to)/" + story.uniqueName("target")
         try await buildSource()
         // These obstacles arise between two requests.
-        if obstacle == .impostor || obstacle == .trashedCopy {
+        if [.impostor, .trashedCopy, .lateChange].contains(obstacle) {
             story.settings.transfers.workMax = 1
         }
-        if obstacle == .trashedCopy, story.expected[source]?.isFolder == true {
-            // The step that visits an empty folder writes nothing, so it doesn't notice the trash.
+        if [.trashedCopy, .lateChange].contains(obstacle), story.expected[source]?.isFolder == true
+        {
+            // This empty folder is visited last, by a step that writes nothing.
             try await story.createFolder(source + "/0")
         }
         if obstacle == .takenName {
@@ -200,6 +204,7 @@ final class StoryTransfer: @unchecked Sendable {
         let found = story.storedItems
         guard let copy = found[target], found[source] != nil else { return }
         let isWhole = story.paths(from: source).allSatisfy { found[copied($0)] != nil }
+        if obstacle == .lateChange, isWhole { try await changeSource() }
         if obstacle == .trashedCopy, isWhole || story.chance(0.15) {
             try await story.require("trash the copy", as: target.side) {
                 try await $0.trash(copy, for: $1)
