@@ -59,7 +59,9 @@ struct RecordingStateMachines: StateMachine {
             // executed, because gateways retry it.
             let refused = decoded(DriveAnswer.self, answer)?.refused
             let isDone = refused?.isAboutSlot != true && refused?.code != .noDrive
-            if let flaw = record.ledger.executed(bytes, at: index, isDone: isDone) {
+            if let flaw = record.ledger.executed(bytes, at: index, isDone: isDone),
+                !beginsUploadAgain(transaction, at: index, of: state.group)
+            {
                 record.note(CheckFailure(flaw.checker, "\(flaw.reason): \(transaction)"))
             }
         }
@@ -68,6 +70,20 @@ struct RecordingStateMachines: StateMachine {
         record.shards.executed(
             command, bytes, swept: swept, of: state.group, at: index, time: time, answer)
         return answer
+    }
+
+    /// Whether the command begins an upload for a sync commit that doesn't exist now. One request
+    /// may do that twice, with equal commands, if its first upload ends in between.
+    private func beginsUploadAgain(
+        _ transaction: DriveTransaction, at index: UInt64, of group: UInt64
+    ) -> Bool {
+        guard case .beginUpload(let begin) = transaction.operations.first?.action,
+            begin.label?.hasPrefix("sync/") == true
+        else { return false }
+        // The model has applied the command already if another replica was first.
+        guard index > record.shards.indexes[group] ?? 0 else { return true }
+        let uploads = record.shards.model(of: transaction.drive)?.uploads.values
+        return uploads?.contains { $0.label == begin.label } != true
     }
 
     func answer(_ query: [UInt8], from state: ReadOnlyStateMachineView) throws(StoreError)
