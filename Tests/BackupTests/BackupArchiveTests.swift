@@ -129,13 +129,13 @@ import World
         let vault = BackupFixture()
         let name = try vault.make(10, log: [[1]])
         let cluster = FixedBytes<16> { _ in 1 }
-        _ = try vault.archive.next(of: cluster, [7], isLogOnly: true, made: 11)
+        _ = try vault.archive.next(of: cluster, [7], groupNext: 8, isLogOnly: true, made: 11)
         vault.machine.disk.rot(in: "blobs")
         _ = try vault.archive.verify(name, settingAside: true)
         #expect(throws: BackupRun.Failure.needsStates(group: 7)) {
-            try vault.archive.next(of: cluster, [7], isLogOnly: true, made: 11)
+            try vault.archive.next(of: cluster, [7], groupNext: 8, isLogOnly: true, made: 11)
         }
-        _ = try vault.archive.next(of: cluster, [7], isLogOnly: false, made: 11)
+        _ = try vault.archive.next(of: cluster, [7], groupNext: 8, isLogOnly: false, made: 11)
     }
 
     @Test func `pruning keeps the first and last backup of each of the newest states`() throws {

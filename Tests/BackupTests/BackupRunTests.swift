@@ -61,7 +61,7 @@ import Testing
         run.take(.marked(ClientMarked(index: 6, time: 61)), to: .open(group: 0), into: &effects)
         #expect(effects.asks == [.groups])
         effects = .init()
-        run.take(.groups([0, 7]), to: .groups, into: &effects)
+        run.take(.groups([0, 7], next: 0), to: .groups, into: &effects)
         #expect(
             effects.asks
                 == [
@@ -71,7 +71,7 @@ import Testing
 
     @Test func `a run ends with a manifest once all logs and states are copied`() {
         var (run, effects) = counted()
-        run.take(.groups([7, 0]), to: .groups, into: &effects)
+        run.take(.groups([7, 0], next: 0), to: .groups, into: &effects)
         effects = .init()
         run.take(.log(Self.log(1)), to: .open(group: 0), into: &effects)
         #expect(effects.asks == [.log(group: 0, first: 5, through: 5)])
@@ -88,7 +88,7 @@ import Testing
 
     @Test func `a first backup reports as many bytes as it stores`() throws {
         var (run, effects) = counted()
-        run.take(.groups([0, 7]), to: .groups, into: &effects)
+        run.take(.groups([0, 7], next: 0), to: .groups, into: &effects)
         var blobs: [[UInt8]] = []
         for group in [0, 7] as [UInt64] {
             run.take(.log(Self.log(2)), to: .open(group: group), into: &effects)
@@ -109,7 +109,7 @@ import Testing
 
     @Test func `a state that doesn't match its digest is not backed up`() {
         var (run, effects) = counted()
-        run.take(.groups([7, 0]), to: .groups, into: &effects)
+        run.take(.groups([7, 0], next: 0), to: .groups, into: &effects)
         run.take(.log(Self.log(2)), to: .open(group: 0), into: &effects)
         var page = Self.emptyPage
         page.digest = FixedBytes { _ in 1 }
@@ -119,7 +119,7 @@ import Testing
 
     @Test func `a log that was truncated before it was read ends the run`() {
         var (run, effects) = counted()
-        run.take(.groups([7, 0]), to: .groups, into: &effects)
+        run.take(.groups([7, 0], next: 0), to: .groups, into: &effects)
         run.take(.log(ExportedLog(isReleased: true)), to: .open(group: 7), into: &effects)
         #expect(effects.failure == .tooSlow(group: 7))
     }
@@ -149,7 +149,7 @@ import Testing
     ) throws -> (BackupRun, BackupRun.Effects) {
         var (run, effects) = try marked(throughSum: throughSum)
         run.take(.marked(ClientMarked(index: 9, time: 91)), to: .open(group: 7), into: &effects)
-        run.take(.groups([7]), to: .groups, into: &effects)
+        run.take(.groups([7], next: 0), to: .groups, into: &effects)
         #expect(effects.asks.last == .log(group: 7, first: 5, through: 9))
         effects = .init()
         return (run, effects)
@@ -192,7 +192,13 @@ import Testing
         _ groups: [UInt64]
     ) {
         var (run, effects) = counted()
-        run.take(.groups(groups), to: .groups, into: &effects)
+        run.take(.groups(groups, next: 0), to: .groups, into: &effects)
+        #expect(effects.failure == .groupsChanged)
+    }
+
+    @Test func `a group that was added and removed again restarts the run`() {
+        var (run, effects) = counted()
+        run.take(.groups([0, 7], next: 9), to: .groups, into: &effects)
         #expect(effects.failure == .groupsChanged)
     }
 
@@ -210,7 +216,7 @@ import Testing
     @Test func `a stalled member ends the run, but a slow one does not`() {
         for (count, failure) in [(199, nil), (200, BackupRun.Failure.tooSlow(group: 7))] {
             var (run, effects) = counted()
-            run.take(.groups([0, 7]), to: .groups, into: &effects)
+            run.take(.groups([0, 7], next: 0), to: .groups, into: &effects)
             for _ in 0..<count {
                 effects = .init()
                 run.take(.log(Self.log(0)), to: .open(group: 7), into: &effects)
@@ -238,7 +244,7 @@ import Testing
 
         // The log has grown to the same length again, but with different entries.
         (run, effects) = counted()
-        run.take(.groups([0, 7]), to: .groups, into: &effects)
+        run.take(.groups([0, 7], next: 0), to: .groups, into: &effects)
         run.take(.log(Self.log(2, term: 1 << 48)), to: .open(group: 0), into: &effects)
         #expect(effects.failure == .logChanged(group: 0))
     }

@@ -73,6 +73,8 @@ final class BackupChecker: @unchecked Sendable {
     private static let crashProbability = 0.0005
 
     private var simulator: Simulator { cluster.simulator }
+    /// Grows whenever a group is added, as the control group's next shard number does.
+    private var groupNext: UInt64 { UInt64(cluster.groups.count + cluster.removedGroups.count) }
     private var archive: BackupArchive { BackupArchive(FolderBackupStore(vault.disk)) }
 
     init(_ cluster: SimulatedCluster) {
@@ -123,7 +125,8 @@ final class BackupChecker: @unchecked Sendable {
         let run: BackupRun
         do {
             run = try archive.next(
-                of: FixedBytes { _ in 7 }, cluster.groupNumbers, isLogOnly: isLogOnly,
+                of: FixedBytes { _ in 7 }, cluster.groupNumbers, groupNext: groupNext,
+                isLogOnly: isLogOnly,
                 made: simulator.time.nanoseconds)
         } catch let failure as BackupRun.Failure {
             return giveUp("\(failure)")
@@ -213,10 +216,10 @@ final class BackupChecker: @unchecked Sendable {
     private func ask(_ ask: BackupRun.BackupRequest, _ attempt: RunningBackup) {
         guard let group = ask.group else {
             // Take the current groups from the simulation, which has no control group to ask.
-            let groups = cluster.groupNumbers
+            let (groups, next) = (cluster.groupNumbers, groupNext)
             return simulator.schedule(after: .milliseconds(1)) { [self] in
                 guard self.attempt === attempt else { return }
-                take(.groups(groups), to: ask, from: nil, attempt)
+                take(.groups(groups, next: next), to: ask, from: nil, attempt)
             }
         }
         let answered = BackupResponseReceiver(self, ask, attempt)

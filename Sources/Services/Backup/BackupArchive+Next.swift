@@ -2,8 +2,18 @@ package import Schema
 
 extension BackupArchive {
     /// Starts the next backup of these groups. It copies their states, or with `isLogOnly`
-    /// continues the last backup's logs.
+    /// continues the last backup's logs. `groupNext` is the number that the next new group gets, and
+    /// has to be read before `groups`.
     package func next(
+        of cluster: FixedBytes<16>, _ groups: [UInt64], groupNext: UInt64, isLogOnly: Bool,
+        made: UInt64
+    ) throws -> BackupRun {
+        var run = try next(of: cluster, groups, isLogOnly: isLogOnly, made: made)
+        run.groupNext = groupNext
+        return run
+    }
+
+    private func next(
         of cluster: FixedBytes<16>, _ groups: [UInt64], isLogOnly: Bool, made: UInt64
     ) throws -> BackupRun {
         let last = try list().backups.last?.manifest

@@ -28,8 +28,8 @@ package import Schema
 ///    only the first, if the client made them before the backup began or the leaders' clocks agree.
 ///    Only drive and account IDs refer from one group to another, and drives take these from the
 ///    caller.
-/// 5. The backup has all groups that existed at the cut. If the list of groups has changed since
-///    the beginning, the backup starts again.
+/// 5. The backup has all groups that existed at the cut. If a group was added or removed since
+///    the beginning, the backup starts again, even if the list of groups is the same as then.
 /// 6. All pieces of a group belong to one epoch, in which applied entries never change. A recovery
 ///    begins another epoch and may shorten the log.
 ///
@@ -70,7 +70,8 @@ package struct BackupRun: Sendable {
         case marked(ClientMarked)
         case log(ExportedLog)
         case page(ExportedPage)
-        case groups([UInt64])
+        /// The groups, and the number that the next new group gets, which is read after them.
+        case groups([UInt64], next: UInt64)
     }
 
     package struct Effects: Sendable {
@@ -143,6 +144,8 @@ package struct BackupRun: Sendable {
     private var parts: [UInt64: GroupBackupProgress] = [:]
     private var phase = Phase.opening
     private var cut: UInt64 = 0
+    /// The number that the next new group would have got when the backup began.
+    var groupNext: UInt64 = 0
 
     /// The limit for the known blocks that one page request lists.
     private static let knownCountMax = 512
@@ -197,7 +200,9 @@ package struct BackupRun: Sendable {
     package mutating func take(
         _ answer: Answer, to ask: BackupRequest, into effects: inout Effects
     ) {
-        if case .groups(let groups) = answer { return take(groups, into: &effects) }
+        if case .groups(let groups, let next) = answer {
+            return take(groups, next: next, into: &effects)
+        }
         guard phase != .over, let group = ask.group, let part = parts[group] else { return }
         switch answer {
         case .opened(let state):
@@ -252,10 +257,12 @@ package struct BackupRun: Sendable {
         }
     }
 
-    /// Checks that the list of groups hasn't changed (invariant 5).
-    private mutating func take(_ groups: [UInt64], into effects: inout Effects) {
+    /// Checks that no group was added or removed (invariant 5).
+    private mutating func take(_ groups: [UInt64], next: UInt64, into effects: inout Effects) {
         guard phase == .counting else { return }
-        guard groups.sorted() == self.groups else { return end(.groupsChanged, &effects) }
+        guard groups.sorted() == self.groups, next == groupNext else {
+            return end(.groupsChanged, &effects)
+        }
         phase = .copying
         for group in self.groups { askForLog(of: group, into: &effects) }
     }

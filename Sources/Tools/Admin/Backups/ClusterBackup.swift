@@ -61,8 +61,9 @@ struct ClusterBackup {
         guard let id = await cluster.client.cluster else {
             throw ClientError.refused(.notDone(.notNow, "no node has reported its cluster ID"))
         }
+        let groupNext = try await cluster.cluster().shardNext
         let run = try archive.next(
-            of: id, try await groups(), isLogOnly: isLogOnly,
+            of: id, try await groups(), groupNext: groupNext, isLogOnly: isLogOnly,
             made: UInt64(max(0, SystemClock.shared.wallTime().nanosecondsSince1970)))
         return try await carryOut(run, members)
     }
@@ -142,7 +143,8 @@ struct ClusterBackup {
         _ ask: BackupRun.BackupRequest, _ members: BackupReplicaPreference<Endpoint>
     ) async throws -> BackupRun.Answer {
         switch ask {
-        case .groups: return .groups(try await groups())
+        case .groups:
+            return .groups(try await groups(), next: try await cluster.cluster().shardNext)
         case .mark(let group, let time):
             let answer = try await cluster.client.ask(
                 .mark(ClientMark(group: group, after: time)))
