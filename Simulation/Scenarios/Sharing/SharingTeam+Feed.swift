@@ -165,6 +165,7 @@ extension SharingTeam {
         let isWatcher: Bool
         let timeout: Duration
         var call: SharingGateway.Call?
+        var attemptCount = 0
         var isCancelled = false
         /// The result has no page if the listener is a watcher.
         var result: Result<ChangePage?, any Error>?
@@ -233,6 +234,7 @@ extension SharingTeam {
         )
         func note(_ call: SharingGateway.Call) {
             listener.call = call
+            listener.attemptCount += 1
             if listener.isCancelled { call.cancel() }
         }
         do {
@@ -249,10 +251,30 @@ extension SharingTeam {
                 }
                 var watcher = try await files.watchChanges(
                     in: request.drive, for: caller, renewal: renewal)
+                // A watcher reports only changes after its start. So a client that has connected
+                // again reads its feed, as the web page does.
+                if listener.attemptCount > 1, try await isBehind(follower, files, caller) {
+                    counts["change found between two watchers", default: 0] += 1
+                    return nil
+                }
                 try await watcher.next()
                 return nil
             }
             listener.result = result.mapError { $0 }
         } catch { listener.result = .failure(error) }
+    }
+
+    /// Whether the feed has a change after the follower's cursor.
+    private func isBehind(_ follower: FeedFollower, _ files: Files, _ caller: Caller) async throws
+        -> Bool
+    {
+        var follower = follower
+        // Recording a device's sync is a command, which would wake the watcher.
+        follower.device = nil
+        while true {
+            let page = try await files.changes(follower.request(limit: 500), for: caller)
+            guard page.changes.isEmpty, page.hasMore else { return !page.changes.isEmpty }
+            follower.start = .cursor(page.cursor)
+        }
     }
 }
