@@ -300,6 +300,8 @@ extension FileStory {
         for place in 0...1 { expected[paths[place]] = ExpectedItem(versions: [1: contents[place]]) }
         let areSaved = try await save([contents[0], contents[2], contents[2]])
         try check(areSaved == [true, false, false], "a batch with a reused key saves \(areSaved)")
+        // An attempt whose second file timed out didn't learn of the reuse, and went on to the third.
+        if hasRetried, storedItems[paths[2]] != nil { throw Undecided("the batch went on") }
         try verify()
     }
 
