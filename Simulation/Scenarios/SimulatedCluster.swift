@@ -57,6 +57,7 @@ final class SimulatedCluster: @unchecked Sendable {
     private var versionsTold: [NodeID: FormatVersions] = [:]
     private var version = releases.new.max
     let hasDrives: Bool
+    private let hasMoves: Bool
     private(set) var files: SimulatedStorageNodes?
     private(set) var sharing: SharingGateways?
     private(set) var credentials: CredentialLedger?
@@ -120,6 +121,7 @@ final class SimulatedCluster: @unchecked Sendable {
         record = SharedCheckerState(plan, simulator)
         machine = plan.hasDrives ? RecordingStateMachines(record) : RecordingKeyValueMachine(record)
         hasDrives = plan.hasDrives
+        hasMoves = plan.hasMoves
         hasBackups = plan.faults.contains { $0.kind == .backup }
         hasSmallSegments = plan.faults.contains { $0.kind == .loseSegment }
         usesLeases = plan.usesLeases
@@ -307,10 +309,11 @@ final class SimulatedCluster: @unchecked Sendable {
             }
             setup.nodeLast = node.nodeLast
             setup.settings = Self.settings
-            if files != nil {
-                // A command of a batch or a transfer holds several files.
-                setup.settings.raft.commandByteCountMax = 4 << 10
-                setup.settings.raft.messageByteCountMax = 5 << 10
+            if hasMoves {
+                // A slot moves only if each of its rows fits into a command, as in a real cluster.
+                // The stored answer to a request can be larger than the request.
+                setup.settings.raft.commandByteCountMax =
+                    setup.settings.raft.messageByteCountMax - Entry.overheadByteCount
             }
             let homes = record.shards.homes
             let slots = hasDrives ? SlotMap { homes[$0] ?? 1 } : nil
