@@ -134,15 +134,18 @@ sim: deps ## Hunt with new seeds in the simulator (COUNT=500; SEEDS=… repeats 
 	@echo 'To repeat this run: make sim SEEDS=$(SEEDS)'
 	.build/release/cairn-sim raft --seeds $(SEEDS)
 	.build/release/cairn-sim chunks --seeds $(SEEDS)
+	.build/release/cairn-sim stores --seeds $(SEEDS)
 	.build/release/cairn-sim shards --seeds $(SEEDS)
 	.build/release/cairn-sim devices --seeds $(SEEDS)
 	.build/release/cairn-sim run --seeds $(SEEDS)
 
 # The seeds are fixed, so that a change of the figures is a change of the code.
 COVERED = .build/coverage
-COVERAGE_HUNTS = 'run --seeds 1..200 --brief' 'run --seeds 1..20 --scenario files' 'raft --seeds 1..30' \
+COVERAGE_HUNTS = 'run --seeds 1..200 --brief' 'run --seeds 1..20 --scenario files' 'raft --seeds 1..200' \
 	'chunks --seeds 1..60' 'shards --seeds 1..100' 'devices --seeds 1..200' \
-	'run --seeds 1..30 --scenario sharing' 'run --seeds 1..30 --scenario sync --brief'
+	'run --seeds 1..30 --scenario sharing' 'run --seeds 1..30 --scenario sync --brief' \
+	'run --seeds 1..20 --scenario backups --brief' 'run --seeds 1..20 --scenario snapshots --brief' \
+	'stores --seeds 1..300'
 
 # The system's LLVM tools may be too old for the counters of Swift's compiler.
 sim-coverage: export PATH := $(dir $(realpath $(shell command -v swiftc))):$(PATH)

@@ -69,7 +69,7 @@ package struct Timeline {
             violation = violation ?? span(.violation, words.dropFirst().joined(separator: " "))
         } else if words[0] == "network:" {
             addNetworkChange(Array(words.dropFirst()))
-        } else if let end = words.prefix(2).firstIndex(where: { $0.hasSuffix(":") }) {
+        } else if let end = subjectEnd(in: words) {
             let subject = String(words[...end].joined(separator: " ").dropLast())
             addStatement(Array(words[(end + 1)...]), about: subject)
         } else if words[1] == "boots" {
@@ -82,6 +82,12 @@ package struct Timeline {
             let names = words.prefix(3).map { $0.filter { $0 != ":" } }
             addEvent(to: names.first { lanesByName[$0]?.isMachine == true } ?? Self.commonLane)
         }
+    }
+
+    /// A subject ends with a colon. It is one word, or up to three that end with a number.
+    private func subjectEnd(in words: [String]) -> Int? {
+        words.prefix(3).firstIndex { $0.hasSuffix(":") }
+            .flatMap { $0 == 0 || Int(words[$0].dropLast()) != nil ? $0 : nil }
     }
 
     private mutating func addNetworkChange(_ words: [String]) {

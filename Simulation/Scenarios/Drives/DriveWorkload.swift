@@ -279,6 +279,7 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
             self.action = .query(query, unlike: done.answer)
             return ask()
         }
+        simulator.annotate("\(name): \(action) \(answer)", calledAt: Instant(nanoseconds: calledAt))
         if let healedAt = cluster.healedAt {
             let waitedFrom = max(Instant(nanoseconds: calledAt), healedAt)
             longestWait = max(longestWait, simulator.now - waitedFrom)

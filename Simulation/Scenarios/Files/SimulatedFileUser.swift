@@ -245,6 +245,7 @@ final class SimulatedFileUser: SimulatedCaller, @unchecked Sendable {
             flaw =
                 accessFlaw(of: request, refusal: refusal) ?? flaw(of: refusal, to: request.action)
         }
+        simulator.annotate("\(name): \(request.action) is answered", calledAt: calledAt)
         answeredCount += 1
         self.request = nil
         if let healedAt = cluster.healedAt {

@@ -164,6 +164,7 @@ final class SharingTeam: SimulatedCaller, @unchecked Sendable {
             if call.isCancelled { break }
             guard let answer = try result.flatMap(finalAnswer) else { continue }
             answeredCount += 1
+            cluster.simulator.annotate("\(name): \(answer)", calledAt: calledAt)
             if let healedAt = cluster.healedAt {
                 longestWait = max(longestWait, cluster.simulator.now - max(calledAt, healedAt))
             }

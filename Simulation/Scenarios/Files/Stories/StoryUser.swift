@@ -140,7 +140,7 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
             let clock = call.map { TimeoutClock(at: $0, story) }
             switch await attempt(key, as: account, story, clock, body) {
             case .success(let answer)?:
-                simulator.note("\(name): \(key) is done")
+                simulator.annotate("\(name): \(key) is done", calledAt: calledAt)
                 return .success(answer)
             case .failure(let error)?:
                 if error is FileStory.Flaw { throw error }
