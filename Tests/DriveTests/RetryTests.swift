@@ -1,7 +1,8 @@
-import Drive
 import DriveModel
 import Schema
 import Testing
+
+@testable import Drive
 
 @Suite struct RetryTests {
     private static func transaction(
@@ -26,6 +27,13 @@ import Testing
         let other = try shard.apply(Self.transaction([.make("c")], digest: 2))
         #expect(other.refused?.code == .requestReused)
         #expect(try shard.problems() == [])
+    }
+
+    @Test func `the largest stored answer can move to another shard`() throws {
+        let answer = [UInt8](repeating: 1, count: Transaction.answerByteCountMax)
+        let row = RequestRow(time: .max, answer: answer, digest: FixedBytes { _ in 1 })
+        let pair = SlotPair(key: [1], value: try row.encoded())
+        #expect(try SlotPair(decoding: pair.encoded()) == pair)
     }
 
     @Test func `a request whose answer can't be kept is refused`() throws {

@@ -58,7 +58,8 @@ extension Transaction {
         return min(reader.ordered() ?? 1, UInt64(answerByteCountMax))
     }
 
-    private static let answerByteCountMax = 128 << 10
+    /// The whole row has to fit into the 128 KiB of a `SlotPair`, or its slot couldn't move.
+    static let answerByteCountMax = 127 << 10
 
     /// The acting user's id, or nil if the actor is the drive's owner.
     private var guest: UInt64? { isOwner ? nil : actor.user }
