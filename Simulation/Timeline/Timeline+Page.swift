@@ -86,7 +86,7 @@ extension Timeline {
         #log { flex: 1 1 0; overflow: auto; margin: 0; padding: 6px 16px; list-style: none;
             border-top: 2px solid #d0d7de; font: 12px ui-monospace, monospace; }
         #log li { white-space: pre; }
-        #log :target { background: #fff8c5; }
+        #log :target { background: #fff8c5; scroll-margin-top: 16vh; }
         """
 
     /// Zooms around the middle of the view, labels the visible part of the axis, shows a span's line

@@ -56,9 +56,9 @@ package struct Timeline {
         close { _ in true }
     }
 
-    /// The machines come first.
+    /// The machines come first. Those to which nothing has happened are left out.
     package var lanes: [Lane] {
-        lanesByName.values.sorted {
+        lanesByName.values.filter { !$0.rows.isEmpty }.sorted {
             ($0.isMachine ? 0 : 1, $0.name) < ($1.isMachine ? 0 : 1, $1.name)
         }
     }

@@ -11,8 +11,8 @@ package struct SimulationRunsSummary: Sendable {
         package var text: String {
             """
             seed \(run.plan.seed) of \(run.scenario): \(flaw)
-              again:  cairn-sim replay \(run.reference)
-              less:   cairn-sim shrink \(run.reference)
+              replay: cairn-sim replay \(run.reference) [--html]
+              shrink: cairn-sim shrink \(run.reference)
 
             """
         }

@@ -26,10 +26,12 @@ final class DiskFaultInjector: @unchecked Sendable {
     /// Called with each batch that the index has accepted.
     var whenIndexed: (WriteBatch) -> Void = { _ in }
     private(set) var errorCount = 0
+    private let name: String
     private let simulator: Simulator
     private var random: SeededGenerator
 
     init(for machine: Machine) {
+        name = machine.name
         simulator = machine.simulator
         random = simulator.draws(for: "disk errors of \(machine.name)")
         machine.disk.injectedError = { [weak self] in self?.error(of: .file($0)) }
@@ -61,7 +63,8 @@ final class DiskFaultInjector: @unchecked Sendable {
             default: .full
             }
         let kind = random.chance(0.3) ? other : .inputOutput
-        simulator.note("\(target) fails: \(kind)")
+        let call = if case .file(let call) = target { "\(call)" } else { "\(target)" }
+        simulator.note("disk of \(name): \(call) fails: \(kind)")
         return kind
     }
 }
