@@ -42,6 +42,9 @@ extension Plan {
         (plan.hasFiles, plan.hasSync, plan.clients) = (true, true, [100])
         // These amounts choose the first shard, and roll it back only once.
         plan.faults[0].amount &= ~3
+        // Clients soon wait for the isolated node. They need time to give up, and to see commits
+        // that the rollback then loses.
+        plan.faults[0].duration = .seconds(7)
         return plan
     }
 }
