@@ -73,6 +73,12 @@ extension DriveSimulation {
         guard let answer = try apply(.deliver(command), to: drive) else { return nil }
         count("deliveries")
         guard !deletedDrives.contains(drive) else { return answer }
+        let item = Model.ForeignItemID(drive: command.source, item: command.delivery.item)
+        if models[drive] == nil, let early = unmade[drive]?.told[item],
+            early.principal != command.delivery.principal
+        {
+            misaddressedItems[drive, default: []].insert(item)
+        }
         let expected =
             models[drive] == nil
             ? unmade[drive, default: Model.PreCreationDeliveries()]
@@ -121,6 +127,9 @@ extension DriveSimulation {
                 }
             }
             let listed = model.shared.mapValues(\.role)
+            for item in misaddressedItems[drive] ?? [] where listed[item] == nil {
+                granted[item] = nil
+            }
             let mayBeFull = min(Int(limits.sharedCountMax), limits.earlyCountMax) < 100
             try require(
                 mayBeFull ? listed.allSatisfy { granted[$0] == $1 } : listed == granted,

@@ -32,6 +32,9 @@ package final class DriveSimulation {
     /// The drives that exist and aren't deleted.
     var models: [UInt64: Model] = [:]
     var unmade: [UInt64: Model.PreCreationDeliveries] = [:]
+    /// A drive that isn't created yet doesn't know its owner. So a delivery for another account, which
+    /// only a faulty gateway sends there, replaces the owner's entry for the same item.
+    var misaddressedItems: [UInt64: Set<Model.ForeignItemID>] = [:]
     var deletedDrives: Set<UInt64> = []
     var moves = SlotMoves()
     var followers: [FolderFollower]
