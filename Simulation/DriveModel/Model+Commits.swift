@@ -74,7 +74,14 @@ extension Model {
                     let own = added.last { $0.item == change.item }?.synced
                     change.revision = own?.revision ?? change.revision
                     let before = self
-                    added.append(try apply(change, of: part, results + added, trimmedCount))
+                    var result = try apply(change, of: part, results + added, trimmedCount)
+                    // A file without a version has no stored digest. A shard whose budget is used
+                    // up leaves that digest to the gateway.
+                    let given = answered.dropFirst(done + added.count).first?.synced
+                    if let given, given.version == nil, given.digest == nil {
+                        result.synced?.digest = nil
+                    }
+                    added.append(result)
                     try checkMetadata(after: nil, since: before)
                 }
                 results += added
