@@ -119,6 +119,13 @@ extension Timeline {
         filter.oninput = () => {
             for (const line of log.children) line.hidden = !line.textContent.includes(filter.value);
         };
+        // Begin with the time before the violation, since a failed run can go on for long.
+        const violation = document.querySelector(".overlay .violation");
+        if (violation) {
+            zoom.value = Math.log2(60 / Math.max(0.1, parseFloat(violation.style.left)));
+            zoom.oninput();
+            view.scrollLeft = 0;
+        }
         drawAxis();
         if (!location.hash) document.querySelector(".verdict")?.click();
         """
