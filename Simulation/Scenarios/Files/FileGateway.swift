@@ -79,6 +79,9 @@ final class SimulatedStorageNodes: @unchecked Sendable {
     let record = UploadHistory()
     let access = AccessHistory()
     var storyCounts: [String: Int] = [:]
+    /// The trees that a story has listed at one gateway and passed to another that died. The dead
+    /// gateway's task never ends, so it keeps the tree and its memory.
+    var strandedTreeCount = 0
     /// The latest time at which a request failed because a lost node's successor wasn't ready.
     private(set) var degradedUntil = Instant(nanoseconds: 0)
     let accounts: SimulatedAccounts

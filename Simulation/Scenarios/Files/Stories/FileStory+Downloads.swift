@@ -144,9 +144,11 @@ extension FileStory {
         let wanted = "\(tree.name ?? "")/\(path.name)"
         let index = try tree.entries.indices.first { try tree.path(at: $0) == wanted }
         guard let index else { throw Flaw("the tree lacks \(wanted)") }
-        let content = try await require("look up \(path)", as: account) { files, caller in
-            try await files.startDownload(of: tree, for: caller)
-            return try await files.content(at: index, of: tree, for: caller)
+        let content = try await user.usingTree {
+            try await require("look up \(path)", as: account) { files, caller in
+                try await files.startDownload(of: tree, for: caller)
+                return try await files.content(at: index, of: tree, for: caller)
+            }
         }
         try check(content == nil, "\(path) is read after its deletion")
     }

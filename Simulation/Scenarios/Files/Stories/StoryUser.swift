@@ -40,6 +40,8 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
     private let number: Int
     private let machine: Machine
     private var attemptCount = 0
+    /// The attempts that found no gateway, or whose gateway died.
+    private var lostAttemptCount = 0
 
     /// The last user only sends slow uploads, which cost few events.
     static let count = 3
@@ -115,6 +117,13 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
         await lane.sleep(random.duration(in: .zero...duration))
     }
 
+    /// Runs requests that use a tree from an earlier request.
+    func usingTree<Answer>(_ body: () async throws -> Answer) async rethrows -> Answer {
+        let before = lostAttemptCount
+        defer { if lostAttemptCount > before { storage.strandedTreeCount += 1 } }
+        return try await body()
+    }
+
     func count(_ event: String) { storage.storyCounts[event, default: 0] += 1 }
 
     // MARK: Requests
@@ -147,7 +156,7 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
                 storage.noteFailure(error)
                 simulator.note("\(name): \(key): \(error)")
                 if let refusal = Self.refusal(in: error) { return .failure(refusal) }
-            case nil: break
+            case nil: lostAttemptCount += 1
             }
             story.hasRetried = true
             await lane.sleep(.milliseconds(clock?.hasFired == true ? 20 : 200))
@@ -284,7 +293,9 @@ extension SimulatedStorageNodes {
             flaw =
                 gateways.sorted { $0.key < $1.key }.lazy.compactMap { node, gateway in
                     let held = gateway.authenticator.admission.memory.usage.held
-                    return held == 0 ? nil : "the idle gateway of node \(node) holds \(held) bytes"
+                    let (treeCount, rest) = held.quotientAndRemainder(dividingBy: 64 << 10)
+                    return rest == 0 && treeCount <= self.strandedTreeCount
+                        ? nil : "the idle gateway of node \(node) holds \(held) bytes"
                 }.first
             if flaw == nil { break }
             machines.simulator.run(for: .seconds(1))
