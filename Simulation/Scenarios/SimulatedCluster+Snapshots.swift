@@ -34,10 +34,7 @@ extension SimulatedCluster {
         let others = nodes.filter { $0 !== leader }
         pause(for: .milliseconds(2_200))
         continueFault(after: .milliseconds(50)) { [self] in
-            for other in others {
-                network.cut(leader, other, for: .milliseconds(1_500))
-                network.cut(other, leader, for: .milliseconds(1_500))
-            }
+            network.partition(leader, from: others, for: .milliseconds(1_500))
         }
         for number in 1...12 {
             continueFault(after: .milliseconds(50 + 5 * number)) {

@@ -183,10 +183,7 @@ extension SimulatedOperator {
         let separation = Duration.milliseconds(1_500)
         for node in loss.lost {
             cluster.find(node)
-            for other in others {
-                cluster.network.cut(node, other, for: separation)
-                cluster.network.cut(other, node, for: separation)
-            }
+            cluster.network.partition(node, from: others, for: separation)
         }
         simulator.schedule(after: separation) { [self] in
             for group in cluster.groupNumbers {

@@ -234,15 +234,11 @@ package struct Fault: Equatable, Sendable {
         case .stop: cluster.stop(named[0], for: duration)
         case .upgrade: cluster.upgrade(named[0], for: duration)
         case .blackout: for node in cluster.nodes { cluster.crash(node, for: duration) }
-        case .cut:
-            network.cut(named[0], named[1], for: duration)
-            network.cut(named[1], named[0], for: duration)
+        case .cut: network.partition(named[0], from: [named[1]], for: duration)
         case .cutOneWay: network.cut(named[0], named[1], for: duration)
         case .isolate:
-            for other in cluster.nodes where other !== named[0] {
-                network.cut(named[0], other, for: duration)
-                network.cut(other, named[0], for: duration)
-            }
+            let others = cluster.nodes.filter { $0 !== named[0] }
+            network.partition(named[0], from: others, for: duration)
         case .mute:
             for other in cluster.nodes where other !== named[0] {
                 network.cut(named[0], other, for: duration)
@@ -297,7 +293,17 @@ package struct Fault: Equatable, Sendable {
 }
 
 extension VirtualNetwork {
-    func cut(
+    /// Cuts the links between a node and the others, in both directions.
+    func partition(
+        _ node: SimulatedCluster.Node, from others: [SimulatedCluster.Node], for duration: Duration
+    ) {
+        for other in others {
+            cut(node, other, for: duration)
+            cut(other, node, for: duration)
+        }
+    }
+
+    fileprivate func cut(
         _ source: SimulatedCluster.Node, _ target: SimulatedCluster.Node, for duration: Duration
     ) {
         let (source, target) = (source.machine.name, target.machine.name)
