@@ -1978,7 +1978,7 @@ const ProtobufCMessageDescriptor cairn__client_answers__descriptor =
   (ProtobufCMessageInit) cairn__client_answers__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__client_answer__field_descriptors[15] =
+static const ProtobufCFieldDescriptor cairn__client_answer__field_descriptors[16] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2160,22 +2160,35 @@ static const ProtobufCFieldDescriptor cairn__client_answer__field_descriptors[15
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    40,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__ClientAnswer, has_leader),
+    offsetof(Cairn__ClientAnswer, leader),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__client_answer__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__client_answer__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 20, 8 },
-  { 0, 15 }
+  { 40, 15 },
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor cairn__client_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClientAnswer),
-  15,
+  16,
   cairn__client_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__client_answer__number_ranges,
+  3,  cairn__client_answer__number_ranges,
   (ProtobufCMessageInit) cairn__client_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

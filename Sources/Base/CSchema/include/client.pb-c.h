@@ -723,6 +723,11 @@ struct  Cairn__ClientAnswer
 {
   ProtobufCMessage base;
   uint64_t ticket;
+  /*
+   * In the answer to a forwarded request: the group's leader, which is the best peer to ask next.
+   */
+  protobuf_c_boolean has_leader;
+  uint64_t leader;
   Cairn__ClientAnswer__BodyCase body_case;
   union {
     Cairn__ClientOpened *opened;
@@ -743,7 +748,7 @@ struct  Cairn__ClientAnswer
 };
 #define CAIRN__CLIENT_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__client_answer__descriptor) \
-    , 0, CAIRN__CLIENT_ANSWER__BODY__NOT_SET, {0} }
+    , 0, 0, 0, CAIRN__CLIENT_ANSWER__BODY__NOT_SET, {0} }
 
 
 /*

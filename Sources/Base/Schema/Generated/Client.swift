@@ -1140,10 +1140,13 @@ package enum ClientAnswerBody: Equatable, Sendable {
 
 package struct ClientAnswer: Message {
     package var ticket: UInt64
+    /// In the answer to a forwarded request: the group's leader, which is the best peer to ask next.
+    package var leader: UInt64?
     package var body: ClientAnswerBody
 
-    package init(ticket: UInt64, body: ClientAnswerBody) {
+    package init(ticket: UInt64, leader: UInt64? = nil, body: ClientAnswerBody) {
         self.ticket = ticket
+        self.leader = leader
         self.body = body
     }
 
@@ -1152,6 +1155,7 @@ package struct ClientAnswer: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__ClientAnswer.self)
         ticket = unsafe c.pointee.ticket
+        leader = unsafe c.pointee.has_leader != 0 ? c.pointee.leader : nil
         switch unsafe c.pointee.body_case.rawValue {
         case 2:
             body = unsafe try .opened(ClientOpened(Native(c.pointee.opened)))
@@ -1188,6 +1192,10 @@ package struct ClientAnswer: Message {
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__client_answer__init, for: "ClientAnswer")
         unsafe c.pointee.ticket = ticket
+        if let leader {
+            unsafe c.pointee.has_leader = 1
+            unsafe c.pointee.leader = leader
+        }
         switch body {
         case .opened(let value):
             unsafe c.pointee.body_case = .init(rawValue: 2)
