@@ -11,17 +11,21 @@ package struct WriteBatch: Sendable {
         let change: Change
         let keyByteCount: Int
         let valueByteCount: Int
+        /// Whether the value is the next one in `sharedValues` instead of following its key.
+        var isShared = false
     }
 
     /// Keys and values, concatenated. A range stores its lower bound as the key and its upper bound
     /// as the value.
     private var bytes: [UInt8] = []
     private var entries: [Entry] = []
+    private var sharedValues: [[UInt8]] = []
+    private var byteCountShared = 0
 
     package init() {}
 
     package var count: Int { entries.count }
-    package var byteCount: Int { bytes.count }
+    package var byteCount: Int { bytes.count + byteCountShared }
 
     package mutating func put(_ key: RawSpan, _ value: RawSpan) {
         add(.put, key, value)
@@ -29,6 +33,15 @@ package struct WriteBatch: Sendable {
 
     package mutating func put(_ key: [UInt8], _ value: [UInt8]) {
         unsafe add(.put, key.span.bytes, value.span.bytes)
+    }
+
+    /// Like `put`, but keeps a reference to the value instead of a copy. That is cheaper for large
+    /// values.
+    package mutating func put(_ key: RawSpan, sharing value: [UInt8]) {
+        add(.put, key, RawSpan())
+        entries[entries.count - 1].isShared = true
+        sharedValues.append(value)
+        byteCountShared += value.count
     }
 
     package mutating func remove(_ key: RawSpan) {
@@ -50,17 +63,25 @@ package struct WriteBatch: Sendable {
     package mutating func removeAll() {
         bytes.removeAll(keepingCapacity: true)
         entries.removeAll(keepingCapacity: true)
+        sharedValues.removeAll(keepingCapacity: true)
+        byteCountShared = 0
     }
 
     /// Calls `body` for each change, in the order in which they were added.
     package func forEach(_ body: (Change, _ key: RawSpan, _ value: RawSpan) -> Void) {
         let all = unsafe bytes.span.bytes
-        var offset = 0
+        var (offset, sharedCount) = (0, 0)
         for entry in entries {
             let valueStart = offset + entry.keyByteCount
             let end = valueStart + entry.valueByteCount
-            body(
-                entry.change, all.extracting(offset..<valueStart), all.extracting(valueStart..<end))
+            let key = all.extracting(offset..<valueStart)
+            if entry.isShared {
+                let value = sharedValues[sharedCount]
+                unsafe body(entry.change, key, value.span.bytes)
+                sharedCount += 1
+            } else {
+                body(entry.change, key, all.extracting(valueStart..<end))
+            }
             offset = end
         }
     }
