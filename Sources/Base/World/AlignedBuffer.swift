@@ -118,6 +118,8 @@ internal import Synchronization
     private struct State: ~Copyable {
         /// Free memory by size. The sizes are powers of two.
         var free: [Int: [UInt]] = [:]
+        /// The sizes that were requested since the last `releaseUnused`.
+        var recentSizes: Set<Int> = []
         var byteCountFree = 0
         var byteCountUsed = 0
     }
@@ -144,6 +146,7 @@ internal import Synchronization
         let address: UInt? = state.withLock { state in
             guard state.byteCountUsed + capacity <= byteCountMax - spared else { return nil }
             state.byteCountUsed += capacity
+            state.recentSizes.insert(capacity)
             if let address = state.free[capacity]?.popLast() {
                 state.byteCountFree -= capacity
                 return address
@@ -164,6 +167,24 @@ internal import Synchronization
             return nil
         }
         return unsafe AlignedBuffer(base, capacity: capacity, of: self)
+    }
+
+    /// Frees the spare memory of each size that wasn't requested since the last call, and returns
+    /// its byte count. Call this every few seconds, so that an idle process keeps none.
+    @discardableResult package func releaseUnused() -> Int {
+        let unused = state.withLock { state in
+            let unused = state.free.filter { !state.recentSizes.contains($0.key) }
+            for (size, addresses) in unused {
+                state.free[size] = nil
+                state.byteCountFree -= size * addresses.count
+            }
+            state.recentSizes = []
+            return unused
+        }
+        for address in unused.values.joined() {
+            unsafe UnsafeMutableRawPointer(bitPattern: address)?.deallocate()
+        }
+        return unused.reduce(0) { $0 + $1.key * $1.value.count }
     }
 
     /// Rounds a buffer's capacity up to the next power of two plus one page, so that a chunk of
