@@ -283,6 +283,12 @@ void   cairn__node_report__init
   static const Cairn__NodeReport init_value = CAIRN__NODE_REPORT__INIT;
   *message = init_value;
 }
+void   cairn__shard_load__init
+                     (Cairn__ShardLoad         *message)
+{
+  static const Cairn__ShardLoad init_value = CAIRN__SHARD_LOAD__INIT;
+  *message = init_value;
+}
 void   cairn__node_group_status__init
                      (Cairn__NodeGroupStatus         *message)
 {
@@ -2888,7 +2894,7 @@ const ProtobufCMessageDescriptor cairn__health_problem__descriptor =
   (ProtobufCMessageInit) cairn__health_problem__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__node_report__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__node_report__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2938,22 +2944,102 @@ static const ProtobufCFieldDescriptor cairn__node_report__field_descriptors[4] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__NodeReport, n_loads),
+    offsetof(Cairn__NodeReport, loads),
+    &cairn__shard_load__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__node_report__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__node_report__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__NodeReport),
-  4,
+  5,
   cairn__node_report__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__node_report__number_ranges,
   (ProtobufCMessageInit) cairn__node_report__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__shard_load__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ShardLoad, shard),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ShardLoad, rate),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ShardLoad, drive),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ShardLoad, drive_rate),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__shard_load__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__shard_load__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ShardLoad),
+  4,
+  cairn__shard_load__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__shard_load__number_ranges,
+  (ProtobufCMessageInit) cairn__shard_load__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__node_group_status__field_descriptors[12] =

@@ -66,6 +66,7 @@ typedef struct Cairn__KnownNode Cairn__KnownNode;
 typedef struct Cairn__NodeStatus Cairn__NodeStatus;
 typedef struct Cairn__HealthProblem Cairn__HealthProblem;
 typedef struct Cairn__NodeReport Cairn__NodeReport;
+typedef struct Cairn__ShardLoad Cairn__ShardLoad;
 typedef struct Cairn__NodeGroupStatus Cairn__NodeGroupStatus;
 typedef struct Cairn__GroupMemberStatus Cairn__GroupMemberStatus;
 
@@ -992,10 +993,34 @@ struct  Cairn__NodeReport
    * The node's storage statistics. Absent until the node's disk is open.
    */
   Cairn__StorageReport *storage;
+  /*
+   * The recent requests of this node's gateway, for each shard that got any. At most 4096 items.
+   */
+  size_t n_loads;
+  Cairn__ShardLoad **loads;
 };
 #define CAIRN__NODE_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__node_report__descriptor) \
-    , NULL, 0,NULL, 0, {0,NULL}, NULL }
+    , NULL, 0,NULL, 0, {0,NULL}, NULL, 0,NULL }
+
+
+/*
+ * The requests that one gateway has sent to a shard, per second.
+ */
+struct  Cairn__ShardLoad
+{
+  ProtobufCMessage base;
+  uint64_t shard;
+  uint32_t rate;
+  /*
+   * The shard's busiest drive, and a lower bound for its part of `rate`.
+   */
+  uint64_t drive;
+  uint32_t drive_rate;
+};
+#define CAIRN__SHARD_LOAD__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__shard_load__descriptor) \
+    , 0, 0, 0, 0 }
 
 
 struct  Cairn__NodeGroupStatus
@@ -1193,6 +1218,9 @@ void   cairn__health_problem__init
 /* Cairn__NodeReport methods */
 void   cairn__node_report__init
                      (Cairn__NodeReport         *message);
+/* Cairn__ShardLoad methods */
+void   cairn__shard_load__init
+                     (Cairn__ShardLoad         *message);
 /* Cairn__NodeGroupStatus methods */
 void   cairn__node_group_status__init
                      (Cairn__NodeGroupStatus         *message);
@@ -1339,6 +1367,9 @@ typedef void (*Cairn__HealthProblem_Closure)
 typedef void (*Cairn__NodeReport_Closure)
                  (const Cairn__NodeReport *message,
                   void *closure_data);
+typedef void (*Cairn__ShardLoad_Closure)
+                 (const Cairn__ShardLoad *message,
+                  void *closure_data);
 typedef void (*Cairn__NodeGroupStatus_Closure)
                  (const Cairn__NodeGroupStatus *message,
                   void *closure_data);
@@ -1399,6 +1430,7 @@ extern const ProtobufCMessageDescriptor cairn__known_node__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_status__descriptor;
 extern const ProtobufCMessageDescriptor cairn__health_problem__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_report__descriptor;
+extern const ProtobufCMessageDescriptor cairn__shard_load__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_group_status__descriptor;
 extern const ProtobufCMessageDescriptor cairn__group_member_status__descriptor;
 

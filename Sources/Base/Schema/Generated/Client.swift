@@ -1695,15 +1695,18 @@ package struct NodeReport: Message {
     package var metrics: [UInt8]?
     /// The node's storage statistics. Absent until the node's disk is open.
     package var storage: StorageReport?
+    /// The recent requests of this node's gateway, for each shard that got any. At most 4096 items.
+    package var loads: [ShardLoad]
 
     package init(
         status: NodeStatus, problems: [HealthProblem] = [], metrics: [UInt8]? = nil,
-        storage: StorageReport? = nil
+        storage: StorageReport? = nil, loads: [ShardLoad] = []
     ) {
         self.status = status
         self.problems = problems
         self.metrics = metrics
         self.storage = storage
+        self.loads = loads
     }
 
     package static let layout = unsafe Layout(cairn__node_report__init)
@@ -1719,6 +1722,9 @@ package struct NodeReport: Message {
             ? readBytes(c.pointee.metrics, max: 3145728, "NodeReport.metrics") : nil
         storage =
             unsafe try c.pointee.storage != nil ? StorageReport(Native(c.pointee.storage)) : nil
+        loads = unsafe try readList(
+            c.pointee.loads, count: c.pointee.n_loads, max: 4096, "NodeReport.loads"
+        ) { item throws(SchemaError) in unsafe try ShardLoad(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1736,6 +1742,45 @@ package struct NodeReport: Message {
         if let storage {
             unsafe c.pointee.storage = try storage.fill(arena).bound(to: Cairn__StorageReport.self)
         }
+        unsafe (c.pointee.loads, c.pointee.n_loads) = try arena.list(
+            loads, max: 4096, "NodeReport.loads"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__ShardLoad.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The requests that one gateway has sent to a shard, per second.
+package struct ShardLoad: Message {
+    package var shard: UInt64
+    package var rate: UInt32
+    /// The shard's busiest drive, and a lower bound for its part of `rate`.
+    package var drive: UInt64
+    package var driveRate: UInt32
+
+    package init(shard: UInt64, rate: UInt32, drive: UInt64, driveRate: UInt32) {
+        self.shard = shard
+        self.rate = rate
+        self.drive = drive
+        self.driveRate = driveRate
+    }
+
+    package static let layout = unsafe Layout(cairn__shard_load__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ShardLoad.self)
+        shard = unsafe c.pointee.shard
+        rate = unsafe c.pointee.rate
+        drive = unsafe c.pointee.drive
+        driveRate = unsafe c.pointee.drive_rate
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__shard_load__init, for: "ShardLoad")
+        unsafe c.pointee.shard = shard
+        unsafe c.pointee.rate = rate
+        unsafe c.pointee.drive = drive
+        unsafe c.pointee.drive_rate = driveRate
         return unsafe Native(c)
     }
 }
