@@ -240,12 +240,13 @@ extension Transaction {
         return children
     }
 
+    /// Adds the order rows of a child that has none (invariant 4).
     private func putOrderRows(
         in folder: UInt64, _ name: NameKey, _ entry: EntryRow
     ) throws(Failure) {
         for order in ListOrder.stored {
             let key = keys.order(order, of: folder) + order.sortKey(entry) + name.bytes
-            try put(bytes: [], at: key)
+            try put(bytes: [], at: key, isNew: true)
         }
     }
 
