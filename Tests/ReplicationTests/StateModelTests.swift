@@ -34,7 +34,9 @@ import VirtualWorld
                     steps.append(ApplierTests.expect(key, expected))
                     isDone = isDone && expected == changed[key]
                 default:
-                    let value = [UInt8](repeating: UInt8(draws.below(256)), count: draws.below(40))
+                    // Large values are buffered in another way than small ones.
+                    let count = draws.below(40) + (draws.below(3) == 0 ? 1_010 : 0)
+                    let value = [UInt8](repeating: UInt8(draws.below(256)), count: count)
                     steps.append(ApplierTests.put(key, value))
                     changed[key] = value
                 }

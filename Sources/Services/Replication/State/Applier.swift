@@ -305,7 +305,7 @@ package actor Applier {
     private nonisolated func writeAside() throws(StoreError) {
         try aside.withLock { aside throws(StoreError) in
             guard !aside.groups.isEmpty else { return }
-            aside.batch.removeAll()
+            defer { aside.batch.removeAll() }
             for (key, applied, changes) in aside.groups {
                 aside.batch.put(key, applied)
                 var changes = changes
@@ -577,7 +577,7 @@ package actor Applier {
                 byteCountPending = 0
                 return true
             }
-            batch.removeAll()
+            defer { batch.removeAll() }
             for number in ahead {
                 guard let group = groups[number] else { continue }
                 batch.put(group.keys.applied, encoded(group.applied))

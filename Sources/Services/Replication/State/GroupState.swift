@@ -60,14 +60,15 @@ package struct GroupState {
     {
         keys.write(space, key, into: &full)
         if case .pair(let old) = try known(full) { digest.subtract(old) }
-        put(full, value, isKnownElsewhere: false)
+        put(full, value, isWorthCaching: true)
     }
 
-    /// Adds a key that has no value yet, which saves a lookup.
+    /// Adds a key that has no value yet, which saves a lookup. Most such rows never change, so
+    /// their hashes aren't cached.
     mutating func insert(_ space: GroupKeys.Space, _ key: [UInt8], _ value: [UInt8]) {
         keys.write(space, key, into: &full)
         assert(pending.isAbsent(full), "\(full) already exists")
-        put(full, value, isKnownElsewhere: false)
+        put(full, value, isWorthCaching: false)
     }
 
     /// Overwrites a pair whose previous value is known, which saves a lookup. Returns the hash of
@@ -78,18 +79,17 @@ package struct GroupState {
     ) -> KeyValueHash {
         keys.write(space, key, into: &full)
         if let old { digest.subtract(old) }
-        return put(full, value, isKnownElsewhere: true)
+        return put(full, value, isWorthCaching: false)
     }
 
     @discardableResult
-    private mutating func put(_ full: [UInt8], _ value: [UInt8], isKnownElsewhere: Bool)
+    private mutating func put(_ full: [UInt8], _ value: [UInt8], isWorthCaching: Bool)
         -> KeyValueHash
     {
         noteWrite(full)
         let hash = Self.hash(full, value)
         digest.add(hash)
-        unsafe pending.put(
-            full.span.bytes, value.span.bytes, hash: hash, isKnownElsewhere: isKnownElsewhere)
+        unsafe pending.put(full.span.bytes, value, hash: hash, isWorthCaching: isWorthCaching)
         return hash
     }
 

@@ -1,6 +1,6 @@
 internal import KeyValue
 
-/// The hashes of recently written pairs. The digest of a state needs the old hash of each changed
+/// The hashes of recently changed pairs. The digest of a state needs the old hash of each changed
 /// pair; without this cache it would be read from the store.
 ///
 /// The cache has two halves, and the older one is dropped as a whole.
@@ -26,10 +26,10 @@ struct KeyValueHashCache {
 
     subscript(key: RawSpan) -> CachedKeyValueHash? { newer[key] ?? older[key] }
 
-    /// Caches the hash of a written pair. If the writer keeps the hash itself (`isKnownElsewhere`),
-    /// only an existing cache item is updated.
-    mutating func keep(_ known: CachedKeyValueHash, of key: RawSpan, isKnownElsewhere: Bool) {
-        if isKnownElsewhere, self[key] == nil { return }
+    /// Caches the hash of a written pair. Unless the pair `isWorthCaching`, only an existing cache
+    /// item is updated.
+    mutating func keep(_ known: CachedKeyValueHash, of key: RawSpan, isWorthCaching: Bool) {
+        if !isWorthCaching, self[key] == nil { return }
         let number = newer.keys.add(key)
         if number == newer.known.count {
             newer.known.append(known)

@@ -11,19 +11,24 @@ enum CachedKeyValueHash: Sendable {
 ///
 /// Keys and values are stored contiguously in reused memory, and are found by hash. So a change
 /// needs no allocation and no ordered search. Keys are sorted only for range scans, and for the
-/// write to the store.
+/// write to the store. Large values, such as the contents of small files, aren't copied.
 struct PendingStateChanges: ChangedRowValues, Sendable {
     private struct Change {
         var known: CachedKeyValueHash
+        /// The offset in `values`, or the index in `largeValues` if the value is large.
         var valueStart: Int
         /// A new value of at most this size overwrites the old one in place.
         var valueByteCount: Int
-        /// The writer keeps the pair's hash itself, so `KeyValueHashCache` needn't.
-        var isKnownElsewhere: Bool
+        /// Whether `KeyValueHashCache` should keep the pair's hash after it is written.
+        var isWorthCaching: Bool
+
+        var isLarge: Bool { valueByteCount >= 1 << 10 }
     }
 
     private var keys = SortedKeys()
     private var values: [UInt8] = []
+    private var largeValues: [[UInt8]] = []
+    private var byteCountLarge = 0
     /// The changes, indexed by the number that each key was given when it was added.
     private var changes: [Change] = []
 
@@ -31,24 +36,32 @@ struct PendingStateChanges: ChangedRowValues, Sendable {
 
     /// The memory in use.
     var byteCount: Int {
-        keys.byteCount + values.count + MemoryLayout<Change>.stride * changes.count
+        keys.byteCount + values.count + byteCountLarge + MemoryLayout<Change>.stride * changes.count
     }
 
     mutating func put(
-        _ key: RawSpan, _ value: RawSpan, hash: KeyValueHash, isKnownElsewhere: Bool
+        _ key: RawSpan, _ value: [UInt8], hash: KeyValueHash, isWorthCaching: Bool
     ) {
         let number = keys.add(key)
         var change = Change(
-            known: .pair(hash), valueStart: values.count, valueByteCount: value.byteCount,
-            isKnownElsewhere: isKnownElsewhere)
-        if number < changes.count, value.byteCount <= changes[number].valueByteCount {
-            change.valueStart = changes[number].valueStart
-            let end = change.valueStart + value.byteCount
-            unsafe value.withUnsafeBytes {
-                unsafe values.replaceSubrange(change.valueStart..<end, with: $0)
+            known: .pair(hash), valueStart: values.count, valueByteCount: value.count,
+            isWorthCaching: isWorthCaching)
+        let old = number < changes.count ? changes[number] : nil
+        if change.isLarge {
+            if let old, old.isLarge {
+                change.valueStart = old.valueStart
+                largeValues[old.valueStart] = value
+                byteCountLarge -= old.valueByteCount
+            } else {
+                change.valueStart = largeValues.count
+                largeValues.append(value)
             }
+            byteCountLarge += value.count
+        } else if let old, !old.isLarge, value.count <= old.valueByteCount {
+            change.valueStart = old.valueStart
+            values.replaceSubrange(old.valueStart..<(old.valueStart + value.count), with: value)
         } else {
-            unsafe value.withUnsafeBytes { unsafe values.append(contentsOf: $0) }
+            values += value
         }
         keep(change, number)
     }
@@ -56,7 +69,7 @@ struct PendingStateChanges: ChangedRowValues, Sendable {
     mutating func remove(_ key: RawSpan) {
         let number = keys.add(key)
         keep(
-            Change(known: .nothing, valueStart: 0, valueByteCount: 0, isKnownElsewhere: false),
+            Change(known: .nothing, valueStart: 0, valueByteCount: 0, isWorthCaching: true),
             number)
     }
 
@@ -74,6 +87,10 @@ struct PendingStateChanges: ChangedRowValues, Sendable {
     func withValue<Result>(_ number: Int, _ body: (RawSpan) -> Result) -> Result? {
         let change = changes[number]
         guard case .pair = change.known else { return nil }
+        if change.isLarge {
+            let value = largeValues[change.valueStart]
+            return unsafe body(value.span.bytes)
+        }
         let end = change.valueStart + change.valueByteCount
         return unsafe body(values.span.bytes.extracting(change.valueStart..<end))
     }
@@ -101,7 +118,11 @@ struct PendingStateChanges: ChangedRowValues, Sendable {
     func add(to batch: inout WriteBatch) {
         for number in keys.order {
             keys.withKey(number) { key in
-                if withValue(number, { batch.put(key, $0) }) == nil { batch.remove(key) }
+                if changes[number].isLarge {
+                    batch.put(key, sharing: largeValues[changes[number].valueStart])
+                } else if withValue(number, { batch.put(key, $0) }) == nil {
+                    batch.remove(key)
+                }
             }
         }
     }
@@ -110,11 +131,13 @@ struct PendingStateChanges: ChangedRowValues, Sendable {
     mutating func removeAll(keeping hashes: inout KeyValueHashCache) {
         for (number, change) in changes.enumerated() {
             keys.withKey(number) {
-                hashes.keep(change.known, of: $0, isKnownElsewhere: change.isKnownElsewhere)
+                hashes.keep(change.known, of: $0, isWorthCaching: change.isWorthCaching)
             }
         }
         keys.removeAll()
         values.removeAll(keepingCapacity: true)
+        largeValues.removeAll(keepingCapacity: true)
+        byteCountLarge = 0
         changes.removeAll(keepingCapacity: true)
     }
 }

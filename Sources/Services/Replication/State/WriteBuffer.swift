@@ -22,8 +22,8 @@ final class WriteBuffer: StoreReader {
 
     var byteCount: Int { changes.byteCount }
 
-    func put(_ key: RawSpan, _ value: RawSpan, hash: KeyValueHash, isKnownElsewhere: Bool) {
-        changes.put(key, value, hash: hash, isKnownElsewhere: isKnownElsewhere)
+    func put(_ key: RawSpan, _ value: [UInt8], hash: KeyValueHash, isWorthCaching: Bool) {
+        changes.put(key, value, hash: hash, isWorthCaching: isWorthCaching)
     }
 
     func remove(_ key: RawSpan) {
