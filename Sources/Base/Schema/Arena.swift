@@ -1,4 +1,5 @@
 internal import CProtobufC
+internal import Synchronization
 
 /// A bump allocator for one message at a time, whose allocations are all freed at once. After the
 /// first few messages its block is large enough, and the heap isn't used any more.
@@ -8,22 +9,48 @@ internal import CProtobufC
 /// 3. The eight bytes before an allocation hold its size. protobuf-c keeps no length for a string,
 ///    so the size is needed to detect an embedded NUL. A test checks that protobuf-c allocates
 ///    length + 1 bytes.
-@safe package final class Arena {
+///
+/// `@unchecked Sendable`, because an arena has one user from `obtain` to `recycle`.
+@safe package final class Arena: @unchecked Sendable {
     private static let blockByteCountMin = 16 << 10
     /// The most memory that is kept for the next message. The memory of a larger message is freed.
     private static let byteCountKept = 1 << 20
     private static let header = 8
 
-    /// The allocated blocks. Only the last block has free space.
-    private var blocks: [UnsafeMutableRawBufferPointer] = unsafe []
-    private var used = 0
-    private var byteCountInFullBlocks = 0
-    let byteCountMax: Int
-    /// Whether an allocation has failed since the last `reset`.
-    private(set) var isExhausted = false
+    /// The size of the pool. More arenas are needed only if many coders are short-lived at once.
+    private static let spareCountMax = 16
+    private static let spares = Mutex<[Arena]>([])
 
-    init(byteCountMax: Int) {
-        self.byteCountMax = byteCountMax
+    @safe private struct State {
+        /// The only block that has free space.
+        var block = unsafe UnsafeMutableRawBufferPointer(start: nil, count: 0)
+        var used = 0
+        var byteCountInFullBlocks = 0
+        var byteCountMax = 0
+        var isExhausted = false
+    }
+
+    /// No access spans a call, so none can overlap. Checking that would cost more than allocating.
+    @exclusivity(unchecked) private var state = State()
+    private var fullBlocks: [UnsafeMutableRawBufferPointer] = unsafe []
+
+    var byteCountMax: Int { unsafe state.byteCountMax }
+    /// Whether an allocation has failed since the last `reset`.
+    var isExhausted: Bool { unsafe state.isExhausted }
+
+    /// Returns an empty arena, from the pool if it has one.
+    static func obtain(byteCountMax: Int) -> Arena {
+        let arena = spares.withLock { $0.popLast() } ?? Arena()
+        unsafe arena.state.byteCountMax = byteCountMax
+        return arena
+    }
+
+    /// Offers the arena to the pool. The caller must not use it again.
+    func recycle() {
+        reset()
+        Self.spares.withLock { spares in
+            if spares.count < Self.spareCountMax { spares.append(self) }
+        }
     }
 
     deinit {
@@ -32,35 +59,31 @@ internal import CProtobufC
 
     /// Invalidates all allocations.
     func reset() {
-        isExhausted = false
-        let byteCount = unsafe byteCountInFullBlocks + (blocks.last?.count ?? 0)
-        if unsafe blocks.count > 1 || byteCount > Self.byteCountKept {
+        let byteCount = unsafe state.byteCountInFullBlocks + state.block.count
+        if unsafe state.byteCountInFullBlocks > 0 || byteCount > Self.byteCountKept {
             freeBlocks()
-            byteCountInFullBlocks = 0
-            if byteCount <= Self.byteCountKept { addBlock(of: byteCount) }
+            if byteCount <= Self.byteCountKept { startBlock(of: byteCount) }
         }
-        used = 0
+        unsafe state.used = 0
+        unsafe state.isExhausted = false
     }
 
     /// Allocates memory. Returns nil if that would exceed `byteCountMax` (invariant 2).
     func take(_ byteCount: Int) -> UnsafeMutableRawPointer? {
-        let free = byteCountMax - byteCountInFullBlocks - used - Self.header
-        guard byteCount >= 0, byteCount <= free - 7 else {
-            isExhausted = true
+        let taken = unsafe state.byteCountInFullBlocks + state.used
+        guard byteCount >= 0, byteCount <= byteCountMax - taken - Self.header - 7 else {
+            unsafe state.isExhausted = true
             return nil
         }
         let needed = Self.header + (byteCount + 7) & ~7
-        if unsafe blocks.isEmpty || blocks[blocks.count - 1].count - used < needed {
-            byteCountInFullBlocks += used
-            used = 0
-            let growth = min(2 * byteCountInFullBlocks, byteCountMax - byteCountInFullBlocks)
-            addBlock(of: max(needed, growth, Self.blockByteCountMin))
+        if unsafe state.block.count - state.used < needed {
+            let growth = min(2 * taken, byteCountMax - taken)
+            startBlock(of: max(needed, growth, Self.blockByteCountMin))
         }
-        let block = unsafe blocks[blocks.count - 1]
-        unsafe block.storeBytes(of: byteCount, toByteOffset: used, as: Int.self)
-        let piece = unsafe block.baseAddress.unsafelyUnwrapped + used + Self.header
-        used += needed
-        return unsafe piece
+        let start = unsafe state.block.baseAddress.unsafelyUnwrapped + state.used
+        unsafe start.storeBytes(of: byteCount, as: Int.self)
+        unsafe state.used += needed
+        return unsafe start + Self.header
     }
 
     static func byteCount(of piece: UnsafeRawPointer) -> Int {
@@ -68,11 +91,17 @@ internal import CProtobufC
     }
 
     private func freeBlocks() {
-        while let block = unsafe blocks.popLast() { unsafe block.deallocate() }
+        while let block = unsafe fullBlocks.popLast() { unsafe block.deallocate() }
+        unsafe state.block.deallocate()
+        unsafe state = State(byteCountMax: byteCountMax)
     }
 
-    private func addBlock(of byteCount: Int) {
-        unsafe blocks.append(.allocate(byteCount: byteCount, alignment: 16))
+    @inline(never) private func startBlock(of byteCount: Int) {
+        let (block, used) = unsafe (state.block, state.used)
+        if used > 0 { unsafe fullBlocks.append(block) } else { unsafe block.deallocate() }
+        unsafe state.byteCountInFullBlocks += used
+        unsafe state.used = 0
+        unsafe state.block = .allocate(byteCount: byteCount, alignment: 16)
     }
 }
 

@@ -1,7 +1,7 @@
 internal import CProtobufC
 
-/// Encodes and decodes messages. Keep a coder around, because it reuses its memory: encoding into a
-/// buffer with enough capacity allocates nothing.
+/// Encodes and decodes messages. A coder reuses its memory, and leaves it to the next coder:
+/// encoding into a buffer with enough capacity allocates nothing.
 package struct Coder: ~Copyable {
     package struct Limits: Sendable {
         /// The size limit of an encoded message. 8 MiB fits a log entry's payload and its framing.
@@ -19,7 +19,11 @@ package struct Coder: ~Copyable {
 
     package init(limits: Limits = Limits()) {
         self.limits = limits
-        arena = Arena(byteCountMax: limits.memoryByteCountMax)
+        arena = Arena.obtain(byteCountMax: limits.memoryByteCountMax)
+    }
+
+    deinit {
+        arena.recycle()
     }
 
     /// Decodes a message. Allocates once for each array and long string in it.

@@ -1,5 +1,3 @@
-internal import Synchronization
-
 /// Encodes a message that our own code keeps within its limits. Exceeding a limit is a bug, and
 /// traps. If the values come from a user or a peer, use `Message.encoded()`.
 package func encoded(_ message: some Message) -> [UInt8] {
@@ -21,40 +19,18 @@ package func decoded<M: Message>(_ type: M.Type, _ bytes: ArraySlice<UInt8>) -> 
 extension Message {
     /// Encodes the message. Throws if a field exceeds its limit.
     package func encoded() throws(SchemaError) -> [UInt8] {
-        let spare = PooledCoder.take()
-        defer { PooledCoder.recycle(spare) }
+        var coder = Coder()
         var bytes: [UInt8] = []
-        try spare.coder.encode(self, into: &bytes)
+        try coder.encode(self, into: &bytes)
         return bytes
     }
 
     package init(decoding bytes: ArraySlice<UInt8>) throws(SchemaError) {
-        let spare = PooledCoder.take()
-        defer { PooledCoder.recycle(spare) }
-        self = try unsafe spare.coder.decode(from: bytes.span.bytes)
+        var coder = Coder()
+        self = try unsafe coder.decode(from: bytes.span.bytes)
     }
 
     package init(decoding bytes: [UInt8]) throws(SchemaError) {
         try self.init(decoding: bytes[...])
-    }
-}
-
-/// A pooled coder, for callers without their own. Reusing its memory saves allocations.
-/// `@unchecked Sendable`, because a coder has one user from `take` to `recycle`.
-private final class PooledCoder: @unchecked Sendable {
-    /// The size of the pool. More coders are needed only if many threads encode at once.
-    private static let countMax = 16
-    private static let spares = Mutex<[PooledCoder]>([])
-
-    var coder = Coder()
-
-    static func take() -> PooledCoder {
-        spares.withLock { $0.popLast() } ?? PooledCoder()
-    }
-
-    static func recycle(_ spare: PooledCoder) {
-        spares.withLock { spares in
-            if spares.count < countMax { spares.append(spare) }
-        }
     }
 }

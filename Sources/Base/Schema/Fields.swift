@@ -94,13 +94,14 @@ extension Arena {
         let byteCount = text.utf8.count
         guard byteCount <= max else { throw .tooLong(field: field, byteCount: byteCount, max: max) }
         let copy = unsafe try take(byteCount + 1, of: UInt8.self, for: field)
-        var end = 0
-        for byte in text.utf8 {
-            guard byte != 0 else { throw .notText(field: field) }
-            unsafe copy[end] = byte
-            end += 1
+        var text = text
+        let hasNUL = text.withUTF8 { bytes in
+            guard let first = bytes.baseAddress else { return false }
+            unsafe copy.initialize(from: first, count: byteCount)
+            return unsafe bytes.contains(0)
         }
-        unsafe copy[end] = 0
+        guard !hasNUL else { throw .notText(field: field) }
+        unsafe copy[byteCount] = 0
         return unsafe UnsafeMutableRawPointer(copy).assumingMemoryBound(to: CChar.self)
     }
 
@@ -123,7 +124,8 @@ extension Arena {
         _ bytes: FixedBytes<byteCount>, _ field: String
     ) throws(SchemaError) -> ProtobufCBinaryData {
         let copy = unsafe try take(byteCount, of: UInt8.self, for: field)
-        for index in 0..<byteCount { unsafe copy[index] = bytes[index] }
+        unsafe UnsafeMutableRawPointer(copy).storeBytes(
+            of: bytes.bytes, as: [byteCount of UInt8].self)
         return unsafe ProtobufCBinaryData(len: byteCount, data: copy)
     }
 

@@ -13,34 +13,34 @@ package struct FixedBytes<let byteCount: Int>: Hashable, Sendable {
     /// The array must have exactly `byteCount` bytes.
     package init(array: [UInt8]) {
         precondition(array.count == Self.byteCount, "the array has the wrong length")
-        bytes = .init { array[$0] }
+        bytes = unsafe array.span.bytes.unsafeLoadUnaligned(as: [byteCount of UInt8].self)
     }
 
     /// Returns nil unless there are exactly `byteCount` bytes.
     package init?(_ bytes: RawSpan) {
         guard bytes.byteCount == Self.byteCount else { return nil }
-        self.bytes = .init { unsafe bytes.unsafeLoad(fromByteOffset: $0, as: UInt8.self) }
+        self.bytes = unsafe bytes.unsafeLoadUnaligned(as: [byteCount of UInt8].self)
     }
 
     package subscript(index: Int) -> UInt8 { bytes[index] }
 
-    package var array: [UInt8] { (0..<Self.byteCount).map { bytes[$0] } }
+    package var array: [UInt8] {
+        unsafe bytes.span.withUnsafeBufferPointer { unsafe Array($0) }
+    }
 
     package func withBytes<Result>(_ body: (RawSpan) -> Result) -> Result {
         unsafe body(bytes.span.bytes)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
-        for index in 0..<byteCount where left.bytes[index] != right.bytes[index] {
-            return false
-        }
+        let (left, right) = (left.bytes, right.bytes)
+        let (one, other) = (left.span, right.span)
+        for index in one.indices where one[index] != other[index] { return false }
         return true
     }
 
     package func hash(into hasher: inout Hasher) {
-        for index in 0..<Self.byteCount {
-            hasher.combine(bytes[index])
-        }
+        unsafe bytes.span.withUnsafeBytes { unsafe hasher.combine(bytes: $0) }
     }
 }
 
