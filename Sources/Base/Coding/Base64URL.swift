@@ -4,7 +4,9 @@ package enum Base64URL {
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
 
     package static func encode(_ bytes: [UInt8]) -> String {
+        let letters = letters
         var text: [UInt8] = []
+        text.reserveCapacity((bytes.count * 4 + 2) / 3)
         var (bits, bitCount) = (0, 0)
         for byte in bytes {
             bits = bits << 8 | Int(byte)
@@ -22,9 +24,10 @@ package enum Base64URL {
     /// Returns nil if the text has invalid characters or non-canonical trailing bits.
     package static func decode(_ text: some StringProtocol) -> [UInt8]? {
         var bytes: [UInt8] = []
+        bytes.reserveCapacity(text.utf8.count * 3 / 4)
         var (bits, bitCount) = (0, 0)
         for letter in text.utf8 {
-            guard let value = letters.firstIndex(of: letter) else { return nil }
+            guard let value = value(of: letter) else { return nil }
             bits = bits << 6 | value
             bitCount += 6
             guard bitCount >= 8 else { continue }
@@ -33,6 +36,17 @@ package enum Base64URL {
             bits &= 1 << bitCount - 1
         }
         return bitCount < 6 && bits == 0 ? bytes : nil
+    }
+
+    private static func value(of letter: UInt8) -> Int? {
+        switch letter {
+        case UInt8(ascii: "A")...UInt8(ascii: "Z"): Int(letter - UInt8(ascii: "A"))
+        case UInt8(ascii: "a")...UInt8(ascii: "z"): Int(letter - UInt8(ascii: "a")) + 26
+        case UInt8(ascii: "0")...UInt8(ascii: "9"): Int(letter - UInt8(ascii: "0")) + 52
+        case UInt8(ascii: "-"): 62
+        case UInt8(ascii: "_"): 63
+        default: nil
+        }
     }
 }
 

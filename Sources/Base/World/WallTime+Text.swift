@@ -1,22 +1,48 @@
 // Formatting and parsing of RFC 3339 dates in UTC, such as 2026-12-21T20:15:00Z.
 extension WallTime {
     package var text: String {
-        let seconds = max(0, nanosecondsSince1970) / 1_000_000_000
-        let (year, month, day) = Self.date(ofDay: seconds / 86_400)
-        let time = seconds % 86_400
-        func two(_ number: Int64) -> String { number < 10 ? "0\(number)" : "\(number)" }
-        return "\(year)-\(two(month))-\(two(day))T\(two(time / 3600)):\(two(time / 60 % 60)):"
-            + "\(two(time % 60))Z"
+        var text = wholeSeconds
+        text.append("Z")
+        return text.string
     }
 
     /// The time in RFC 3339 format, with the fraction of the second in 3, 6 or 9 digits unless it
     /// is zero.
-    package var preciseText: String {
-        let fraction = max(0, nanosecondsSince1970) % 1_000_000_000
-        guard fraction > 0 else { return text }
-        let digitCount = fraction % 1_000_000 == 0 ? 3 : fraction % 1_000 == 0 ? 6 : 9
-        let digits = String(1_000_000_000 + fraction).dropFirst().prefix(digitCount)
-        return "\(text.dropLast()).\(digits)Z"
+    package var preciseText: String { preciseShortText.string }
+
+    /// The same as `preciseText`, without an allocation.
+    package var preciseShortText: ShortText {
+        var text = wholeSeconds
+        var fraction = UInt64(max(0, nanosecondsSince1970) % 1_000_000_000)
+        if fraction > 0 {
+            var digitCount = 9
+            while fraction % 1_000 == 0 {
+                fraction /= 1_000
+                digitCount -= 3
+            }
+            text.append(".")
+            text.append(decimal: fraction, digitCount: digitCount)
+        }
+        text.append("Z")
+        return text
+    }
+
+    private var wholeSeconds: ShortText {
+        let seconds = max(0, nanosecondsSince1970) / 1_000_000_000
+        let (year, month, day) = Self.date(ofDay: seconds / 86_400)
+        let time = seconds % 86_400
+        var text = ShortText()
+        func append(_ separator: Unicode.Scalar, _ number: Int64) {
+            text.append(separator)
+            text.append(decimal: UInt64(number), digitCount: 2)
+        }
+        text.append(decimal: UInt64(year), digitCount: 4)
+        append("-", month)
+        append("-", day)
+        append("T", time / 3600)
+        append(":", time / 60 % 60)
+        append(":", time % 60)
+        return text
     }
 
     /// Converts days since 1970 to year, month and day (Howard Hinnant's `civil_from_days`).
