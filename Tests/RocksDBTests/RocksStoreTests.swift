@@ -119,6 +119,50 @@ import Testing
         }
     }
 
+    @Test func `a write after a large one repeats none of its changes`() throws {
+        try withFolder { folder in
+            let store = try RocksStore(in: folder + "/store")
+            let key: [UInt8] = [1]
+            var batch = WriteBatch()
+            unsafe batch.put(key.span.bytes, sharing: [UInt8](repeating: 7, count: 4 << 20))
+            batch.put([2], [2])
+            unsafe batch.put(key.span.bytes, sharing: [8, 9])
+            #expect(batch.byteCount == (4 << 20) + 6)
+            try store.write(batch)
+            try Self.put(3, in: store)
+            #expect(try store.pairs().map(\.value) == [[8, 9], [2], [3], [3]])
+        }
+    }
+
+    @Test func `blob files are copied only while they have garbage`() throws {
+        try withFolder { folder in
+            let store = try RocksStore(in: folder)
+            func write(_ keys: Range<UInt8>) throws {
+                var batch = WriteBatch()
+                for key in keys { batch.put([key], [UInt8](repeating: key, count: 4_000)) }
+                try store.write(batch)
+                try store.flush()
+            }
+            func isCollecting() throws -> Bool {
+                let names = try FileManager.default.contentsOfDirectory(atPath: folder)
+                let name = try #require(names.filter { $0.hasPrefix("OPTIONS-") }.max())
+                return try String(contentsOfFile: folder + "/" + name, encoding: .utf8)
+                    .contains("enable_blob_garbage_collection=true")
+            }
+            try write(0..<20)
+            #expect(try !isCollecting())
+            // Half of the first file becomes garbage, which a compaction has to discover.
+            try write(0..<10)
+            store.compact()
+            try store.flush()
+            #expect(try isCollecting())
+            try write(0..<20)
+            store.compact()
+            try store.flush()
+            #expect(try !isCollecting())
+        }
+    }
+
     @Test func `reports its size`() throws {
         try withFolder { folder in
             let store = try RocksStore(in: folder + "/store")

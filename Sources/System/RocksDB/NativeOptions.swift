@@ -103,23 +103,23 @@ internal import KeyValue
         // Keep nine tenths of the data in the last level, which limits the space overhead to a
         // tenth.
         unsafe rocksdb_options_set_level_compaction_dynamic_level_bytes(handle, 1)
-        // A lookup searches each level-0 file, so compact them early. In a store of ten million
-        // user files, with the default of four level-0 files, a lookup takes 12 µs for an existing
-        // row and 11 µs for a missing one; with none it takes 9 and 3 µs. The additional
-        // compactions write little in comparison.
-        unsafe rocksdb_options_set_level0_file_num_compaction_trigger(handle, 2)
-        unsafe rocksdb_options_set_max_bytes_for_level_base(handle, 256 << 20)
-        unsafe rocksdb_options_set_target_file_size_base(handle, 64 << 20)
+        // Each compaction of level 0 rewrites the whole next level, so that level must be about as
+        // small as the flushed files. They have less than a megabyte of rows if most bytes are the
+        // contents of small files. Table files double in size from level to level.
+        unsafe rocksdb_options_set_level0_file_num_compaction_trigger(handle, 4)
+        unsafe rocksdb_options_set_max_bytes_for_level_base(handle, 8 << 20)
+        unsafe rocksdb_options_set_target_file_size_base(handle, 4 << 20)
+        unsafe rocksdb_options_set_target_file_size_multiplier(handle, 2)
         unsafe rocksdb_options_set_compression(handle, native(family.compression))
         unsafe rocksdb_options_set_bottommost_compression(
             handle, native(family.bottomCompression))
         // The contents of users' small files go to blob files once, instead of being rewritten by
-        // each compaction. A compaction frees deleted contents in the oldest twentieth of the blob
-        // files. With a quarter, it mostly copied live contents.
+        // each compaction. While `RocksStore` has garbage collection turned on, a compaction frees
+        // deleted contents in the oldest twentieth of the blob files. With a quarter, it mostly
+        // copied live contents.
         unsafe rocksdb_options_set_enable_blob_files(handle, 1)
         unsafe rocksdb_options_set_min_blob_size(handle, 2 << 10)
         unsafe rocksdb_options_set_blob_file_size(handle, 64 << 20)
-        unsafe rocksdb_options_set_enable_blob_gc(handle, 1)
         unsafe rocksdb_options_set_blob_gc_age_cutoff(handle, 0.05)
         unsafe rocksdb_options_set_blob_gc_force_threshold(handle, 0.5)
         // Memory tables get Bloom filters too, with this fraction of their size: misses are as

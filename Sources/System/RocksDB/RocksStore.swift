@@ -1,5 +1,6 @@
 internal import Glibc
 package import KeyValue
+internal import Synchronization
 
 /// The store on disk: one RocksDB database for all groups of a node, without a log of its own.
 ///
@@ -28,6 +29,10 @@ package final class RocksStore: Store {
     private let family: ColumnFamily
     private let familyOptions: ColumnFamilyOptions
     private let cache: BlockCache
+    /// The empty batch of the last write, if that was large. During a burst of writes, its memory
+    /// is reused, because growing a new batch costs more than filling it.
+    private let spareBatch = Mutex<Batch?>(nil)
+    private let collectsBlobGarbage = Mutex(false)
 
     /// Opens or creates the store in `folder`. The parent folder has to exist.
     package init(in folder: String, _ settings: Settings = Settings()) throws(StoreError) {
@@ -85,7 +90,7 @@ package final class RocksStore: Store {
     /// been free for some seconds.
     package func write(_ batch: WriteBatch) throws(StoreError) {
         try requireFreeSpace()
-        var native = database.batch()
+        var native = spareBatch.withLock { $0.take() } ?? database.batch()
         batch.forEach { change, key, value in
             switch change {
             case .put: native.put(key, value, in: family)
@@ -94,12 +99,24 @@ package final class RocksStore: Store {
             }
         }
         try database.write(&native)
+        guard batch.byteCount >= 4 << 20 else { return }
+        var spare: Batch? = consume native
+        spareBatch.withLock { $0 = spare.take() }
     }
 
     package func flush() throws(StoreError) {
         try requireFreeSpace()
         try database.flush()
+        let hasGarbage = database.hasBlobGarbage(in: family)
+        try collectsBlobGarbage.withLock { isOn throws(StoreError) in
+            guard isOn != hasGarbage else { return }
+            try database.setBlobGarbageCollection(hasGarbage, in: family)
+            isOn = hasGarbage
+        }
     }
+
+    /// Compacts the whole store now, instead of waiting for more writes.
+    package func compact() { database.compact(in: family) }
 
     /// The space left free for compactions and for other writers on the disk.
     private static let byteCountReserved = 32 << 20
