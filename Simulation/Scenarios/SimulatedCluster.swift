@@ -477,6 +477,8 @@ final class SimulatedCluster: @unchecked Sendable {
         settings.snapshotByteCountPerTick = 8 << 10
         settings.snapshotBlockByteCount = 1 << 10
         settings.checkTicks = 10
+        settings.checkByteCountPerInterval = 128 << 10
+        settings.delayedEntryCountMax = 4
         settings.markTicks = 20
         settings.scrubTicks = 2
         settings.scrubByteCount = 64 << 10

@@ -94,6 +94,21 @@ import World
         #expect(begun <= done.withLock { $0 } + 1)
     }
 
+    @Test func `a large state is scrubbed less often than a small one`() throws {
+        let subject = try Subject { settings in
+            settings.checkTicks = 20
+            settings.checkByteCountPerInterval = 500
+        }
+        func checkCountInMinute() -> Int {
+            let before = subject.checkCount
+            subject.simulator.run(for: .seconds(60))
+            return subject.checkCount - before
+        }
+        #expect(checkCountInMinute() >= 30)
+        for _ in 0..<100 { subject.openSession() }
+        #expect((1...10).contains(checkCountInMinute()))
+    }
+
     @Test func `jobs that wait for a full store do not pile up`() throws {
         let subject = try Subject { _ in }
         subject.isFull = true

@@ -8,17 +8,18 @@ import World
 
 /// Tests with two nodes on virtual machines. The first node leads.
 @Suite struct LostLeaderTests {
-    private static let group: UInt64 = 7
+    static let group: UInt64 = 7
 
     /// `@unchecked Sendable`, because the object is only used on the test's thread.
-    private final class Caller: ResponseReceiver, @unchecked Sendable {
+    final class Caller: ResponseReceiver, @unchecked Sendable {
         private(set) var answers: [Answer] = []
 
         func answered(_ ticket: UInt64, _ answer: Answer) { answers.append(answer) }
     }
 
-    private static func start(
-        _ node: NodeID, on simulator: Simulator, _ network: VirtualNetwork
+    static func start(
+        _ node: NodeID, on simulator: Simulator, _ network: VirtualNetwork,
+        settings: HostSettings = HostSettings()
     ) throws -> (VirtualWorld.Machine, ReplicaHost) {
         let machine = VirtualWorld.Machine(name: "\(node)", simulator: simulator)
         let members = [Member(1, incarnation: 1), Member(2, incarnation: 2, priority: 0)]
@@ -29,6 +30,7 @@ import World
             endpoint: Endpoint(host: "\(node)", port: 7000),
             groups: [group: try Membership(voters: members)],
             store: StoreID(high: 1, low: node.rawValue), isNew: true)
+        setup.settings = settings
         let other: NodeID = node == 1 ? 2 : 1
         setup.peers = [other: Endpoint(host: "\(other)", port: 7000)]
         let device = InMemoryDisk()

@@ -32,7 +32,7 @@ package struct HostSettings: Sendable {
     /// The limit for the messages that are queued for one peer.
     package var byteCountQueuedMax = 32 << 20
     /// How long a commit notification waits to be sent together with another message.
-    package var commitDelay: Duration = .milliseconds(2)
+    package var commitDelay: Duration = .milliseconds(10)
     /// The handshake timeout: ticks within which a peer must answer a connection's first message.
     package var handshakeTicks = 40
     /// Ticks without an incoming message after which a connection counts as dead. A node sends an
@@ -77,6 +77,12 @@ package struct HostSettings: Sendable {
     /// Ticks between two integrity checks of stored state. Each check reads the whole state of the
     /// next group.
     package var checkTicks = 1200
+    /// After a check, the next one waits `checkTicks` for each this many bytes that were read. So
+    /// checks take a small part of a core, and cover about 70 GB a day.
+    package var checkByteCountPerInterval = 48 << 20
+    /// The most committed commands that wait for the next tick on a replica without callers
+    /// (`ReplicaHost.mayDelayApplying`).
+    package var delayedEntryCountMax = 16
     /// Ticks between saves of the peers' journal positions. Unchanged positions aren't saved again.
     package var markTicks = 1200
 

@@ -7,7 +7,9 @@ internal import World
 /// Flushes run concurrently.
 extension ReplicaHost {
     func submitToState() {
-        guard let state, let batch = stateQueue.beginBatch() else { return }
+        guard let state, !mayDelayApplying, let batch = stateQueue.beginBatch(at: tick) else {
+            return
+        }
         let (lane, stateLane, host, stateFolder) = (lane, stateLane, self, stateFolder)
         stateLane.run {
             do {

@@ -54,7 +54,9 @@ extension ReplicaHost {
         case .verified(let group, let description):
             // Install the verified snapshot after the entries that are already queued for applying.
             if groups[group] != nil { enqueue(.install(group, description)) }
-        case .checked: stateChecks.finish()
+        case .checked(_, let byteCount):
+            let intervalCount = byteCount / settings.checkByteCountPerInterval
+            stateChecks.finish(restingUntil: tick + intervalCount * settings.checkTicks)
         case .compared(let group, let place, let terms):
             if isAwaited(place, group) { pull(group, place, terms) }
         case .wantsState(let group, let place):

@@ -53,7 +53,7 @@ package enum SnapshotJob: Sendable {
 package enum SnapshotJobResult: Sendable {
     case built(UInt64, LogIndex, byteCount: UInt64?)
     case verified(UInt64, SnapshotDescription)
-    case checked(UInt64)
+    case checked(UInt64, byteCount: Int)
     case compared(UInt64, SnapshotPullPosition, SnapshotPullOptions)
     /// Asks the host to capture the group's state, and to repeat the job that compares it with the
     /// incoming snapshot.
@@ -203,7 +203,7 @@ package actor SnapshotManager {
         case .refused(let description):
             folder.remove(folder.incoming(task.group, description.id))
             reports.append(.damaged(task.group, .snapshotDamaged(description)))
-        case .checked: reports.append(.checked(task.group))
+        case .checked(let byteCount): reports.append(.checked(task.group, byteCount: byteCount))
         case .damaged(let damage):
             if let build = task as? SnapshotBuild { removeBuilt(build.path) }
             reports.append(.damaged(task.group, damage))

@@ -15,7 +15,7 @@ enum SnapshotOutcome {
     case notBuilt
     case verified(SnapshotDescription)
     case refused(SnapshotDescription)
-    case checked
+    case checked(byteCount: Int)
     case damaged(ReplicaDamage)
 
     static let digestDiffers = SnapshotOutcome.damaged(
@@ -105,12 +105,12 @@ struct StateScrub: SnapshotTask {
             guard row == encoded(source.applied) || row == nil && source.base.index == .zero else {
                 return .placeDiffers
             }
-            return .checked
+            return .checked(byteCount: walk.byteCountRead)
         } catch let error as StoreError where error.kind == .corrupt {
             return .damaged(.stateUnreadable(reason: error.reason))
         } catch {
             // The store itself has failed, which the next write to it will report.
-            return .checked
+            return .checked(byteCount: 0)
         }
     }
 }
@@ -119,6 +119,7 @@ struct StateScrub: SnapshotTask {
 struct StateScan: Sendable {
     private let snapshot: any StoreSnapshot
     private var rest: KeyRange
+    private(set) var byteCountRead = 0
 
     init(_ source: GroupStateSnapshot) {
         snapshot = source.snapshot
@@ -151,6 +152,7 @@ struct StateScan: Sendable {
             last = key
             return false
         }
+        byteCountRead += byteCount
         if let failure { throw failure }
         guard let last else { return true }
         rest = KeyRange(from: last + [0], to: rest.upper)

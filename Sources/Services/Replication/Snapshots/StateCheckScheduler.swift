@@ -5,12 +5,14 @@ struct StateCheckScheduler {
     private var current: UInt64?
     private var last: UInt64 = 0
     private var schedule = PeriodicTask()
+    /// The end of the pause after the check of a large state.
+    private var restEndTick = 0
 
     /// Returns the group to check now, if a check is due. `groups` is in ascending order.
     mutating func beginIfDue(
         among groups: [UInt64], at tick: Int, every intervalTicks: Int
     ) -> UInt64? {
-        guard current == nil, let first = groups.first,
+        guard current == nil, tick >= restEndTick, let first = groups.first,
             schedule.startIfDue(at: tick, every: intervalTicks)
         else { return nil }
         let next = groups.first { [last] in $0 > last } ?? first
@@ -19,7 +21,8 @@ struct StateCheckScheduler {
         return next
     }
 
-    mutating func finish() {
+    mutating func finish(restingUntil tick: Int) {
+        restEndTick = tick
         current = nil
         finishedCount += 1
     }

@@ -1,6 +1,8 @@
 /// The jobs that wait for the state machine, which gets one batch at a time.
 struct ApplierJobQueue {
-    private var jobs: [ApplierJob] = []
+    private(set) var jobs: [ApplierJob] = []
+    /// The tick in which the last batch with entries to apply began.
+    private(set) var batchTick: Int?
     /// Jobs to retry at the next tick.
     private var held: [ApplierJob] = []
     private var isBusy = false
@@ -19,7 +21,7 @@ struct ApplierJobQueue {
 
     /// Hands out the jobs that may run now, if there are any. The state machine is then busy until
     /// `endBatch`.
-    mutating func beginBatch() -> [ApplierJob]? {
+    mutating func beginBatch(at tick: Int) -> [ApplierJob]? {
         guard !isBusy, !jobs.isEmpty else { return nil }
         if !held.isEmpty {
             // Only reads run until the next tick. Writes are held back, in order.
@@ -28,6 +30,7 @@ struct ApplierJobQueue {
             guard !jobs.isEmpty else { return nil }
         }
         isBusy = true
+        for case .apply in jobs { batchTick = tick }
         defer { jobs = [] }
         return jobs
     }
