@@ -12,6 +12,21 @@ import Testing
         #expect(again.text == value.text)
         let indented = try JSONValue(parsing: Array(value.indentedText.utf8), limits: limits)
         #expect(indented.text == value.text)
+        var writer = JSONWriter()
+        writer.write(value)
+        let written = writer.bytes
+        #expect(written == Array(value.text.utf8))
+    }
+
+    @Test(arguments: [1, 31, 32, 33, 80])
+    func `a duplicate name is found in an object of any size`(count: Int) {
+        let members = (0..<count).map { "\"\($0)\":0," }.joined()
+        let limits = JSONLimits(byteCountMax: 1 << 12, depthMax: 8)
+        for name in 0...count {
+            let value = try? JSONValue(
+                parsing: Array("{\(members)\"\(name)\":0}".utf8), limits: limits)
+            #expect((value != nil) == (name == count))
+        }
     }
 
     /// Random input seldom gets past the first byte, but corrupted JSON reaches all of the parser.

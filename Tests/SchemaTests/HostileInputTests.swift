@@ -95,6 +95,17 @@ private func probe<S: Sample>(_ type: S.Type, _ bytes: [UInt8], _ coder: inout C
         #expect(try unsafe coder.decode(Failure.self, from: good.span.bytes) == Failure.fixed)
     }
 
+    @Test func `a coder has its own limit, though it reuses the memory of another`() throws {
+        let bytes = try encode(Failure.fixed)
+        for byteCountMax in [1 << 20, 8, 1 << 20, 8] {
+            var limits = Coder.Limits()
+            limits.memoryByteCountMax = byteCountMax
+            var coder = Coder(limits: limits)
+            let decoded = try? unsafe coder.decode(Failure.self, from: bytes.span.bytes)
+            #expect(decoded == (byteCountMax > 8 ? Failure.fixed : nil))
+        }
+    }
+
     @Test(arguments: 0..<200)
     func `running out of memory at any point is an error`(byteCountMax: Int) throws {
         var limits = Coder.Limits()

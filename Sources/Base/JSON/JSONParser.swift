@@ -90,7 +90,6 @@ private struct JSONParser {
     private mutating func object() throws(JSONError) -> [JSONMember] {
         try enter()
         var members: [JSONMember] = []
-        // Names are compared as bytes, because Swift treats two encodings of "é" as equal.
         var names: Set<[UInt8]> = []
         if takeAfterSpace("}") { return leave(members) }
         repeat {
@@ -100,7 +99,7 @@ private struct JSONParser {
                 throw mismatch(members.isEmpty ? "a name in quotes or '}'" : "a name in quotes")
             }
             let name = try string()
-            guard names.insert(Array(name.utf8)).inserted else {
+            guard Self.isNew(name, among: members, &names) else {
                 throw JSONError(reason: .duplicateName(name), position: position)
             }
             guard takeAfterSpace(":") else { throw mismatch("':'") }
@@ -108,6 +107,21 @@ private struct JSONParser {
         } while takeAfterSpace(",")
         guard takeAfterSpace("}") else { throw mismatch("',' or '}'") }
         return leave(members)
+    }
+
+    /// Compares names as bytes, because Swift treats two encodings of "é" as equal. A small object
+    /// is searched, which is faster than hashing. The names of a large one are kept in `names`.
+    private static func isNew(
+        _ name: String, among members: [JSONMember], _ names: inout Set<[UInt8]>
+    ) -> Bool {
+        guard members.count >= 32 else {
+            return !members.indices.contains {
+                members[$0].name.utf8.count == name.utf8.count
+                    && members[$0].name.utf8.elementsEqual(name.utf8)
+            }
+        }
+        if names.isEmpty { names = Set(members.map { Array($0.name.utf8) }) }
+        return names.insert(Array(name.utf8)).inserted
     }
 
     private mutating func array() throws(JSONError) -> [JSONValue] {
@@ -151,7 +165,14 @@ private struct JSONParser {
 
     private mutating func string() throws(JSONError) -> String {
         offset += 1
-        var text: [UInt8] = []
+        let start = offset
+        while let byte = peek, byte >= 0x20, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\")
+        {
+            offset += 1
+        }
+        let plain = bytes[start..<offset]
+        if take("\"") { return String(decoding: plain, as: UTF8.self) }
+        var text = Array(plain)
         while let byte = peek {
             switch byte {
             case UInt8(ascii: "\""):

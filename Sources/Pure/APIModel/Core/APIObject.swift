@@ -20,12 +20,16 @@ extension FieldTable {
         guard case .object(let members) = json.content else {
             throw FieldError("must be a JSON object")
         }
-        let fields = Self.fields.filter { $0.description.location == .body }
         if unknownFields == .reject {
-            try Self.requireKnown(members.map(\.name), in: .body)
+            for member in members { try Self.requireKnown(member.name, in: .body) }
         }
-        for field in fields {
-            try field.read(json[field.description.name], into: &self, unknownFields)
+        for field in Self.fields where field.description.location == .body {
+            let name = field.description.name
+            // Lengths are much faster to compare than strings.
+            let index = members.indices.first {
+                members[$0].name.utf8.count == name.utf8.count && members[$0].name == name
+            }
+            try field.read(index.map { members[$0].value }, into: &self, unknownFields)
         }
     }
 
@@ -40,10 +44,13 @@ extension FieldTable {
         return JSONValue(.object(members))
     }
 
-    static func requireKnown(_ names: [String], in location: FieldLocation) throws {
-        guard !names.isEmpty else { return }
+    static func requireKnown(_ name: String, in location: FieldLocation) throws {
+        if fields.contains(where: {
+            $0.description.location == location && $0.description.name == name
+        }) {
+            return
+        }
         let known = descriptions.filter { $0.location == location }.map(\.name)
-        guard let name = names.first(where: { !known.contains($0) }) else { return }
         let list = known.map { "`\($0)`" }.joined(separator: ", ")
         throw FieldError(
             known.isEmpty ? "is unknown; this request takes none" : "is unknown; use \(list)",
@@ -67,4 +74,8 @@ extension APIObject {
     }
 
     package var json: JSONValue { body }
+
+    package func write(to writer: inout JSONWriter) {
+        MemberWriter.writeObject(self, to: &writer)
+    }
 }

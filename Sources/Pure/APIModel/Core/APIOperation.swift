@@ -127,20 +127,23 @@ extension APIOperation {
         header: (String) -> String?
     ) throws {
         self.init()
-        try Self.requireKnown(query.map(\.name), in: .query)
+        for item in query { try Self.requireKnown(item.name, in: .query) }
         for field in Self.fields {
             let name = field.description.name
-            let texts: [String]
+            var text: String?
             switch field.description.location {
-            case .path: texts = path[name].map { [$0] } ?? []
-            case .query: texts = query.filter { $0.name == name }.map(\.value)
-            case .header: texts = header(name).map { [$0] } ?? []
+            case .path: text = path[name]
+            case .query:
+                for item in query where item.name == name {
+                    guard text == nil else {
+                        throw FieldError("is given twice; give it once", name: name, in: .query)
+                    }
+                    text = item.value
+                }
+            case .header: text = header(name)
             case .body: continue
             }
-            guard texts.count <= 1 else {
-                throw FieldError("is given twice; give it once", name: name, in: .query)
-            }
-            let json = texts.first.map { field.description.schema.json(from: $0) }
+            let json = text.map { field.description.schema.json(from: $0) }
             try field.read(json, into: &self, .reject)
         }
     }

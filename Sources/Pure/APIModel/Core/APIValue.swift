@@ -1,12 +1,32 @@
 package import JSON
 package import World
 
-/// A value that has a JSON form and a schema.
-package protocol APIValue: Sendable {
+/// A value that can write itself as JSON.
+package protocol JSONWritable: Sendable {
+    func write(to writer: inout JSONWriter)
+}
+
+extension JSONValue: JSONWritable {
+    package func write(to writer: inout JSONWriter) { writer.write(self) }
+}
+
+extension Optional: JSONWritable where Wrapped: JSONWritable {
+    package func write(to writer: inout JSONWriter) {
+        if let self { self.write(to: &writer) } else { writer.writeNull() }
+    }
+}
+
+/// A value that has a JSON form and a schema. `write(to:)` gives the same text as `json`, and
+/// frequent types implement it without building the tree.
+package protocol APIValue: JSONWritable {
     static var schema: ValueSchema { get }
     /// Throws a `FieldError` if the JSON doesn't fit the schema.
     init(json: JSONValue, _ unknownFields: UnknownFields) throws
     var json: JSONValue { get }
+}
+
+extension APIValue {
+    package func write(to writer: inout JSONWriter) { writer.write(json) }
 }
 
 /// What a reader does with a field that it doesn't know.
@@ -42,6 +62,8 @@ extension String: APIValue {
     }
 
     package var json: JSONValue { JSONValue(.string(self)) }
+
+    package func write(to writer: inout JSONWriter) { writer.write(self) }
 }
 
 /// The API has no negative numbers.
@@ -56,6 +78,8 @@ extension Int: APIValue {
     }
 
     package var json: JSONValue { JSONValue(number(self)) }
+
+    package func write(to writer: inout JSONWriter) { writer.write(self) }
 }
 
 extension Bool: APIValue {
@@ -67,9 +91,11 @@ extension Bool: APIValue {
     }
 
     package var json: JSONValue { JSONValue(.boolean(self)) }
+
+    package func write(to writer: inout JSONWriter) { writer.write(self) }
 }
 
-extension Array: APIValue where Element: APIValue {
+extension Array: APIValue, JSONWritable where Element: APIValue {
     package static var schema: ValueSchema { .array(Element.schema) }
 
     package init(json: JSONValue, _ unknownFields: UnknownFields) throws {
@@ -80,6 +106,16 @@ extension Array: APIValue where Element: APIValue {
     }
 
     package var json: JSONValue { JSONValue(.array(map(\.json))) }
+
+    package func write(to writer: inout JSONWriter) {
+        let elements = span
+        writer.beginArray()
+        for index in elements.indices {
+            writer.beginElement()
+            elements[index].write(to: &writer)
+        }
+        writer.endArray()
+    }
 }
 
 /// An RFC 3339 time. A date without a time means midnight in UTC.
@@ -100,6 +136,10 @@ extension WallTime: APIValue {
 
     package var json: JSONValue { JSONValue(.string(preciseText)) }
 
+    package func write(to writer: inout JSONWriter) {
+        preciseShortText.withBytes { writer.write(utf8: $0) }
+    }
+
     /// The initial value of a required time field.
     package static var zero: WallTime { WallTime(nanosecondsSince1970: 0) }
 }
@@ -119,6 +159,8 @@ extension APIEnumeration {
     }
 
     package var json: JSONValue { JSONValue(.string(rawValue)) }
+
+    package func write(to writer: inout JSONWriter) { writer.write(rawValue) }
 }
 
 extension API {
@@ -153,7 +195,19 @@ extension API {
             self.bits = bits
         }
 
-        package var json: JSONValue { String(("000" + String(bits, radix: 8)).suffix(4)).json }
+        package var json: JSONValue { digits.string.json }
+
+        package func write(to writer: inout JSONWriter) {
+            digits.withBytes { writer.write(utf8: $0) }
+        }
+
+        private var digits: ShortText {
+            var text = ShortText()
+            for shift in stride(from: 9, through: 0, by: -3) {
+                text.append(decimal: UInt64(bits >> shift & 7), digitCount: 1)
+            }
+            return text
+        }
     }
 
     /// A media type. Downloads send it as a header, so it must be a valid header value.

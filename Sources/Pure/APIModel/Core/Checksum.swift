@@ -14,6 +14,8 @@ extension Digest: APIValue {
 
     package var json: JSONValue { hex.json }
 
+    package func write(to writer: inout JSONWriter) { writer.write(hexadecimal: bytes.span) }
+
     /// The initial value of a required checksum field.
     package static var zero: Digest { Digest(bytes: .init(repeating: 0)) }
 }

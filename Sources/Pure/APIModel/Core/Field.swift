@@ -23,6 +23,8 @@ package struct Field<Root: Sendable>: Sendable {
     private var reader: @Sendable (inout Root, JSONValue, UnknownFields) throws -> Void
     /// Returns the field's JSON value, or nil if the field is left out.
     let write: @Sendable (Root) -> JSONValue?
+    /// Writes that value with its name, straight into bytes.
+    let member: MemberWriter<Root>
 
     // MARK: Kinds of fields
 
@@ -36,7 +38,7 @@ package struct Field<Root: Sendable>: Sendable {
                 name: name, location: location, summary: summary, schema: Value.schema,
                 isRequired: true, isNullable: false),
             reader: { $0[keyPath: property] = try Value(json: $1, $2) },
-            write: { $0[keyPath: property].json })
+            write: { $0[keyPath: property].json }, member: .always(name, property))
     }
 
     /// A field that is left out if the property is nil.
@@ -49,7 +51,7 @@ package struct Field<Root: Sendable>: Sendable {
                 name: name, location: location, summary: summary, schema: Value.schema,
                 isRequired: false, isNullable: false),
             reader: { $0[keyPath: property] = $1.isNull ? nil : try Value(json: $1, $2) },
-            write: { $0[keyPath: property]?.json })
+            write: { $0[keyPath: property]?.json }, member: .unlessNil(name, property))
     }
 
     /// A field that may be left out. The property then keeps its initial value.
@@ -62,7 +64,7 @@ package struct Field<Root: Sendable>: Sendable {
                 name: name, location: location, summary: summary, schema: Value.schema,
                 isRequired: false, isNullable: false),
             reader: { if !$1.isNull { $0[keyPath: property] = try Value(json: $1, $2) } },
-            write: { $0[keyPath: property].json })
+            write: { $0[keyPath: property].json }, member: .always(name, property))
     }
 
     /// A field that is always present, and null if the property is nil.
@@ -74,7 +76,8 @@ package struct Field<Root: Sendable>: Sendable {
                 name: name, location: .body, summary: summary, schema: Value.schema,
                 isRequired: true, isNullable: true),
             reader: { $0[keyPath: property] = $1.isNull ? nil : try Value(json: $1, $2) },
-            write: { $0[keyPath: property]?.json ?? JSONValue(.null) })
+            write: { $0[keyPath: property]?.json ?? JSONValue(.null) },
+            member: .always(name, property))
     }
 
     /// A field of an update. Leaving it out changes nothing (nil), and null clears the value
@@ -87,7 +90,8 @@ package struct Field<Root: Sendable>: Sendable {
                 name: name, location: .body, summary: summary, schema: Value.schema,
                 isRequired: false, isNullable: true),
             reader: { $0[keyPath: property] = .some($1.isNull ? nil : try Value(json: $1, $2)) },
-            write: { $0[keyPath: property].map { $0?.json ?? JSONValue(.null) } })
+            write: { $0[keyPath: property].map { $0?.json ?? JSONValue(.null) } },
+            member: .unlessNil(name, property))
     }
 
     /// A parameter in the path, whose name is in braces there.
@@ -126,7 +130,8 @@ package struct Field<Root: Sendable>: Sendable {
             Field(
                 description: field.description,
                 reader: { try field.reader(&$0[keyPath: property], $1, $2) },
-                write: { field.write($0[keyPath: property]) })
+                write: { field.write($0[keyPath: property]) },
+                member: field.member.embedded(at: property))
         }
     }
 

@@ -19,14 +19,16 @@ extension API {
         package static var schemaName: String { Element.schemaName + "Page" }
 
         package static var fields: [Field<Self>] {
-            [
-                .required("items", \.items),
-                .optional("total", \.total, "The length of the whole list, if it is known."),
-                .required(
-                    "has_more", \.hasMore, "A page can be short, or empty, and not the last."),
-                .nullable("cursor", \.cursor, "Requests the next page. Null on the last page."),
-                .optional("page", \.page, "The page number, if the request had one."),
-            ]
+            GenericFieldTables.table {
+                [
+                    .required("items", \.items),
+                    .optional("total", \.total, "The length of the whole list, if it is known."),
+                    .required(
+                        "has_more", \.hasMore, "A page can be short, or empty, and not the last."),
+                    .nullable("cursor", \.cursor, "Requests the next page. Null on the last page."),
+                    .optional("page", \.page, "The page number, if the request had one."),
+                ]
+            }
         }
     }
 

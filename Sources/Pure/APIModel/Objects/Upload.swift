@@ -232,6 +232,10 @@ extension API {
         }
 
         package var json: JSONValue { item?.json ?? RedactedFile().json }
+
+        package func write(to writer: inout JSONWriter) {
+            if let item { item.write(to: &writer) } else { RedactedFile().write(to: &writer) }
+        }
     }
 
     package struct BatchError: APIObject {
@@ -280,6 +284,13 @@ extension API {
             switch self {
             case .saved(let item): item.json
             case .note(let note): note.json
+            }
+        }
+
+        package func write(to writer: inout JSONWriter) {
+            switch self {
+            case .saved(let item): item.write(to: &writer)
+            case .note(let note): note.write(to: &writer)
             }
         }
     }

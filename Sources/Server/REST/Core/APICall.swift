@@ -83,15 +83,18 @@ final class APICall {
 }
 
 extension Response {
-    static func json(_ value: JSONValue, status: Int = 200, _ headers: [HeaderField] = [])
+    static func json(_ value: some JSONWritable, status: Int = 200, _ headers: [HeaderField] = [])
         -> Response
     {
-        Response(
+        var writer = JSONWriter()
+        value.write(to: &writer)
+        writer.endLine()
+        return Response(
             status: status,
             headers: [
                 HeaderField("Content-Type", "application/json"),
                 HeaderField("Cache-Control", "no-store"),
             ] + headers,
-            body: .bytes(Array((value.text + "\n").utf8)))
+            body: .bytes(writer.bytes))
     }
 }

@@ -8,19 +8,19 @@ extension API.Item {
     init(_ item: Item) {
         self.init()
         kind = item.isFolder ? .folder : .file
-        id = "\(item.id)"
+        id = item.id.description
         name = item.name
         parent = item.parent?.description
-        owner = "\(item.id.drive.owner)"
+        owner = item.id.drive.owner.description
         created = item.created
         modified = item.modified
-        modifiedBy = "\(item.modifiedBy)"
+        modifiedBy = item.modifiedBy.description
         revision = Int(clamping: item.revision)
         if let file = item.file {
             size = Int(clamping: file.byteCount)
             version = Int(clamping: file.version)
             mediaType = file.mediaType
-            etag = "\(file.tag)"
+            etag = file.tag.description
             checksum = file.checksum
             digest = file.digest
             versionCreated = file.saved
@@ -69,12 +69,41 @@ extension RESTService {
     func describe(_ item: Item, _ call: APICall) async -> API.Item {
         var described = API.Item(item)
         described.modifiedByName = await directory.name(of: item.modifiedBy, shownTo: call.caller)
-        described.ownerName = await directory.name(of: item.id.drive.owner, shownTo: call.caller)
+        let owner = item.id.drive.owner
+        described.ownerName = described.modifiedByName
+        if owner != item.modifiedBy {
+            described.ownerName = await directory.name(of: owner, shownTo: call.caller)
+        }
         return described
     }
 
+    /// Converts a page in the same way, and looks up each name only once.
     func describe(_ page: ResultPage<Item>, _ call: APICall) async -> API.ResultPage<API.Item> {
-        await API.ResultPage(page) { await describe($0, call) }
+        var names: [AccountID: String?] = [:]
+        for account in page.accounts {
+            names.updateValue(
+                await directory.name(of: account, shownTo: call.caller), forKey: account)
+        }
+        let items = page.elements.map { item in
+            var described = API.Item(item)
+            described.modifiedByName = names[item.modifiedBy] ?? nil
+            described.ownerName = names[item.id.drive.owner] ?? nil
+            return described
+        }
+        return API.ResultPage(items, cursor: page.cursor, total: page.total)
+    }
+}
+
+extension ResultPage<Item> {
+    /// The distinct last editors and owners of the items, in the order of their appearance.
+    fileprivate var accounts: [AccountID] {
+        var accounts: [AccountID] = []
+        for index in elements.indices {
+            let (editor, owner) = (elements[index].modifiedBy, elements[index].id.drive.owner)
+            if !accounts.contains(editor) { accounts.append(editor) }
+            if !accounts.contains(owner) { accounts.append(owner) }
+        }
+        return accounts
     }
 }
 

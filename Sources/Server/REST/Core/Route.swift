@@ -31,7 +31,7 @@ struct Route: Sendable {
                 let status = call.status ?? Operation.status
                 return status == 204
                     ? Response(status: status, headers: call.responseHeaders)
-                    : .json(output.json, status: status, call.responseHeaders)
+                    : .json(output, status: status, call.responseHeaders)
             }
         })
     }

@@ -16,7 +16,7 @@ extension RESTService {
             let body = try await call.readBody(
                 isAnonymous: false, charging: authenticator.admission.memory)
             try start.read(body: APICall.json(body), .reject)
-            return .json(try await startUpload(start, call).json)
+            return .json(try await startUpload(start, call))
         }
         let form = try Form(call, charging: authenticator.admission.memory)
         guard request.header("Repr-Digest") == nil, request.header("Content-Digest") == nil else {
@@ -25,7 +25,7 @@ extension RESTService {
         guard let part = try await form.nextFile() else {
             var start = API.StartUpload { $0.conditions = input.conditions }
             start.upload = try form.uploadStart()
-            return .json(try await startUpload(start, call).json)
+            return .json(try await startUpload(start, call))
         }
         let known = try form.fields().file
         let place = try (known.file ?? known.parent).map(call.item)
@@ -51,7 +51,7 @@ extension RESTService {
             return file
         }
         let file = await describe(saved, call)
-        return .json(file.json, status: 201, call.responseHeaders)
+        return .json(file, status: 201, call.responseHeaders)
     }
 }
 

@@ -41,7 +41,7 @@ extension RESTService {
         }
         guard let item = try await files.update(id, update, if: precondition, for: call.caller)
         else { return Response(status: 204, headers: []) }
-        return .json(await describe(item, call).json)
+        return .json(await describe(item, call))
     }
 
     /// The response has no body if the caller can't see the item after a change.

@@ -23,8 +23,8 @@ extension RESTService {
     /// Answers the request that has begun a transfer: with the new item, or with 202 and a token.
     func response(to transfer: Transfer, status: Int, _ call: APICall) async -> Response {
         let described = await describe(transfer, call)
-        guard let item = described.item else { return .json(described.json, status: 202) }
-        return .json(item.json, status: status, item.etag.map { [HeaderField("ETag", $0)] } ?? [])
+        guard let item = described.item else { return .json(described, status: 202) }
+        return .json(item, status: status, item.etag.map { [HeaderField("ETag", $0)] } ?? [])
     }
 
     private func describe(_ transfer: Transfer, _ call: APICall) async -> API.Transfer {

@@ -111,9 +111,9 @@ extension RESTService {
         switch try await files.completeUpload(id, completion, for: call.caller) {
         case .saved(let saved):
             let file = await describe(saved, call)
-            return .json(file.json, status: 201, call.responseHeaders)
+            return .json(file, status: 201, call.responseHeaders)
         case .unfinished(let cursor):
-            return .json(API.UploadVerificationCursor { $0.cursor = cursor }.json, status: 202)
+            return .json(API.UploadVerificationCursor { $0.cursor = cursor }, status: 202)
         }
     }
 

@@ -20,7 +20,6 @@ extension Files {
         for caller: Caller
     ) async throws -> Item {
         let text = path.joined(separator: "/")
-        let notFound = ServiceError(.notFound, "no_item", "no such file or folder: /\(text)")
         guard text.utf8.count <= Self.pathByteCountMax else { throw DriveError(code: .noItem) }
         let stat = StatQuery(
             item: id.number, path: path.isEmpty ? nil : text,
@@ -30,7 +29,7 @@ extension Files {
         do { found = try await query(.stat(stat), in: id.drive, caller) } catch let error
             as DriveError where [.noItem, .noDrive].contains(error.code) && !path.isEmpty
         {
-            throw notFound
+            throw ServiceError(.notFound, "no_item", "no such file or folder: /\(text)")
         }
         guard case .stat(let answer) = found else { throw ServiceError.unexpectedAnswer }
         var item = await item(answer, in: id.drive)

@@ -1,4 +1,5 @@
 internal import Schema
+internal import World
 
 /// Identifies one version of one file. It changes with the content, but not with the name. Clients
 /// treat it as opaque.
@@ -16,7 +17,17 @@ package struct EntityTag: Equatable, Sendable, CustomStringConvertible {
     }
 
     /// The tag as HTTP writes it, with its quotes.
-    package var description: String { "\"\(stored.item)-\(stored.version)-\(stored.saved)\"" }
+    package var description: String {
+        var text = ShortText()
+        text.append("\"")
+        text.append(decimal: stored.item)
+        text.append("-")
+        text.append(decimal: stored.version)
+        text.append("-")
+        text.append(decimal: stored.saved)
+        text.append("\"")
+        return text.string
+    }
 }
 
 /// The state that an item must be in for a change. The shard checks it in the same transaction.

@@ -12,10 +12,15 @@ package final class UserDirectory: ControlClient {
         let at: Instant
     }
 
+    private struct Key: Hashable {
+        let kind: PrincipalKind
+        let number: UInt64
+    }
+
     private let groups: LocalClient
     private let substitute: (any ControlClient)?
     private let clock: any Clock
-    private let names = Mutex<[String: CachedNames]>([:])
+    private let names = Mutex<[Key: CachedNames]>([:])
 
     private static let keptTime = Duration.seconds(60)
     private static let countMax = 10_000
@@ -65,11 +70,11 @@ package final class UserDirectory: ControlClient {
     }
 
     private func lookUp(_ principal: Principal) async -> CachedNames {
-        let (now, key) = (clock.now(), "\(principal.kind) \(principal.number ?? 0)")
+        let number = principal.number ?? 0
+        let (now, key) = (clock.now(), Key(kind: principal.kind, number: number))
         if let known = names.withLock({ $0[key] }), now - known.at < Self.keptTime {
             return known
         }
-        let number = principal.number ?? 0
         var name = "\(number)"
         var userName: String?
         if principal.kind == .group {

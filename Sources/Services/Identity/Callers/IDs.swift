@@ -10,7 +10,7 @@ package struct AccountID: RawRepresentable, Hashable, Sendable, CustomStringConv
 
     package var drive: DriveID { DriveID(rawValue: SharedWithMeDrives.drive(ofAccount: rawValue)) }
 
-    package var description: String { "\(rawValue)" }
+    package var description: String { String(rawValue) }
 }
 
 package struct GroupID: RawRepresentable, Hashable, Sendable, CustomStringConvertible {
