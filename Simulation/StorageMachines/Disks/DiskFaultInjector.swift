@@ -83,6 +83,8 @@ private final class FaultyIndex: Store {
         throw StoreError(kind == .full ? .full : .failed, "simulated: \(kind)")
     }
 
+    var nonblocking: any StoreReader & Sendable { store.nonblocking }
+
     func write(_ batch: WriteBatch) throws(StoreError) {
         try failIfInjected(.indexWrite)
         try store.write(batch)

@@ -34,6 +34,8 @@ final class ObservedIndex: Store, @unchecked Sendable {
         return found
     }
 
+    var nonblocking: any StoreReader & Sendable { base.nonblocking }
+
     func write(_ batch: WriteBatch) throws(StoreError) {
         try base.write(batch)
         guard let whenChanged else { return }

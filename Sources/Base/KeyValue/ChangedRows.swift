@@ -51,6 +51,7 @@ package final class ChangedRows {
 
     /// Discards all changes. Frees the memory if there were more than `countKept` rows.
     package func removeAll(countKept: Int = .max) {
+        guard !isEmpty else { return }
         if count <= countKept { rows.removeAll() } else { rows = Rows() }
     }
 
@@ -94,7 +95,7 @@ package final class ChangedRows {
     // MARK: Reading
 
     package func read(_ key: [UInt8], over base: any StoreReader) throws(StoreError) -> [UInt8]? {
-        guard let number = unsafe rows.keys.number(of: key.span.bytes) else {
+        guard !isEmpty, let number = unsafe rows.keys.number(of: key.span.bytes) else {
             return try base.read(key)
         }
         return rows.values[number]

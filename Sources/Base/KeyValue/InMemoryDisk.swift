@@ -22,6 +22,8 @@ package final class InMemoryDisk: Sendable {
         package var flush: @Sendable () throws(StoreError) -> Void = { () throws(StoreError) in }
         /// Called before a write, to fail it as a full disk would.
         package var write: @Sendable () throws(StoreError) -> Void = { () throws(StoreError) in }
+        /// Decides for each step of a nonblocking read whether it finds its data in memory.
+        package var isCached: @Sendable () -> Bool = { true }
 
         package init() {}
     }
@@ -133,6 +135,10 @@ package final class InMemoryDisk: Sendable {
 
     var current: SortedMap<StoredRow> {
         state.withLock { Self.current($0) }
+    }
+
+    func requireCached() throws(StoreError) {
+        guard conditions.isCached() else { throw .wouldBlock }
     }
 
     func write(_ change: (inout SortedMap<StoredRow>) -> Void) throws(StoreError) {

@@ -33,6 +33,8 @@ package final class MemoryStore: Store {
         Snapshot(map: device.current)
     }
 
+    package var nonblocking: any StoreReader & Sendable { NonblockingReader(device: device) }
+
     package func load(
         _ fill: (inout any StoreLoader) throws(StoreError) -> Void
     ) throws(StoreError) {
@@ -112,6 +114,26 @@ package final class MemoryStore: Store {
 
         private static func corrupt(_ key: [UInt8]) -> StoreError {
             StoreError(.corrupt, "simulated: the block of the key \(key) fails its checksum")
+        }
+    }
+
+    private struct NonblockingReader: StoreReader, Sendable {
+        let device: InMemoryDisk
+
+        func read<Result>(
+            _ key: RawSpan, _ body: (RawSpan) -> Result
+        ) throws(StoreError) -> Result? {
+            try device.requireCached()
+            return try Snapshot(map: device.current).read(key, body)
+        }
+
+        func scan(
+            _ range: KeyRange, descending: Bool, _ body: (RawSpan, RawSpan) -> Bool
+        ) throws(StoreError) {
+            try device.requireCached()
+            try Snapshot(map: device.current).scan(range, descending: descending, body)
+            // A real store may miss its cache after the first pairs.
+            try device.requireCached()
         }
     }
 

@@ -34,7 +34,8 @@ internal import Glibc
     /// addressed. No location is 0.
     private let offsetBitCount: UInt32
     private static let firstOffset = 8
-    private static let rowByteCountMax = 8 << 10
+    /// The content of a small file fits, with its key.
+    private static let rowByteCountMax = 17 << 10
 
     private var blockByteCount: Int { 8 << Int(offsetBitCount) }
     private var numberCount: Int { 1 << (32 - Int(offsetBitCount)) }

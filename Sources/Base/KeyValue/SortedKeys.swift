@@ -21,6 +21,8 @@ package struct SortedKeys: Sendable {
     package init() {}
 
     package var count: Int { keys.count }
+    /// The number of keys that were added since the last `sort`.
+    package var unsortedCount: Int { keys.count - sorted.count }
     package var byteCount: Int { keys.byteCount }
 
     package mutating func add(_ key: RawSpan) -> Int { keys.add(key) }

@@ -12,11 +12,16 @@ internal import Glibc
 /// 3. A snapshot never changes.
 /// 4. Damaged data is reported, never returned.
 ///
-/// All calls may block. Several threads may read at once, and one may write.
+/// All calls may block, except those of `nonblocking`. Several threads may read at once, and one may
+/// write.
 package protocol Store: StoreReader, AnyObject, Sendable {
     func write(_ batch: WriteBatch) throws(StoreError)
     func flush() throws(StoreError)
     func snapshot() -> any StoreSnapshot
+
+    /// Reads the current pairs from memory only, so an event loop may use it. A read that needs the
+    /// disk throws `wouldBlock`. A scan may throw that after it has passed on some pairs.
+    var nonblocking: any StoreReader & Sendable { get }
 
     /// Bulk-loads pairs in strictly ascending order, bypassing the normal write path. On return,
     /// the pairs and all earlier writes are visible and durable. No existing key may lie between

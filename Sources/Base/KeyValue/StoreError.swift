@@ -11,7 +11,12 @@ package struct StoreError: Error, Equatable, Sendable, CustomStringConvertible {
         /// The disk failed, or a rule of this protocol was broken. Don't write to the store until
         /// it has been reopened.
         case failed
+        /// The read would wait for the disk, or take long. Only readers that must not block report
+        /// this, such as `Store.nonblocking`. Repeat the read on a blocking lane.
+        case wouldBlock
     }
+
+    package static let wouldBlock = StoreError(.wouldBlock, "the read would block")
 
     package let kind: Kind
     package let reason: String

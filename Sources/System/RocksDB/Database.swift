@@ -7,7 +7,7 @@ package import KeyValue
 ///    reference. Closing flushes and blocks, so release the last reference where blocking is
 ///    allowed.
 /// 2. Every call may block on the disk, and a write also on pending compactions. Never call one on
-///    an event loop.
+///    an event loop, except through `CacheOnlyReader`.
 /// 3. Without RocksDB's log, a crash loses unflushed batches. The surviving state is a prefix of
 ///    the batches, consistent across all families. So each batch should include the index up to
 ///    which it applies.

@@ -142,6 +142,8 @@ package final class RocksStore: Store {
         RocksSnapshot(database.snapshot(), family)
     }
 
+    package var nonblocking: any StoreReader & Sendable { CacheOnlyReader(database, family) }
+
     package func load(
         _ fill: (inout any StoreLoader) throws(StoreError) -> Void
     ) throws(StoreError) {
@@ -273,7 +275,7 @@ private final class RocksLoader: StoreLoader {
     }
 }
 
-private func walk(
+func walk(
     _ iterator: inout Iterator, descending: Bool, _ body: (RawSpan, RawSpan) -> Bool
 ) throws(StoreError) {
     var isAtEntry = try descending ? iterator.seekToLast() : iterator.seekToFirst()

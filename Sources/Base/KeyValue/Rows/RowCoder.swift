@@ -7,12 +7,12 @@ package final class RowCoder {
     package init() {}
 
     package func decode<Row: Message>(
-        _ type: Row.Type = Row.self, _ bytes: RawSpan, at key: [UInt8]
+        _ type: Row.Type = Row.self, _ bytes: RawSpan, at key: @autoclosure () -> [UInt8]
     ) throws(StoreError) -> Row {
         do throws(SchemaError) {
             return try coder.decode(type, from: bytes)
         } catch {
-            throw .damaged(Row.name, key)
+            throw .damaged(Row.name, key())
         }
     }
 

@@ -32,10 +32,10 @@ extension TypedRows {
     }
 
     package func decode<Row: Message>(
-        _ type: Row.Type = Row.self, _ bytes: [UInt8], at key: [UInt8]
+        _ type: Row.Type = Row.self, _ bytes: [UInt8], at key: @autoclosure () -> [UInt8]
     ) throws(CommandFailure<Refusal>) -> Row {
         do throws(StoreError) {
-            return try unsafe coder.decode(type, bytes.span.bytes, at: key)
+            return try unsafe coder.decode(type, bytes.span.bytes, at: key())
         } catch {
             throw .store(error)
         }
