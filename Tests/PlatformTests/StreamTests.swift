@@ -47,6 +47,32 @@ import World
         #expect(await recorder.untilClosed() == .closed)
     }
 
+    @Test(arguments: [1, 2, 3] as [UInt64])
+    func `batched TLS records arrive in order although the socket fills up`(seed: UInt64)
+        async throws
+    {
+        let tls = try Kind.encrypted.tls()
+        var settings = StreamSettings.patient
+        (settings.keepsBuffers, settings.byteCountUnsentMax) = (true, 64 << 20)
+        let server = try Server(on: loop, tls: tls, settings: settings)
+        let recorder = Recorder()
+        _ = await loop.connect(to: server.listener.endpoint, tls: tls, recorder)
+        let sender = try await server.next().stream
+        var random = SeededRandom(seed: seed)
+        let block = random.bytes(1 << 18)
+        let pieces = (0..<400).map { _ in
+            Array(block.suffix(block.count >> Int.random(in: 0..<12, using: &random) - 1))
+        }
+        // The receiver is on the same loop, so it reads nothing during these writes.
+        await loop.perform {
+            for piece in pieces { #expect(sender.write(piece) != .refused) }
+            sender.close()
+        }
+        let notes = await recorder.until { !$0.reasons.isEmpty }
+        let isIntact = notes.bytes == pieces.reduce(into: []) { $0 += $1 }
+        #expect(isIntact && notes.reason == .closedByPeer)
+    }
+
     @Test(arguments: Kind.allCases, [1, 2, 3] as [UInt64])
     func `transfers of random sizes both ways are equal on arrival`(
         _ kind: Kind, seed: UInt64

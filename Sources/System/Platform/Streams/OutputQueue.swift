@@ -42,11 +42,6 @@ internal import Glibc
         byteCount += bytes.byteCount
     }
 
-    /// The first block's bytes; valid until the queue changes.
-    var first: UnsafeRawBufferPointer {
-        unsafe part(sentCount)
-    }
-
     /// Fills `parts` with `iovec`s for the first blocks, for one gathered write. Returns the number
     /// used.
     func fill(_ parts: UnsafeMutableBufferPointer<iovec>) -> Int {

@@ -373,20 +373,24 @@ internal import World
     /// Sends queued bytes until the socket is full.
     private func sendQueue() {
         while !output.isEmpty {
-            guard let sent = moved(transfer?.write(output)) else { return }
+            guard let sent = unsafe moved(transfer?.write(output)) else { return }
             output.removeFirst(sent)
         }
     }
 
-    /// Sends a large write without queueing it. Returns how many bytes the socket accepted.
+    /// Sends the queue and a large write together, without queueing the write. Returns how many of
+    /// its bytes the socket accepted.
     private func sendDirectly(_ bytes: RawSpan) -> Int {
-        sendQueue()
-        return unsafe bytes.withUnsafeBytes { bytes in
+        unsafe bytes.withUnsafeBytes { bytes in
             var sent = 0
-            while output.isEmpty && sent < bytes.count {
+            while sent < bytes.count {
                 let rest = unsafe UnsafeRawBufferPointer(rebasing: bytes[sent...])
-                guard let step = unsafe moved(transfer?.write(rest)) else { break }
-                sent += step
+                guard let step = unsafe moved(transfer?.write(output, followedBy: rest)) else {
+                    break
+                }
+                let queued = min(step, output.byteCount)
+                output.removeFirst(queued)
+                sent += step - queued
             }
             return sent
         }

@@ -51,20 +51,22 @@ enum IOResult {
         return unsafe readPlain(into: buffer)
     }
 
-    func write(_ bytes: UnsafeRawBufferPointer) -> IOResult {
-        if let tls { return unsafe tls.write(bytes) }
-        let count = unsafe send(descriptor, bytes.baseAddress, bytes.count, Int32(MSG_NOSIGNAL))
-        return count >= 0 ? .moved(count) : refusal(errno, .wantsWrite)
-    }
-
-    func write(_ queue: borrowing OutputQueue) -> IOResult {
-        if let tls { return unsafe tls.write(queue.first) }
-        let count = unsafe withUnsafeTemporaryAllocation(
-            of: iovec.self, capacity: Self.partCountMax
-        ) {
-            unsafe writev(descriptor, $0.baseAddress, Int32(queue.fill($0)))
+    /// Sends a prefix of the queue and of the bytes that follow it. They must not both be empty.
+    func write(
+        _ queue: borrowing OutputQueue, followedBy bytes: UnsafeRawBufferPointer? = nil
+    ) -> IOResult {
+        unsafe withUnsafeTemporaryAllocation(of: iovec.self, capacity: Self.partCountMax) { parts in
+            var count = unsafe queue.fill(parts)
+            if count < parts.count, let bytes = unsafe bytes {
+                unsafe parts[count] = iovec(
+                    iov_base: UnsafeMutableRawPointer(mutating: bytes.baseAddress),
+                    iov_len: bytes.count)
+                count += 1
+            }
+            if let tls { return unsafe tls.write(UnsafeBufferPointer(rebasing: parts[..<count])) }
+            let sent = unsafe writev(descriptor, parts.baseAddress, Int32(count))
+            return sent >= 0 ? .moved(sent) : refusal(errno, .wantsWrite)
         }
-        return count >= 0 ? .moved(count) : refusal(errno, .wantsWrite)
     }
 
     /// Shuts down the sending side. Returns `moved(0)`, or the event to wait for first.

@@ -15,6 +15,8 @@ internal import World
     /// the socket is usually empty, and signals if it isn't. So a small message costs one system
     /// call.
     private static let byteCountBurst = 16 << 10
+    /// The most bytes that a session with `keepBuffers` sends in one system call.
+    private static let byteCountBatch = 144 << 10
 
     private let session: OpaquePointer
     private let expected: PeerName?
@@ -32,6 +34,12 @@ internal import World
     private var last: IOResult?
     /// Whether the socket has to become readable before there is anything more to read.
     private var isDrained = false
+    /// Whether records are collected in a buffer in front of the socket.
+    private var batchesRecords = false
+    /// The bytes that are encrypted, but that no write has reported as moved yet. They are reported
+    /// only when the socket has them, so the caller waits for the socket as it would without a
+    /// buffer.
+    private var byteCountUnreported = 0
 
     /// Takes ownership of `session`.
     fileprivate init(
@@ -72,9 +80,20 @@ internal import World
     /// signal it.
     var hasMoreToRead: Bool { last != nil || !isDrained }
 
-    /// Keeps this session's buffers while it is idle, overriding the context's setting.
+    /// Keeps this session's buffers while it is idle, overriding the context's setting. It then
+    /// moves several records in each system call. Call this before the handshake.
     func keepBuffers() {
         unsafe SSL_ctrl(session, SSL_CTRL_CLEAR_MODE, Int(SSL_MODE_RELEASE_BUFFERS), nil)
+        // The buffers have extra space for the records' headers and tags.
+        let capacity = Self.byteCountBatch + (16 << 10)
+        unsafe SSL_set_default_read_buffer_len(session, capacity)
+        guard let buffer = unsafe BIO_new(BIO_f_buffer()),
+            unsafe BIO_int_ctrl(buffer, BIO_C_SET_BUFF_SIZE, capacity, 1) == 1
+        else { preconditionFailure("OpenSSL is out of memory") }
+        let socket = unsafe SSL_get_wbio(session)
+        unsafe BIO_up_ref(socket)
+        unsafe SSL_set0_wbio(session, BIO_push(buffer, socket))
+        batchesRecords = true
     }
 
     func handshake() -> IOResult {
@@ -116,12 +135,50 @@ internal import World
         return .moved(filled)
     }
 
-    /// After `wantsWrite` the next call has to begin with the same bytes.
-    func write(_ bytes: UnsafeRawBufferPointer) -> IOResult {
+    /// Sends a prefix of the parts, of which there is at least one. The next call has to begin with
+    /// the bytes that weren't reported as moved.
+    func write(_ parts: UnsafeBufferPointer<iovec>) -> IOResult {
+        guard batchesRecords else { return unsafe writeRecord(parts[0], from: 0) }
+        if byteCountUnreported == 0, let refused = unsafe encrypt(parts) { return refused }
+        if let refused = flush() { return refused }
+        var offered = 0
+        for index in 0..<parts.count { offered += unsafe parts[index].iov_len }
+        let count = min(byteCountUnreported, offered)
+        byteCountUnreported -= count
+        return .moved(count)
+    }
+
+    /// Fills the buffer with one batch of records. Returns nil on success.
+    private func encrypt(_ parts: UnsafeBufferPointer<iovec>) -> IOResult? {
+        for index in 0..<parts.count {
+            var offset = 0
+            while unsafe offset < parts[index].iov_len,
+                byteCountUnreported + SharedSocketBuffers.byteCountBlock <= Self.byteCountBatch
+            {
+                let step = unsafe writeRecord(parts[index], from: offset)
+                guard case .moved(let count) = step else { return step }
+                offset += count
+                byteCountUnreported += count
+            }
+        }
+        return nil
+    }
+
+    private func writeRecord(_ part: iovec, from offset: Int) -> IOResult {
         var count = 0
         ERR_clear_error()
-        let result = unsafe SSL_write_ex(session, bytes.baseAddress, bytes.count, &count)
+        let result = unsafe SSL_write_ex(
+            session, part.iov_base + offset, part.iov_len - offset, &count)
         return result == 1 ? .moved(count) : refusal(result)
+    }
+
+    /// Sends the buffered records. Returns nil when the socket has all of them.
+    private func flush() -> IOResult? {
+        let output = unsafe SSL_get_wbio(session)
+        guard unsafe BIO_ctrl(output, BIO_CTRL_FLUSH, 0, nil) <= 0 else { return nil }
+        let code = errno
+        guard unsafe BIO_test_flags(output, BIO_FLAGS_SHOULD_RETRY) == 0 else { return .wantsWrite }
+        return .failed(code == 0 ? .reset : .system(code))
     }
 
     /// Sends close_notify, so that the peer knows that the stream wasn't truncated.
@@ -129,8 +186,9 @@ internal import World
         guard isEstablished else { return .moved(0) }
         ERR_clear_error()
         let result = unsafe SSL_shutdown(session)
-        guard result < 0, case .wantsWrite = refusal(result) else { return .moved(0) }
-        return .wantsWrite
+        if result < 0, case .wantsWrite = refusal(result) { return .wantsWrite }
+        if case .wantsWrite = flush() { return .wantsWrite }
+        return .moved(0)
     }
 
     // MARK: Errors
