@@ -222,9 +222,13 @@ package import World
             return nil
         }
         answer = response
-        defer { connection.responseIsReady() }
-        guard case .stream(let byteCount, _) = response.body else { return nil }
-        return method == "HEAD" ? nil : stream(byteCount: byteCount)
+        guard case .stream(let byteCount, _) = response.body, method != "HEAD" else {
+            connection.responseIsReady()
+            return nil
+        }
+        // The head of a body with a known length waits for the first write, to be sent with it.
+        if byteCount == nil || phase != .complete { connection.responseIsReady() }
+        return stream(byteCount: byteCount)
     }
 
     func stream(byteCount: Int?) -> ResponseWriter {
@@ -275,7 +279,7 @@ package import World
         connection = nil
         answer = nil
         endBody(reason ?? .closed)
-        writer?.ended(reason ?? .closed)
+        writer?.ended(reason)
         writer = nil
         isAnswered = reason == nil
         if reason != nil { task?.cancel() }

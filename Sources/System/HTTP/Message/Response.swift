@@ -35,8 +35,8 @@ package struct Response {
     package enum Body {
         case none
         case bytes([UInt8])
-        /// A streamed body. `write` runs in the handler's isolation after the head is queued,
-        /// except for HEAD requests. It is cancelled when the client disconnects. If it throws, or
+        /// A streamed body. `write` runs in the handler's isolation, except for HEAD requests. With
+        /// a `byteCount`, the head may wait for its first bytes. It is cancelled when the client disconnects. If it throws, or
         /// writes less than `byteCount`, the connection is closed so that the client notices.
         case stream(byteCount: Int?, write: (ResponseWriter) async throws -> Void)
         case webSocket(WebSocketUpgrade)

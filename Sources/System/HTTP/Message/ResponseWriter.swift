@@ -13,6 +13,8 @@ package import World
     private let byteCount: Int?
     private var byteCountWritten = 0
     private var pending: PendingBodyWrite?
+    /// Whether libmicrohttpd sends the pending write straight from its buffer.
+    private var isSentInPlace = false
     private var end = CompletionState.open
     private var reason = ConnectionError.closed
 
@@ -106,11 +108,27 @@ package import World
         connection.bodyToSendIsReady()
     }
 
-    func ended(_ reason: ConnectionError) {
-        request = nil
-        self.reason = reason
+    /// `reason` is nil if the whole response was sent.
+    func ended(_ reason: ConnectionError?) {
+        let request = request.take()
+        self.reason = reason ?? .closed
         guard let pending = pending.take() else { return }
-        pending.continuation?.resume(throwing: reason)
+        guard isSentInPlace, reason == nil else {
+            pending.continuation?.resume(throwing: self.reason)
+            return
+        }
+        request?.byteCountSent = pending.byteCount
+        pending.continuation?.resume()
+    }
+
+    /// Returns the pending write if it is the whole body, for sending without a copy. That write
+    /// then lasts until the request has ended.
+    func takeWholeBody() -> (buffer: AlignedBuffer, range: Range<Int>)? {
+        guard let pending, pending.byteCount == byteCount,
+            case .buffer(let buffer, let start) = pending.source
+        else { return nil }
+        isSentInPlace = true
+        return (buffer, start..<start + pending.byteCount)
     }
 
     /// Called when the connection can send. Fills `room` with body bytes and returns their count,

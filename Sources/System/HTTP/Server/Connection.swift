@@ -41,6 +41,8 @@ internal import World
     private var isGone = false
     private var isAnsweredEarly = false
     private var isFresh = true
+    /// When a body that is sent in place must be complete, at the minimum rate.
+    private var inPlaceDeadline: UInt64 = 0
     private let handle: OpaquePointer
     private let descriptor: Int32
 
@@ -278,6 +280,9 @@ internal import World
             // The handler's task has already created the body's writer, except for a HEAD request,
             // which has no body to write.
             let writer = request.writer ?? request.stream(byteCount: byteCount)
+            if let (buffer, range) = writer.takeWholeBody() {
+                return unsafe makeResponse(inPlace: buffer, range)
+            }
             return unsafe makeResponse(writer, byteCount: byteCount)
         case .webSocket(let upgrade):
             self.upgrade = upgrade
@@ -286,6 +291,38 @@ internal import World
             unsafe MHD_add_response_header(native, "Upgrade", "websocket")
             return unsafe native
         }
+    }
+
+    /// The response retains the buffer until libmicrohttpd releases it. The head and the body leave
+    /// in one system call.
+    private func makeResponse(inPlace buffer: AlignedBuffer, _ range: Range<Int>) -> OpaquePointer?
+    {
+        extendDownloadDeadline(byteCount: range.count)
+        inPlaceDeadline = deadline
+        deadline = min(deadline, server.now + stallTime)
+        let held = unsafe Unmanaged.passRetained(buffer)
+        let start = unsafe UnsafeRawBufferPointer(rebasing: buffer.storage[range]).baseAddress
+        let native = unsafe MHD_create_response_from_buffer_with_free_callback_cls(
+            range.count, UnsafeMutableRawPointer(mutating: start),
+            { context in unsafe Unmanaged<AlignedBuffer>.fromOpaque(context!).release() },
+            held.toOpaque())
+        if unsafe native == nil { unsafe held.release() }
+        return unsafe native
+    }
+
+    /// How long a client may take nothing of a body.
+    private var stallTime: UInt64 {
+        server.limits.grace + server.limits.time(for: Self.byteCountBlock)
+    }
+
+    /// Whether a body that is sent in place is on time. libmicrohttpd doesn't report its progress,
+    /// so this asks the kernel when it last sent data.
+    private var isSendingInPlace: Bool {
+        guard server.now < inPlaceDeadline else { return false }
+        var info = tcp_info()
+        var byteCount = socklen_t(MemoryLayout<tcp_info>.size)
+        return unsafe getsockopt(descriptor, SOL_TCP, TCP_INFO, &info, &byteCount) == 0
+            && UInt64(info.tcpi_last_data_sent) * 1_000_000 < stallTime
     }
 
     /// The response retains the writer until libmicrohttpd releases it.
@@ -383,6 +420,9 @@ internal import World
             slowness = .header
             respondDirectly(HTTPError.headerTimeout.response)
         case nil: slowness = .idle
+        case .answered where isSendingInPlace:
+            deadline = min(inPlaceDeadline, server.now + stallTime)
+            return
         case .answered: slowness = .download
         case .head, .body, .draining, .complete:
             slowness = .upload
@@ -440,6 +480,7 @@ internal import World
     func requestEnded(isAnswered: Bool) {
         hasLine = false
         isFresh = false
+        inPlaceDeadline = 0
         deadline = server.now + server.limits.idle
         guard var request = request.take() else { return }
         // If the request is still referenced, it has to copy the data that libmicrohttpd is about
