@@ -139,6 +139,28 @@ import World
         }
     }
 
+    @Test(arguments: [false, true])
+    func
+        `a replica counts again after a failed removal only when a checkpoint has synced the holes`(
+            isSynced: Bool
+        )
+    {
+        let host = Host()
+        host.run { store in
+            let disk = host.machine.disk
+            try store.write([chunk(Self.content)], at: 0)
+            disk.injectedError = { $0 == .sync ? .inputOutput : nil }
+            #expect(throws: ChunkError.self) { try store.remove([x]) }
+            if isSynced { disk.injectedError = nil }
+            try store.checkpoint()
+            disk.injectedError = nil
+            try store.write([chunk(Self.content)], at: 0)
+            // The failure has closed the first volume, so a new record needs a second one.
+            let volumes = try disk.list(".")
+            #expect(volumes.count == (isSynced ? 1 : 2))
+        }
+    }
+
     @Test func `a deletion may name a chunk twice`() {
         Host().run { store in
             try store.write([chunk(Self.content)], at: 0)

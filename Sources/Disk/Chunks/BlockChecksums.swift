@@ -13,12 +13,16 @@ struct BlockChecksums: Equatable {
         byteCount <= 64 << 10 ? 4 << 10 : 16 << 10
     }
 
-    init(of content: RawSpan) {
+    /// `earlier` has the checksums of a prefix of the content, whose whole blocks aren't read again.
+    init(of content: RawSpan, continuing earlier: BlockChecksums? = nil) {
         byteCount = content.byteCount
         let size = Self.blockByteCount(forChunkOf: byteCount)
-        var checksum = CRC32C()
         var values: [UInt32] = []
-        for start in stride(from: 0, to: byteCount, by: size) {
+        if let earlier, Self.blockByteCount(forChunkOf: earlier.byteCount) == size {
+            values = Array(earlier.values.prefix(earlier.byteCount / size))
+        }
+        var checksum = CRC32C(values.last ?? 0)
+        for start in stride(from: values.count * size, to: byteCount, by: size) {
             checksum.update(content.extracting(start..<min(start + size, byteCount)))
             values.append(checksum.value)
         }

@@ -5,9 +5,11 @@ package import World
 /// a copy.
 ///
 /// `@unchecked Sendable`: a buffer has one user at a time, who may pass it on to another lane.
+/// After `freeze`, only the disk's lane changes the header, and any lane may read the rest.
 package final class ChunkBuffer: @unchecked Sendable {
     /// The maximum size of a chunk.
     package static let byteCountMax = 16 << 20
+    private static let stepByteCount = 128 << 10
 
     /// The chunk's SHA-256, or zeros until it is computed.
     package private(set) var id: Digest
@@ -23,8 +25,39 @@ package final class ChunkBuffer: @unchecked Sendable {
         self.init(Digest(bytes: .init(repeating: 0)), in: buffer)
     }
 
-    /// Sets `id` to the hash of the content. Takes half a second per gigabyte.
-    package func computeHash() { id = withBytes { SHA256.digest(of: $0) } }
+    /// Sets `id` to the hash of the content, and computes the checksums. Takes half a second per
+    /// gigabyte. `visit` sees the content in steps, each while it is in the processor's cache.
+    package func computeHash(_ visit: (RawSpan) -> Void = { _ in }) {
+        var digest = SHA256()
+        withBytes { content in
+            for start in stride(from: 0, to: byteCount, by: Self.stepByteCount) {
+                let end = min(start + Self.stepByteCount, byteCount)
+                digest.update(content.extracting(start..<end))
+                visit(content.extracting(start..<end))
+                checksumsSoFar = BlockChecksums(
+                    of: content.extracting(0..<end), continuing: checksumsSoFar)
+            }
+        }
+        id = digest.finish()
+    }
+
+    /// Computes the checksums of the bytes that were just appended, while they are in the
+    /// processor's cache.
+    package func updateChecksums() {
+        checksumsSoFar = withBytes { BlockChecksums(of: $0, continuing: checksumsSoFar) }
+    }
+
+    /// Completes the record except for its header, so that the chunk can be written to disk while
+    /// another lane sends it. Nothing can be appended afterwards.
+    package func freeze() {
+        _ = (checksum, blockChecksums)
+        pad()
+    }
+
+    private func pad() {
+        let missing = recordByteCount - buffer.byteCount
+        if missing > 0 { buffer.appendZeros(byteCount: missing) }
+    }
 
     /// Takes over `buffer`, which has to be empty and have space for the record.
     package init(_ id: Digest, in buffer: AlignedBuffer) {
@@ -87,7 +120,10 @@ package final class ChunkBuffer: @unchecked Sendable {
 
     /// The CRC-32C of the content. Computed once, after the last byte has arrived.
     package private(set) lazy var checksum = blockChecksums.values.last ?? 0
-    private(set) lazy var blockChecksums = withBytes { BlockChecksums(of: $0) }
+    private(set) lazy var blockChecksums = withBytes {
+        BlockChecksums(of: $0, continuing: checksumsSoFar)
+    }
+    private var checksumsSoFar: BlockChecksums?
 
     /// Whether the chunk is long enough for its ranges to be read alone.
     package var hasSeveralBlocks: Bool {
@@ -117,7 +153,7 @@ package final class ChunkBuffer: @unchecked Sendable {
     func seal(at place: ChunkLocation) -> AlignedBuffer {
         let header = RecordHeader(kind: .chunk, place: place, id: id, checksum: checksum)
         buffer.withMutableBytes { header.write(into: &$0) }
-        buffer.appendZeros(byteCount: place.range.count - buffer.byteCount)
+        pad()
         return buffer
     }
 }
