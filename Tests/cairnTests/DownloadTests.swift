@@ -51,9 +51,22 @@ import Testing
             try archivesHaveEachItemOnce(fixture)
             try chunksSpanManifestPages(fixture)
             try thumbnailsRespectLinksAndRememberFailures(fixture)
+            try repeatedDownloadsAreEqual(fixture)
             try stalledDownloadsCostOneShare(fixture)
             let malformed = try server.cairn("admin", "settings", "set", "cluster.url", "cairn/x")
             #expect(malformed.code != 0 && malformed.talk.contains("without a path"))
+        }
+    }
+
+    private func repeatedDownloadsAreEqual(_ fixture: Fixture) throws {
+        for version in 1...2 {
+            let bytes = (0..<100_000).map { UInt8(truncatingIfNeeded: $0 % 251 + version) }
+            let path = "files/\(try fixture.save(bytes, as: "cached-\(version)"))"
+            func download(_ headers: String...) throws -> [UInt8] {
+                try fixture.client.send("GET", path + "/download", .none, headers).body
+            }
+            for _ in 0..<4 { #expect(try download().elementsEqual(bytes)) }
+            #expect(try download("Range: bytes=70000-70009") == Array(bytes[70_000..<70_010]))
         }
     }
 

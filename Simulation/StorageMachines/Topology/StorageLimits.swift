@@ -23,6 +23,9 @@ struct StorageLimits {
         maintenance.deletedTime = .seconds(30)
         maintenance.purgeInterval = .seconds(2)
         maintenance.lossInterval = .seconds(10)
+        // In most runs every download reads the disks, so that no cache hides a lost chunk.
+        client.cacheByteCountMax = 0
+        client.cacheTime = .seconds(1)
     }
 
     /// Lets garbage be found, deleted and purged within ten seconds.
@@ -56,5 +59,6 @@ struct StorageLimits {
         }
         if random.chance(0.5) { lateNewsProbability = 0.7 }
         if random.chance(0.3) { highWatermark = 2_000 }
+        if random.chance(0.3) { client.cacheByteCountMax = random.chance(0.5) ? 20_000 : 200_000 }
     }
 }

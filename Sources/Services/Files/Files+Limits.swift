@@ -32,6 +32,11 @@ extension Files {
         package var splitBufferByteCount = 256 << 10
         /// A request stores the chunks that it holds once they have this many bytes.
         package var heldByteCountMax = 8 << 20
+        /// The largest chunk that is hashed on the request's own lane, in about 0.1 ms.
+        package var hashedInPlaceByteCountMax = 128 << 10
+        /// A gateway's `UploadCredit`, and how often the credit of failed uploads is restored.
+        package var creditByteCount = 64 << 20
+        package var creditInterval = Duration.seconds(86_400)
 
         /// The maximum number of files in one command of a batch, and the size of their operations.
         package var batchFileCountMax = 128

@@ -44,6 +44,7 @@ package struct Files: Sendable {
     let groups: LocalClient
     let storage: StorageClient
     let hashing: ChunkHasher
+    let credit = UploadCredit()
     let authenticator: Authenticator
     let notifier: DriveChangeNotifier
     package var clock: any Clock

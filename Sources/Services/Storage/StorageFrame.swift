@@ -3,15 +3,18 @@ internal import World
 
 /// Encodes and decodes the messages of `storage.proto`: a head, followed by raw bytes.
 struct StorageFrame: ~Copyable {
+    /// The number of raw bytes that a node sends in one message. A piece of this size stays in the
+    /// processor's cache from its decryption to its checksum.
+    static let pieceByteCount = 128 << 10
     /// The maximum number of raw bytes in one message.
-    static let pieceByteCount = 1 << 20
+    private static let pieceByteCountMax = 1 << 20
     private static let lengthByteCount = 2
     private var coder = Coder()
     private var head: [UInt8] = []
 
     static var linkSettings: ConnectionSettings {
         var settings = ConnectionSettings()
-        settings.byteCountMessageMax = pieceByteCount + (64 << 10)
+        settings.byteCountMessageMax = pieceByteCountMax + (64 << 10)
         settings.stream.highWatermark = 2 << 20
         settings.stream.lowWatermark = 1 << 20
         settings.stream.keepsBuffers = true

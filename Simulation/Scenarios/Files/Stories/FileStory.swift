@@ -375,5 +375,8 @@ extension Files.Settings {
         transfers.pageWork = pick(1, 50)
         transfers.stepItemCount = pick(1, 2, 5)
         transfers.commandByteCountMax = pick(200, 1_500)
+        uploads.hashedInPlaceByteCountMax = pick(0, 2_000, 1 << 20)
+        uploads.creditByteCount = pick(0, 16_000, 1 << 20)
+        uploads.creditInterval = pick(.milliseconds(50), .seconds(60))
     }
 }

@@ -103,10 +103,12 @@ package final class NodeStorage: Sendable {
             client, listening, disk, maintenance, control, asked, node, members, cluster)
         await disk.serve(until: clock.now())
         Task { await maintenance.run() }
+        let pools = [disk.pool, client.pool, client.downloadPool, maintenanceClient.pool]
         Task { [weak storage] in
             while let storage, !Task.isCancelled {
                 await storage.renewStorageLease()
                 await storage.findFailedDisks()
+                for pool in pools { pool.releaseUnused() }
                 try? await Task.sleep(for: .seconds(5))
             }
         }

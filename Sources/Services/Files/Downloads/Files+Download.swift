@@ -64,15 +64,27 @@ extension Files {
 
 /// The bytes of a range of a file, which can be read once.
 package final class Download {
-    /// A callback that receives a range of a buffer. The buffer is reused after the call.
+    /// A callback that receives a range of a buffer. It must not change or keep the buffer.
     package typealias Receiver =
         nonisolated(nonsending) (AlignedBuffer, Range<Int>) async throws -> Void
 
     private struct ChunkRead {
-        let task: Task<ChunkBytes, any Error>
+        enum Source {
+            case cache(ChunkBytes)
+            case storage(Task<ChunkBytes, any Error>)
+        }
+
+        let source: Source
         /// The memory lease for this chunk. Nil if the reader has reserved the memory in advance.
         let memory: FairShare.Lease?
         let cost: Int
+
+        func bytes() async throws -> ChunkBytes {
+            switch source {
+            case .cache(let bytes): bytes
+            case .storage(let task): try await task.value
+            }
+        }
     }
 
     private static let pageByteCount = 40 << 10
@@ -123,15 +135,14 @@ package final class Download {
             while true {
                 if reads.isEmpty {
                     guard let chunk = try await nextChunk() else { return }
-                    await startRead(
-                        of: chunk, hasReserve ? nil : try await waitForMemory(for: chunk))
+                    startRead(of: chunk, hasReserve ? nil : try await waitForMemory(for: chunk))
                 }
                 while wantsReadAhead, let chunk = try await nextChunk(),
                     let memory = memory.tryAcquire(Self.cost(of: chunk), for: caller.client)
                 {
-                    await startRead(of: chunk, memory)
+                    startRead(of: chunk, memory)
                 }
-                let bytes = try await reads[0].task.value
+                let bytes = try await reads[0].bytes()
                 try await receive(bytes.buffer, bytes.range)
                 reads.removeFirst().memory?.release()
             }
@@ -143,14 +154,14 @@ package final class Download {
         guard content.firstPage.data == nil, let first = try await nextChunk() else { return }
         let lease = try await memory.acquire(Self.cost(of: first), for: caller.client)
         try await finishingReads {
-            await startRead(of: first, lease)
+            startRead(of: first, lease)
             let following = chunks.prefix { $0.offset < range.upperBound }.map(\.hash) + others
             if !following.isEmpty {
                 try await files.storage.checkReadable(
                     Array(following.prefix(Files.checkedChunkCountMax)), until: deadline)
             }
             try await fetchEarlyPages(from: chunks.last?.end ?? first.end)
-            _ = try await reads[0].task.value
+            _ = try await reads[0].bytes()
         }
     }
 
@@ -181,13 +192,22 @@ package final class Download {
         return try await memory.acquire(Self.cost(of: chunk), for: caller.client)
     }
 
-    private func startRead(of chunk: FileChunk, _ memory: FairShare.Lease?) async {
+    private func startRead(of chunk: FileChunk, _ memory: FairShare.Lease?) {
         let end = min(range.upperBound, chunk.end)
         let part = Int(position - chunk.offset)..<Int(end - chunk.offset)
         position = end
         chunks.removeFirst()
-        let task = await files.storage.reading(chunk.hash, part, until: deadline)
-        reads.append(ChunkRead(task: task, memory: memory, cost: Self.cost(of: chunk)))
+        reads.append(
+            ChunkRead(source: source(of: part, chunk), memory: memory, cost: Self.cost(of: chunk)))
+    }
+
+    private func source(of part: Range<Int>, _ chunk: FileChunk) -> ChunkRead.Source {
+        let cache = files.storage.cache
+        if let bytes = cache.bytes(part, of: chunk.hash) { return .cache(bytes) }
+        let fillsCache =
+            part.count == chunk.byteCount && content.byteCount <= cache.fileByteCountMax
+        return .storage(
+            files.storage.reading(chunk.hash, part, fillsCache: fillsCache, until: deadline))
     }
 
     /// A chunk read can't be interrupted. So after a failure, its buffer counts against the
@@ -195,7 +215,7 @@ package final class Download {
     private func finishingReads(_ body: () async throws -> Void) async throws {
         do { try await body() } catch {
             while !reads.isEmpty {
-                _ = await reads[0].task.result
+                _ = try? await reads[0].bytes()
                 reads.removeFirst().memory?.release()
             }
             throw error

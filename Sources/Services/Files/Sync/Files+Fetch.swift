@@ -149,7 +149,7 @@ extension Files {
                     if memory == nil { break }
                 }
                 waiting.removeFirst()
-                let task = await storage.reading(part.chunk.hash, part.range, until: deadline)
+                let task = storage.reading(part.chunk.hash, part.range, until: deadline)
                 running.append((part.index, task, memory))
             }
             let (index, task, memory) = running.removeFirst()

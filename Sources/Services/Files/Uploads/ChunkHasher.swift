@@ -32,11 +32,21 @@ package struct ChunkHasher: Sendable {
         init(on lane: any Lane) { self.lane = lane }
 
         func computeHash(_ chunk: ChunkBuffer, _ whole: FileHasher?) {
-            chunk.computeHash()
-            whole?.add(chunk)
+            chunk.computeHash { whole?.add($0) }
         }
 
         func add(_ bytes: ChunkBytes, to whole: FileHasher) { whole.add(bytes) }
+    }
+}
+
+extension Files {
+    /// Hashes a chunk like `ChunkHasher`. A short chunk is hashed on the caller's lane, because that
+    /// costs less than two crossings.
+    func computeHash(_ chunk: ChunkBuffer, _ turn: Int, of whole: FileHasher?) async {
+        guard chunk.byteCount > settings.uploads.hashedInPlaceByteCountMax else {
+            return chunk.computeHash { whole?.add($0) }
+        }
+        await hashing.computeHash(chunk, turn, of: whole)
     }
 }
 
@@ -46,7 +56,7 @@ package struct ChunkHasher: Sendable {
 final class FileHasher: @unchecked Sendable {
     private var digest = SHA256()
 
-    func add(_ chunk: ChunkBuffer) { chunk.withBytes { digest.update($0) } }
+    func add(_ bytes: RawSpan) { digest.update(bytes) }
 
     func add(_ bytes: ChunkBytes) {
         bytes.buffer.withBytes { digest.update($0.extracting(bytes.range)) }

@@ -90,7 +90,7 @@ extension Files {
                 .invalid, "checksum_mismatch",
                 "the chunk was declared with \(place.byteCount) bytes; send exactly that many")
         }
-        await hashing.computeHash(chunk, Int(place.place), of: nil)
+        await computeHash(chunk, Int(place.place), of: nil)
         try check(chunk.id, hash)
     }
 
@@ -104,7 +104,7 @@ extension Files {
         _ = try await change(.reserveSpace(space), in: id.drive, caller)
         let deadline = clock.now() + settings.chunkTime
         var writes: [Task<Void, any Error>] = []
-        for (chunk, _) in chunks { writes.append(await storage.storing(chunk, until: deadline)) }
+        for (chunk, _) in chunks { writes.append(storage.storing(chunk, until: deadline)) }
         for write in writes { try await write.value }
         let missing = chunks.map(\.place).filter(\.isMissing)
         guard !missing.isEmpty else { return }

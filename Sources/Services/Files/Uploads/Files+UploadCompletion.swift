@@ -184,7 +184,7 @@ extension Files {
             for (turn, chunk) in chunks.enumerated() {
                 let lease = try await admission.memory.acquire(chunk.byteCount, for: caller.client)
                 defer { lease.release() }
-                let reading = await storage.reading(
+                let reading = storage.reading(
                     chunk.id, 0..<chunk.byteCount, until: clock.now() + settings.chunkTime)
                 await hashing.add(try await reading.value, turn, to: whole)
             }

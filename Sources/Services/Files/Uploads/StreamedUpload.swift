@@ -12,7 +12,7 @@ internal import World
 /// 1. A small file is stored inline, in the one command that saves it.
 /// 2. A larger file is split into chunks. An upload on the shard reserves space for each chunk
 ///    before the chunk is stored. It reserves in growing steps, but never more than twice the bytes
-///    that have arrived.
+///    that have arrived. An account's file of one chunk uses `UploadCredit` instead, if it can.
 /// 3. Each chunk has enough replicas before a file refers to it.
 /// 4. The save lists up to eight chunks itself. More chunks are declared page by page, which protects
 ///    them from garbage collection. Only the current page is kept in memory.
@@ -29,6 +29,9 @@ final class StreamedUpload {
     private let client: ClientID?
     private var upload: UInt64?
     private var (byteCount, chunkCount) = (0, 0)
+    /// Whether the shard has confirmed the caller's rights and quota before the first byte.
+    private var isPermitted = false
+    private var loan: UploadCredit.Loan?
     private var reservedByteCount = 0
     private var reservedAt: Instant
     /// The chunks that are stored or in flight, but not yet registered with the shard in a manifest
@@ -59,9 +62,10 @@ final class StreamedUpload {
     private var limits: Files.UploadLimits { files.settings.uploads }
 
     func checkMayBegin() async throws {
-        do { _ = try await files.query(.mayUpload(beginning), in: drive, caller) } catch {
-            try await deferRefusal(error)
-        }
+        do {
+            _ = try await files.query(.mayUpload(beginning), in: drive, caller)
+            isPermitted = true
+        } catch { try await deferRefusal(error) }
     }
 
     /// Throws the error, unless the request may be a retry (invariant 5).
@@ -112,8 +116,10 @@ final class StreamedUpload {
             // of the stream.
             let rest = beginning.byteCount.map { Int(clamping: $0) - byteCount } ?? .max
             let wanted = max(min(rest, settings.chunkByteCount) + 1, limits.firstBufferByteCount)
+            // A file that is a little larger than the first buffer gets its whole buffer at once.
+            let expected = wanted <= 2 * limits.firstBufferByteCount ? wanted : 8 * byteCount
             let chunk = try await files.fillBuffer(
-                upTo: min(wanted, settings.chunkByteCount), expecting: 8 * byteCount,
+                upTo: min(wanted, settings.chunkByteCount), expecting: expected,
                 mayStopEarly: true, from: source, for: client)
             let isLast = chunk.byteCountFree > 0
             if isLast, byteCount == 0, chunk.byteCount <= settings.smallByteCountMax {
@@ -127,17 +133,22 @@ final class StreamedUpload {
     private func store(_ chunk: ChunkBuffer, isLast: Bool) async throws {
         // If the file has a single chunk, that chunk's id is the file's checksum, so the bytes are
         // hashed only once.
-        await files.hashing.computeHash(
-            chunk, chunkCount, of: isLast && chunkCount == 0 ? nil : whole)
+        let isOnly = isLast && chunkCount == 0
+        await files.computeHash(chunk, chunkCount, of: isOnly ? nil : whole)
         firstChunk = firstChunk ?? chunk.id
         chunkCount += 1
         byteCount += chunk.byteCount
         guard refusal == nil else { return }
+        // A link's limits count every stored byte, so its uploads always reserve.
+        if isOnly, isPermitted, caller.link == nil, !isSlow {
+            loan = files.credit.borrow(
+                byteCount, for: caller.account, at: files.clock.now(), limits)
+        }
         do {
-            try await reserve(isLast: isLast)
+            if loan == nil { try await reserve(isLast: isLast) }
             undeclared.append((chunk.id, chunk.byteCount))
             let deadline = files.clock.now() + files.settings.chunkTime
-            tasks.append(await files.storage.storing(chunk, until: deadline))
+            tasks.append(files.storage.storing(chunk, until: deadline))
             if tasks.count >= files.settings.chunkCountAtOnce {
                 try await tasks.removeFirst().value
             }
@@ -197,6 +208,7 @@ final class StreamedUpload {
             if let refusal { throw refusal }
             try files.check(checksum, file.checksum)
             answer = try await saveChunks(checksum, as: file, request, checked)
+            if let loan { files.credit.repay(loan) }
         } catch let error as DriveError {
             guard let first = try await files.firstAnswer(to: request, in: file.drive, caller)
             else { throw error }
@@ -213,8 +225,7 @@ final class StreamedUpload {
     private func saveChunks(
         _ checksum: Digest, as file: UploadRequest, _ request: IdempotencyKey?, _ checked: UInt64
     ) async throws -> DriveAnswer {
-        guard let upload else { throw ServiceError.unexpectedAnswer }
-        guard pageCount > 0 || chunkCount > limits.listedChunkCountMax || isSlow else {
+        guard let upload, pageCount > 0 || chunkCount > limits.listedChunkCountMax || isSlow else {
             try await waitUntilStored()
             let chunks = ShortContent(chunks: ChunkList.encoded(undeclared))
             return try await files.save(

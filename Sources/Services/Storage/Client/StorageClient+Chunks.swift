@@ -43,7 +43,7 @@ extension StorageClient {
     }
 
     /// Runs `store` in a new task on the client's executor.
-    package func storing(
+    package nonisolated func storing(
         _ chunk: ChunkBuffer, until deadline: Instant
     ) -> Task<Void, any Error> {
         Task(executorPreference: lane) { try await self.store(chunk, until: deadline) }
@@ -84,15 +84,9 @@ extension StorageClient {
         _ chunk: ChunkBuffer, at node: UInt64, _ epoch: UInt64, until deadline: Instant
     ) async throws(StorageError) {
         if node == own, let local {
-            // Copy the chunk for the local node: the original buffer is still being sent to other
-            // nodes, and writing to disk changes its header.
-            let capacity = ChunkBuffer.capacity(for: chunk.byteCount)
-            // Allocate outside the pool if necessary. Memory stays bounded, because each original
-            // buffer counts against a limit.
-            let buffer = pool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity)
-            let copy = ChunkBuffer(chunk.id, in: buffer)
-            _ = chunk.withBytes { copy.append($0) }
-            return try await local.store(copy, epoch)
+            // The local disk writes from the buffer that is being sent to the other owners.
+            chunk.freeze()
+            return try await local.store(chunk, epoch)
         }
         let piece = StoreChunk(
             chunk: chunk.id.fixed, byteCount: UInt32(chunk.byteCount), offset: 0,
@@ -154,13 +148,22 @@ extension StorageClient {
 
     /// Reads a chunk of a file in a task of its own, on the client's executor. The caller limits
     /// the memory of such reads. If no owner has a good replica, this node reports the chunk as
-    /// lost from then on.
-    package func reading(
-        _ id: Digest, _ range: Range<Int>, until deadline: Instant
+    /// lost from then on. With `fillsCache`, the range must be the whole chunk.
+    package nonisolated func reading(
+        _ id: Digest, _ range: Range<Int>, fillsCache: Bool = false, until deadline: Instant
     ) -> Task<ChunkBytes, any Error> {
         Task(executorPreference: lane) {
-            try await self.readMarkingLoss(id, range, until: deadline)
+            let bytes = try await self.readMarkingLoss(id, range, until: deadline)
+            if fillsCache { await self.offerToCache(bytes, of: id) }
+            return bytes
         }
+    }
+
+    private func offerToCache(_ bytes: ChunkBytes, of id: Digest) {
+        let wasEmpty = cache.byteCount == 0
+        cache.offer(bytes, of: id)
+        guard wasEmpty, cache.byteCount > 0 else { return }
+        ring(at: now + limits.cacheTime) { [cache] in cache.removeAll() }
     }
 
     private func readMarkingLoss(

@@ -14,6 +14,10 @@ package actor StorageClient {
         package var pieceByteCount = StorageFrame.pieceByteCount
         /// The maximum number of chunk bytes in one answer to a backup.
         package var answeredByteCountMax = 4 << 20
+        /// The memory limit of the cache of downloaded chunks. Zero turns the cache off.
+        package var cacheByteCountMax = 32 << 20
+        /// How long a chunk stays in that cache at most.
+        package var cacheTime = Duration.seconds(20)
 
         package init() {}
     }
@@ -27,7 +31,8 @@ package actor StorageClient {
     /// Recycles the buffers of downloads. Slow readers hold them for long, so they must not come
     /// from the pools that writes depend on. Callers limit the number of buffers in use; this pool
     /// doesn't.
-    let downloadPool = BufferPool(byteCountMax: 64 << 20)
+    package nonisolated let downloadPool = BufferPool(byteCountMax: 64 << 20)
+    package nonisolated let cache: ChunkCache
     /// Whether this client's requests are background work, which yields to user requests.
     let isForMaintenance: Bool
     private let network: any MessageNetwork
@@ -106,6 +111,7 @@ package actor StorageClient {
         self.peerName = peerName
         self.isForMaintenance = isForMaintenance
         pool = BufferPool(byteCountMax: byteCountMax)
+        cache = ChunkCache(byteCountMax: limits.cacheByteCountMax)
     }
 
     deinit {

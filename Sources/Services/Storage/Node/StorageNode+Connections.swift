@@ -220,7 +220,7 @@ extension StorageNode {
             chunk.byteCount + bytes.byteCount <= Int(piece.byteCount),
             chunk.append(bytes) == bytes.byteCount
         else { return caller.link.abort() }
-        guard chunk.byteCount == Int(piece.byteCount) else { return }
+        guard chunk.byteCount == Int(piece.byteCount) else { return chunk.updateChecksums() }
         caller.arriving[ticket] = nil
         guard chunk.checksum == piece.checksum else {
             return send(.failed(StorageError.malformed.failure), ticket, caller)
@@ -238,7 +238,7 @@ extension StorageNode {
             var leaving = caller.leaving.removeFirst()
             let range = leaving.bytes.range
             let start = range.lowerBound + leaving.offset
-            let byteCount = settings.pieceByteCount / (leaving.isThrottled ? 16 : 1)
+            let byteCount = settings.pieceByteCount / (leaving.isThrottled ? 2 : 1)
             let end = min(start + byteCount, range.upperBound)
             let piece = ChunkPiece(offset: UInt32(leaving.offset), checksum: leaving.checksum)
             let reply = StorageReply(

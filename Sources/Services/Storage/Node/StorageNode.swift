@@ -47,7 +47,7 @@ package actor StorageNode {
     let node: UInt64
     let lane: any Lane
     let settings: Settings
-    let pool: BufferPool
+    package nonisolated let pool: BufferPool
     package nonisolated let demand: ForegroundLoad
     private let disk: AsyncChunkWriter
     package nonisolated let inventory: ChunkInventory
