@@ -86,7 +86,7 @@ import World
         let seen = StorageMachines.Seen()
         for node in [2, 3] as [UInt64] {
             cluster.host(node)?.run { host in
-                guard let pool = await host.storage?.pool else { return }
+                guard let pool = host.storage?.pool else { return }
                 var taken: [AlignedBuffer] = []
                 for capacity in [16 << 20, 4 << 10] {
                     while let buffer = pool.buffer(capacity: capacity) { taken.append(buffer) }
