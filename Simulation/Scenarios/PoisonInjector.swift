@@ -81,6 +81,8 @@ final class PoisonInjector: @unchecked Sendable {
         {
             try machine.answer(query, from: state)
         }
+
+        func makeMemory(for group: UInt64) -> AnyObject? { machine.makeMemory(for: group) }
     }
 
     private func meet(

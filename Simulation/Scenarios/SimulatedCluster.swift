@@ -162,6 +162,10 @@ final class SimulatedCluster: @unchecked Sendable {
                 let duration = Duration.milliseconds(1)...(.milliseconds(20))
                 simulator.spend(flushes.value.duration(in: duration))
             }
+            // Nonblocking reads miss the store's cache never, rarely or often.
+            let misses = MutableBox(simulator.draws(for: "cache misses of \(machine.name)"))
+            let missRate = [0, 0.02, 0.3][(Int(simulator.seed % 3) + number) % 3]
+            conditions.isCached = { !misses.value.chance(missRate) }
             let device = InMemoryDisk(conditions)
             let node = Node(
                 NodeID(UInt64(number)), machine, device,
@@ -318,6 +322,7 @@ final class SimulatedCluster: @unchecked Sendable {
             let homes = record.shards.homes
             let slots = hasDrives ? SlotMap { homes[$0] ?? 1 } : nil
             setup.settings.raft.usesLeases = usesLeases
+            if simulator.seed % 2 == 0 { setup.settings.loopReadCountMax = 12 }
             if files != nil {
                 // A command of a batch or a transfer holds several files.
                 setup.settings.raft.commandByteCountMax = 4 << 10

@@ -14,7 +14,7 @@ struct Shard {
 
     let machine: Drive
     var rows: PendingWrites
-    private var ancestors = AncestorCache(byteCountMax: 320 << 10)
+    private var ancestors = AncestorCache(byteCountMax: 352 << 10)
     var time: UInt64 = 1_000 * second
     var actor = Actor(user: owner)
 

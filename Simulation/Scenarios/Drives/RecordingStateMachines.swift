@@ -91,6 +91,8 @@ struct RecordingStateMachines: StateMachine {
     {
         try machines.answer(query, from: state)
     }
+
+    func makeMemory(for group: UInt64) -> AnyObject? { machines.makeMemory(for: group) }
 }
 
 extension DriveError {

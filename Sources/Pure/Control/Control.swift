@@ -90,9 +90,11 @@ package struct Control: Sendable {
 
     /// Takes an encoded `ControlQuery`, and answers with an encoded `ControlQueryAnswer`.
     package func answer(
-        _ query: [UInt8], from state: some StoreReader
+        _ query: [UInt8], from state: some StoreReader, isBrief: Bool = false
     ) throws(StoreError) -> [UInt8] {
         guard let query = decoded(ControlQuery.self, query) else { return Self.malformedQuery }
+        // A trial may compute a whole placement from a few rows.
+        if isBrief, case .trial = query.question { throw .wouldBlock }
         let answer = ControlQueryAnswer(answer: try answer(query, from: state))
         return (try? answer.encoded()) ?? Self.malformedQuery
     }

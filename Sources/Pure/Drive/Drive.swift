@@ -210,12 +210,15 @@ package struct Drive: Sendable {
 
     // MARK: Reading
 
-    /// Takes an encoded `ShardQuery`, and answers with an encoded `ShardQueryAnswer`.
+    /// Takes an encoded `ShardQuery`, and answers with an encoded `ShardQueryAnswer`. Throws
+    /// `wouldBlock` rather than use more than `workMax` rows of a drive, cached or not.
     package func answer(
-        _ query: [UInt8], from state: some StoreReader, _ ancestors: AncestorCache? = nil
+        _ query: [UInt8], from state: some StoreReader, _ ancestors: AncestorCache? = nil,
+        workMax: Int? = nil
     ) throws(StoreError) -> [UInt8] {
         guard let query = decoded(ShardQuery.self, query) else { return Self.malformedQuery }
-        let answer = ShardQueryAnswer(answer: try answer(query, from: state, ancestors))
+        let answer = ShardQueryAnswer(
+            answer: try answer(query, from: state, ancestors, workMax: workMax))
         return (try? answer.encoded()) ?? Self.malformedQuery
     }
 
@@ -237,11 +240,13 @@ package struct Drive: Sendable {
     }
 
     package func answer(
-        _ query: ShardQuery, from state: some StoreReader, _ ancestors: AncestorCache? = nil
+        _ query: ShardQuery, from state: some StoreReader, _ ancestors: AncestorCache? = nil,
+        workMax: Int? = nil
     ) throws(StoreError) -> ShardQueryAnswerAnswer {
         do throws(Failure) {
             switch query.question {
-            case .drive(let query): return .drive(try answer(query, from: state, ancestors))
+            case .drive(let query):
+                return .drive(try answer(query, from: state, ancestors, workMax: workMax ?? .max))
             case .references(let query):
                 return .references(try references(query, in: state))
             case .referencedChunks(let query):
@@ -310,7 +315,7 @@ package struct Drive: Sendable {
     }
 
     private func answer(
-        _ query: DriveQuery, from state: some StoreReader, _ ancestors: AncestorCache?
+        _ query: DriveQuery, from state: some StoreReader, _ ancestors: AncestorCache?, workMax: Int
     ) throws(Failure) -> DriveQueryAnswer {
         do throws(Failure) {
             let isAboutShares = if case .shared = query.question { true } else { false }
@@ -318,6 +323,7 @@ package struct Drive: Sendable {
             let transaction = try Transaction(
                 drive: query.drive, actor: query.actor, time: query.time, limits, on: state,
                 ancestors, even: isAboutShares ? .unmade : [])
+            transaction.queryWorkMax = workMax
             return DriveQueryAnswer(
                 answer: try transaction.addingDigests(to: transaction.answer(query.question)))
         } catch {

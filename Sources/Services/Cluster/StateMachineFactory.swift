@@ -50,9 +50,7 @@ package struct StateMachineFactory: StateMachine {
         case Self.control: return try control.apply(operation, time: time, to: &state)
         case Self.map: return try orderedMap.apply(operation, index: index, time: time, to: &state)
         default:
-            let ancestors =
-                state.memory as? AncestorCache ?? budget.map { AncestorCache($0) }
-                ?? AncestorCache()
+            let ancestors = state.memory as? AncestorCache ?? makeCache()
             state.memory = ancestors
             let answer = try drive.apply(operation, time: time, to: &state, ancestors)
             if let changed = ancestors.takeChangedDrive() {
@@ -66,9 +64,19 @@ package struct StateMachineFactory: StateMachine {
         throws(StoreError) -> [UInt8]
     {
         switch state.group {
-        case Self.control: try control.answer(query, from: state)
+        case Self.control: try control.answer(query, from: state, isBrief: state.workMax != nil)
         case Self.map: try orderedMap.answer(query, from: state)
-        default: try drive.answer(query, from: state, state.memory as? AncestorCache)
+        default:
+            try drive.answer(
+                query, from: state, state.memory as? AncestorCache, workMax: state.workMax)
         }
+    }
+
+    package func makeMemory(for group: UInt64) -> AnyObject? {
+        Self.hasDrives(group) ? makeCache() : nil
+    }
+
+    private func makeCache() -> AncestorCache {
+        budget.map { AncestorCache($0) } ?? AncestorCache()
     }
 }

@@ -18,7 +18,7 @@ package struct DriveSequence {
     static let second: UInt64 = 1_000_000_000
 
     private let machine: Drive
-    private let cache = AncestorCache(byteCountMax: 320 << 10)
+    private let cache = AncestorCache(byteCountMax: 352 << 10)
     private var rows = PendingWrites(on: MemoryStore(on: InMemoryDisk()))
     /// The replica without a cache (invariant 3). Only some inputs have one, because it halves the
     /// speed.

@@ -1,5 +1,6 @@
 internal import KeyValue
 internal import Schema
+internal import Synchronization
 
 /// A cache of a shard's items. Most requests pass the same folders on the way up to the root.
 /// Reading twenty of them from the store takes ten times as long as a permission check may take.
@@ -9,6 +10,8 @@ internal import Schema
 ///    changes once they are in the state, and doesn't use the cache for items that it has changed.
 /// 2. No result depends on what is cached.
 /// 3. Cached paths are valid until a folder of their drive is moved, renamed or deleted.
+/// 4. Several queries may use the cache at once, but a command has it to itself. The state doesn't
+///    change under a query, so the rows that it adds are current. Queries take `lock` for each call.
 package final class AncestorCache {
     private struct ItemKey: Hashable {
         let drive: UInt64
@@ -28,6 +31,9 @@ package final class AncestorCache {
     private var folders: GenerationalCache<ItemKey, EntryRow>
     /// Encoded rows of files and folders by key, including keys that have no row.
     private var rows: RowCache
+    /// The bytes of small files that queries have read. They are kept apart from `rows`, because
+    /// each would evict a hundred of those.
+    private var contents: RowCache
     /// Hashes of the names in each folder that was empty when it was first seen. A set may have
     /// extra hashes, but a name whose hash is missing is free. Hashes are valid only in this
     /// process.
@@ -38,8 +44,11 @@ package final class AncestorCache {
     private var eraNext: UInt64 = 0
     /// The drive that the last command has changed.
     private var changedDrive: UInt64?
-    /// A workspace for the next transaction to reuse. Only one transaction runs at a time.
-    private var spare: TransactionWorkspace?
+    /// Workspaces for later transactions to reuse.
+    private var spares: [TransactionWorkspace] = []
+    private let lock = Mutex(())
+
+    private static let spareCountMax = 8
 
     /// The limit on cached names per folder.
     private static let nameCountMax = 1_000
@@ -56,6 +65,7 @@ package final class AncestorCache {
         items = GenerationalCache(countMax: countMax)
         folders = GenerationalCache(countMax: countMax)
         rows = RowCache(byteCountMax: budget.byteCountMaxOfShard)
+        contents = RowCache(byteCountMax: budget.contentByteCountMaxOfShard)
         names = GenerationalCache(countMax: Self.folderCount(countMax))
         paths = GenerationalCache(countMax: countMax)
         drives = GenerationalCache(countMax: countMax)
@@ -75,6 +85,7 @@ package final class AncestorCache {
         guard budget.countMaxOfShard != countMax else { return }
         countMax = budget.countMaxOfShard
         rows.byteCountMax = budget.byteCountMaxOfShard
+        contents.byteCountMax = budget.contentByteCountMaxOfShard
         items.countMax = countMax
         folders.countMax = countMax
         names.countMax = Self.folderCount(countMax)
@@ -85,20 +96,20 @@ package final class AncestorCache {
     // MARK: Rows
 
     func item(_ item: UInt64, in drive: UInt64) -> ItemRow? {
-        items.value(ItemKey(drive: drive, item: item))
+        lock.withLock { _ in items.value(ItemKey(drive: drive, item: item)) }
     }
 
     func put(_ row: ItemRow, _ item: UInt64, in drive: UInt64) {
-        items.put(row, ItemKey(drive: drive, item: item))
+        lock.withLock { _ in items.put(row, ItemKey(drive: drive, item: item)) }
     }
 
     func folder(_ folder: UInt64, in drive: UInt64) -> EntryRow? {
-        folders.value(ItemKey(drive: drive, item: folder))
+        lock.withLock { _ in folders.value(ItemKey(drive: drive, item: folder)) }
     }
 
     func put(_ entry: EntryRow, in drive: UInt64) {
         guard entry.folder != nil else { return }
-        folders.put(entry, ItemKey(drive: drive, item: entry.item))
+        lock.withLock { _ in folders.put(entry, ItemKey(drive: drive, item: entry.item)) }
     }
 
     /// Whether the key belongs to a table whose rows may be cached by key.
@@ -111,54 +122,100 @@ package final class AncestorCache {
 
     /// Calls `body` with the row, or with nil if the row doesn't exist. Returns nil on a cache
     /// miss.
-    func withRow<Result>(at key: [UInt8], _ body: (RawSpan?) -> Result) -> Result? {
-        unsafe rows.withValue(of: key.span.bytes, body)
+    func withRow<Result: Sendable>(at key: [UInt8], _ body: (RawSpan?) -> Result) -> Result? {
+        lock.withLock { _ in unsafe rows.withValue(of: key.span.bytes, body) }
     }
 
     func put(_ row: [UInt8]?, at key: [UInt8]) {
         precondition(Self.isCacheable(key), "nobody would tell of its changes")
-        unsafe rows.put(key.span.bytes, row?.span.bytes)
+        lock.withLock { _ in unsafe rows.put(key.span.bytes, row?.span.bytes) }
     }
 
     func isFree(_ name: NameKey, in folder: UInt64, of drive: UInt64) -> Bool {
-        let place = ItemKey(drive: drive, item: folder)
-        guard let known = names.value(place) else {
-            guard folders.value(place)?.folder?.childCount == 0 else { return false }
-            names.put([], place)
-            return true
+        lock.withLock { _ in
+            let place = ItemKey(drive: drive, item: folder)
+            guard let known = names.value(place) else {
+                guard folders.value(place)?.folder?.childCount == 0 else { return false }
+                names.put([], place)
+                return true
+            }
+            return !known.contains(name.hashValue)
         }
-        return !known.contains(name.hashValue)
     }
 
-    func drive(_ drive: UInt64) -> DriveRow? { drives.value(drive)?.row }
+    func drive(_ drive: UInt64) -> DriveRow? { lock.withLock { _ in drives.value(drive)?.row } }
 
     func put(_ row: DriveRow, _ drive: UInt64) {
-        eraNext += 1
-        drives.put((row, eraNext), drive)
+        lock.withLock { _ in
+            eraNext += 1
+            drives.put((row, eraNext), drive)
+        }
+    }
+
+    // MARK: Contents
+
+    /// Whether the key belongs to a table that is cached only when a query reads it.
+    static func isContent(_ key: [UInt8]) -> Bool {
+        guard key[0] == DriveKeys.space else { return false }
+        let table = key[DriveKeys.prefixByteCount - 1]
+        return table == DriveKeys.Table.version.rawValue
+            || table == DriveKeys.Table.manifest.rawValue || table == DriveKeys.Table.data.rawValue
+    }
+
+    /// Returns nil on a cache miss, and for a row that has been removed.
+    func content(at key: [UInt8]) -> [UInt8]? {
+        withCache(forContentAt: key) { cache in
+            unsafe cache.withValue(of: key.span.bytes) { value -> [UInt8]? in
+                guard let value else { return nil }
+                return [UInt8](copying: value)
+            } ?? nil
+        }
+    }
+
+    func put(content: [UInt8], at key: [UInt8]) {
+        withCache(forContentAt: key) { unsafe $0.put(key.span.bytes, content.span.bytes) }
+    }
+
+    private func withCache<Result: Sendable>(
+        forContentAt key: [UInt8], _ body: (inout RowCache) -> Result
+    ) -> Result {
+        precondition(Self.isContent(key), "commands don't report changes of this table")
+        let isData = key[DriveKeys.prefixByteCount - 1] == DriveKeys.Table.data.rawValue
+        return lock.withLock { _ in isData ? body(&contents) : body(&rows) }
     }
 
     // MARK: Paths
 
     func folder(at path: String, in drive: UInt64) -> UInt64? {
-        guard let era = drives.value(drive)?.era else { return nil }
-        return paths.value(Path(drive: drive, era: era, path: path))
+        lock.withLock { _ in
+            guard let era = drives.value(drive)?.era else { return nil }
+            return paths.value(Path(drive: drive, era: era, path: path))
+        }
     }
 
     func put(_ folder: UInt64, at path: String, in drive: UInt64) {
-        guard let era = drives.value(drive)?.era else { return }
-        paths.put(folder, Path(drive: drive, era: era, path: path))
+        lock.withLock { _ in
+            guard let era = drives.value(drive)?.era else { return }
+            paths.put(folder, Path(drive: drive, era: era, path: path))
+        }
     }
 
     // MARK: Commands
 
     func takeWorkspace() -> TransactionWorkspace {
-        adaptToBudget()
-        guard let workspace = spare.take() else { return TransactionWorkspace() }
+        var spare: TransactionWorkspace?
+        lock.withLock { _ in
+            adaptToBudget()
+            spare = spares.popLast()
+        }
+        guard let workspace = spare else { return TransactionWorkspace() }
         workspace.clear()
         return workspace
     }
 
-    func giveBack(_ workspace: TransactionWorkspace) { spare = workspace }
+    func giveBack(_ workspace: TransactionWorkspace) {
+        lock.withLock { _ in if spares.count < Self.spareCountMax { spares.append(workspace) } }
+    }
 
     /// The drive that the last command has changed.
     package func takeChangedDrive() -> UInt64? { changedDrive.take() }
@@ -166,6 +223,9 @@ package final class AncestorCache {
     /// Updates the cache with a command's changes, which must already be in the state.
     func take(_ changed: TransactionWorkspace, of drive: UInt64) {
         changedDrive = drive
+        for key in changed.contentKeys {
+            withCache(forContentAt: key) { unsafe $0.replace(key.span.bytes, nil) }
+        }
         // Skip files: the `items` cache holds only folders.
         for (number, item) in changed.items where changed.entries[number]??.kind != .file {
             let place = ItemKey(drive: drive, item: number)
@@ -204,9 +264,9 @@ package final class AncestorCache {
 
     // MARK: Slots
 
-    func slot(_ slot: UInt32) -> SlotRow? { slots[slot] }
+    func slot(_ slot: UInt32) -> SlotRow? { lock.withLock { _ in slots[slot] } }
 
-    func put(_ row: SlotRow, _ slot: UInt32) { slots[slot] = row }
+    func put(_ row: SlotRow, _ slot: UInt32) { lock.withLock { _ in slots[slot] = row } }
 
     func remove(slot: UInt32) { slots.removeValue(forKey: slot) }
 
@@ -215,6 +275,7 @@ package final class AncestorCache {
         items.removeAll()
         folders.removeAll()
         rows.removeAll()
+        contents.removeAll()
         names.removeAll()
         paths.removeAll()
         drives.removeAll()

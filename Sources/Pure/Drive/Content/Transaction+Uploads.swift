@@ -275,7 +275,7 @@ extension Transaction {
     }
 
     func data(of manifest: UInt64) throws(Failure) -> [UInt8]? {
-        let data = try bytes(at: keys.data(manifest))
+        let data = try contentBytes(at: keys.data(manifest))
         try countWork(onByteCount: data?.count ?? 0)
         return data
     }
@@ -286,7 +286,7 @@ extension Transaction {
     }
 
     func manifest(_ number: UInt64) throws(Failure) -> ManifestRow {
-        guard let manifest = try row(ManifestRow.self, at: keys.manifest(number)) else {
+        guard let manifest = try contentRow(ManifestRow.self, at: keys.manifest(number)) else {
             throw damaged("a manifest", keys.manifest(number))
         }
         return manifest

@@ -48,7 +48,7 @@ extension Transaction {
     }
 
     func storedVersion(_ number: UInt64, of file: UInt64) throws(Failure) -> VersionRow {
-        guard let version = try row(VersionRow.self, at: keys.version(file, number)) else {
+        guard let version = try contentRow(VersionRow.self, at: keys.version(file, number)) else {
             throw refusal(.noVersion, item: file, value: number)
         }
         return version

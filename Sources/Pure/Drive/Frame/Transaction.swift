@@ -30,6 +30,8 @@ final class Transaction: TypedRows {
     /// Whether the limits on changed and read rows apply. Sweeps and auditors are exempt: a
     /// sweep limits its own work, and a refused one would block all later sweeps of the shard.
     var hasBudget = true
+    /// The number of lookups and rows after which a query throws `wouldBlock`. Nil for a command.
+    var queryWorkMax: Int?
     /// The time at which the gateway verified that the command's chunks are stored.
     var checked: UInt64?
     /// The earliest time for which this command has requested a cleanup sweep.
@@ -335,6 +337,8 @@ final class Transaction: TypedRows {
             if key[DriveKeys.prefixByteCount - 1] == DriveKeys.Table.grant.rawValue {
                 knownRights = [:]
             }
+        } else if AncestorCache.isContent(key) {
+            workspace.contentKeys.append(key)
         }
         guard changedRowCount <= limits.changedRowCountMax || !hasBudget else {
             throw refusal(.transactionTooLarge, limit: UInt64(limits.changedRowCountMax))
@@ -345,6 +349,7 @@ final class Transaction: TypedRows {
     /// must refuse the same commands.
     func countLookups(_ count: Int) throws(Failure) {
         lookupCount += count
+        try checkQueryWork()
         guard lookupCount <= limits.lookupCountMax || !hasBudget else {
             throw refusal(.readLimit, limit: UInt64(limits.lookupCountMax))
         }
@@ -360,9 +365,15 @@ final class Transaction: TypedRows {
 
     private func countReads(_ count: Int) throws(Failure) {
         readRowCount += count
+        try checkQueryWork()
         guard readRowCount <= limits.readRowCountMax || !hasBudget else {
             throw refusal(.readLimit, limit: UInt64(limits.readRowCountMax))
         }
+    }
+
+    private func checkQueryWork() throws(Failure) {
+        guard let queryWorkMax, lookupCount + readRowCount > queryWorkMax else { return }
+        throw .store(.wouldBlock)
     }
 
     /// Whether enough of the read budget remains for a query to examine another item. If not, the

@@ -14,6 +14,8 @@ final class TransactionWorkspace {
     var entries: [UInt64: EntryRow?] = [:]
     /// The changed keys in tables that `AncestorCache` caches.
     var cachedKeys: [[UInt8]] = []
+    /// The changed keys in tables that `AncestorCache` caches for queries only.
+    var contentKeys: [[UInt8]] = []
     /// The names of entries that were added to folders.
     var names: [(folder: UInt64, name: NameKey)] = []
     /// The drive row, if it was changed.
@@ -30,6 +32,7 @@ final class TransactionWorkspace {
         if !items.isEmpty { items.removeAll(keepingCapacity: items.count <= Self.countKept) }
         if !entries.isEmpty { entries.removeAll(keepingCapacity: entries.count <= Self.countKept) }
         cachedKeys.removeAll(keepingCapacity: cachedKeys.count <= Self.countKept)
+        contentKeys.removeAll(keepingCapacity: contentKeys.count <= Self.countKept)
         names.removeAll(keepingCapacity: names.count <= Self.countKept)
         drive = nil
         isPathChanged = false

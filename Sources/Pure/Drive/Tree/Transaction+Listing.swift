@@ -148,6 +148,7 @@ extension Transaction {
             ? storedPage(query, after: query.cursor?[...], countMax: countMax)
             : sortedPage(query, after: query.cursor?[...], countMax: countMax)
         var answer = ListAnswer(childCount: shape.childCount)
+        answer.items.reserveCapacity(page.children.count)
         for (name, entry) in page.children {
             guard try isVisible(entry.item, in: walk) else { continue }
             answer.items.append(try info(query.folder, name, entry))
@@ -192,6 +193,7 @@ extension Transaction {
             isByName
             ? keys.entries(of: query.folder) : keys.order(query.order, of: query.folder)
         var page = FolderListingPage()
+        page.children.reserveCapacity(min(countMax, 64))
         var skippedCount = 0
         try scan(prefix, after: start, descending: query.isDescending) {
             (rest, value) throws(Failure) in
@@ -206,11 +208,12 @@ extension Transaction {
             guard let name = query.order.nameKey(rest) else {
                 throw damaged("an order row", prefix + rest)
             }
-            let key = isByName ? prefix + rest : keys.entry(query.folder, name)
-            guard let entry = isByName ? value : try bytes(at: key) else {
+            guard let entry = isByName ? value : try bytes(at: keys.entry(query.folder, name))
+            else {
                 throw damaged("an order row", prefix + rest)
             }
-            page.children.append((name, try decode(EntryRow.self, entry, at: key)))
+            page.children.append(
+                (name, try decode(EntryRow.self, entry, at: keys.entry(query.folder, name))))
             return true
         }
         return page

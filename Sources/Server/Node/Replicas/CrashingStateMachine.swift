@@ -36,4 +36,6 @@ struct CrashingStateMachine: StateMachine {
     {
         try machine.answer(query, from: state)
     }
+
+    func makeMemory(for group: UInt64) -> AnyObject? { machine.makeMemory(for: group) }
 }

@@ -76,12 +76,19 @@ package enum Node {
         let stateLane = try world.makeLane("state", true)
         let flushLane = try world.makeLane("flush", true)
         let snapshotLane = try world.makeLane("snapshots", true)
+        var queryLanes: [any Lane] = []
+        for number in 0..<setup.settings.queryLaneCount {
+            queryLanes.append(try world.makeLane("queries-\(number)", true))
+        }
+        let reader = StateReader(
+            node: setup.identity.node, lanes: queryLanes, workMax: setup.settings.loopReadCountMax)
         let host = ReplicaHost(
             identity: setup.identity, versions: setup.versions,
             clusterVersion: setup.clusterVersion, peers: setup.peers, nodeLast: setup.nodeLast,
             peerName: setup.peerName, settings: setup.settings, world: world, lane: eventLane,
             logLane: logLane, stateLane: stateLane, flushLane: flushLane,
-            snapshotLane: snapshotLane, whenFailed: whenFailed, whenNoticed: whenNoticed)
+            snapshotLane: snapshotLane, stateReader: reader, whenFailed: whenFailed,
+            whenNoticed: whenNoticed)
         let stateFolder = StateFolder(files: world.files, openStore: openStore)
         let snapshots = SnapshotManager(
             files: world.files, folder: snapshotFolder,
@@ -142,6 +149,7 @@ package enum Node {
                     run(on: stateLane) {
                         try applier.assumeIsolated { applier in
                             for (group, _) in damages { try applier.clear(group) }
+                            applier.share(with: reader)
                         }
                         if opened.isLost { stateFolder.finishRecovery() }
                         let halts = applier.assumeIsolated { $0.watchReplay(of: restarts) }

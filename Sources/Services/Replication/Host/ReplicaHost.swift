@@ -20,6 +20,7 @@ package import World
 ///    its disk.
 package actor ReplicaHost {
     package let lane: any Lane
+    package nonisolated let stateReader: StateReader
     let world: World
     package let identity: NodeIdentity
     let versions: FormatVersions
@@ -172,7 +173,7 @@ package actor ReplicaHost {
         peerName: (@Sendable (NodeID) -> PeerName)?, settings: HostSettings,
         world: World, lane: any Lane, logLane: any Lane, stateLane: any Lane,
         flushLane: any Lane,
-        snapshotLane: any Lane,
+        snapshotLane: any Lane, stateReader: StateReader,
         whenFailed: @escaping @Sendable (NodeFailure) -> Void,
         whenNoticed: @escaping @Sendable (NodeEvent) -> Void
     ) {
@@ -186,6 +187,7 @@ package actor ReplicaHost {
         self.stateLane = stateLane
         self.flushLane = flushLane
         self.snapshotLane = snapshotLane
+        self.stateReader = stateReader
         self.whenFailed = whenFailed
         self.whenNoticed = whenNoticed
         disk = DiskMonitor(probationTicks: settings.diskProbationTicks)
@@ -237,6 +239,7 @@ package actor ReplicaHost {
 
     func groupsChanged() {
         groupNumbers = groups.keys.sorted()
+        stateReader.serve(groupNumbers)
     }
 
     func fail(_ kind: NodeFailure.Kind, _ reason: String) {
@@ -248,6 +251,7 @@ package actor ReplicaHost {
     /// Stops the host: no new work starts, and no Raft core gets any more input.
     func endAll() {
         hasFailed = true
+        stateReader.close()
         endExports()
         ticker.disarm()
         commitTimer.disarm()

@@ -121,7 +121,7 @@ package struct AppliedEntry: Sendable {
 package actor Applier {
     private let lane: any Lane
     let store: any Store
-    private let machine: any StateMachine
+    let machine: any StateMachine
     let folder: SnapshotFolder
     /// The bytes of a snapshot that each `goOnInstalling` installs.
     let byteCountMaxAtOnce: Int
@@ -134,6 +134,9 @@ package actor Applier {
     var installing: [UInt64: SnapshotInstallation] = [:]
     /// Queries that wait for a changed answer.
     var waiting: [UInt64: [WaitingQuery]] = [:]
+    var reader: StateReader?
+    /// The groups whose state `reader` may query.
+    var shared: [UInt64: SharedGroupState] = [:]
     var outcome = Outcome()
     /// Whether the store ran out of space in its last write.
     private var isFull = false
@@ -243,7 +246,9 @@ package actor Applier {
                 continue
             }
             do {
+                if let group = job.replacedGroup { withdraw(group) }
                 try carryOut(job)
+                if let group = job.replacedGroup { publish(group) }
             } catch let error as StoreError where error.kind == .full {
                 isFull = true
                 leave(job)
@@ -319,6 +324,7 @@ package actor Applier {
 
     private func giveUp(_ group: UInt64, _ damage: ReplicaDamage) {
         dropWaiting(of: group)
+        withdraw(group)
         damaged.insert(group)
         byteCountPending -= groups[group]?.machine.state.pending.byteCount ?? 0
         groups[group] = nil
@@ -329,7 +335,7 @@ package actor Applier {
         if let group = job.group, job.isReplacing { dropWaiting(of: group) }
         switch job {
         case .apply(let group, let entries):
-            try apply(entries, to: group)
+            try excludingQueries(of: group) { try apply(entries, to: group) }
             answerWaiting(of: group)
         case .query(let group, let ticket, let query, let awaited):
             if installing[group] == nil {
@@ -537,7 +543,7 @@ package actor Applier {
         for (number, _) in asidePlaces {
             guard let group = groups[number] else { continue }
             guard group.isAhead else {
-                group.machine.state.pending.releaseMemory()
+                excludingQueries(of: number) { group.machine.state.pending.releaseMemory() }
                 continue
             }
             all.append(
@@ -558,7 +564,9 @@ package actor Applier {
 
     /// Drops the in-memory changes that a background write has stored.
     private func forgetAside() {
-        for number in asideGroups { groups[number]?.machine.state.forgetAside() }
+        for number in asideGroups {
+            excludingQueries(of: number) { groups[number]?.machine.state.forgetAside() }
+        }
         asideGroups = []
         boundKnown()
     }
@@ -585,7 +593,7 @@ package actor Applier {
             }
             try store.write(batch)
             for number in ahead {
-                groups[number]?.machine.state.forgetWrites()
+                excludingQueries(of: number) { groups[number]?.machine.state.forgetWrites() }
                 groups[number]?.isAhead = false
             }
         } catch {

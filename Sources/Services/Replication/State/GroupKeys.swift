@@ -33,6 +33,15 @@ package struct GroupKeys: Sendable {
         return full
     }
 
+    func key(_ space: Space, _ key: RawSpan) -> [UInt8] {
+        var full: [UInt8] = []
+        full.reserveCapacity(Self.prefixByteCount + key.byteCount)
+        full += prefix
+        full.append(space.rawValue)
+        unsafe key.withUnsafeBytes { unsafe full.append(contentsOf: $0) }
+        return full
+    }
+
     /// Like `key(_:_:)`, but reuses the memory of `full`.
     func write(_ space: Space, _ key: [UInt8], into full: inout [UInt8]) {
         full.removeAll(keepingCapacity: true)

@@ -103,6 +103,8 @@ struct PendingStateChanges: ChangedRowValues, Sendable {
         try keys.scan(range, descending: descending, of: self, over: base, body)
     }
 
+    var unsortedCount: Int { keys.unsortedCount }
+
     mutating func sort() { keys.sort() }
 
     func read<Result>(

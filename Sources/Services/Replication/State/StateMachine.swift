@@ -10,8 +10,16 @@ package protocol StateMachine: Sendable {
         to state: inout MutableStateMachineView
     ) throws(StoreError) -> [UInt8]
 
+    /// Several threads may answer queries of a group at once, but never while `apply` runs for it.
     func answer(_ query: [UInt8], from state: ReadOnlyStateMachineView) throws(StoreError)
         -> [UInt8]
+
+    /// Creates the group's `memory`, so that queries have it before the first command.
+    func makeMemory(for group: UInt64) -> AnyObject?
+}
+
+extension StateMachine {
+    package func makeMemory(for group: UInt64) -> AnyObject? { nil }
 }
 
 /// A machine's part of its group's state, while commands are applied.
@@ -63,10 +71,14 @@ package struct ReadOnlyStateMachineView: StoreReader {
     let store: any StoreReader
     /// The `MutableStateMachineView.memory` of the group's live state.
     package let memory: AnyObject?
+    /// How many rows the query may read on an event loop. Nil on a blocking lane. The view counts
+    /// its own reads. A machine throws `wouldBlock` before it does more work than that in memory.
+    package let workMax: Int?
 
     package var group: UInt64 { keys.group }
 
-    init(keys: GroupKeys, store: any StoreReader, memory: AnyObject? = nil) {
+    init(keys: GroupKeys, store: any StoreReader, memory: AnyObject? = nil, workMax: Int? = nil) {
+        self.workMax = workMax
         self.keys = keys
         self.store = store
         self.memory = memory
@@ -80,7 +92,7 @@ package struct ReadOnlyStateMachineView: StoreReader {
     package func read<Result>(
         _ key: RawSpan, _ body: (RawSpan) -> Result
     ) throws(StoreError) -> Result? {
-        try unsafe store.read(keys.key(.machine, [UInt8](copying: key)).span.bytes, body)
+        try unsafe store.read(keys.key(.machine, key).span.bytes, body)
     }
 
     package func scan(

@@ -46,12 +46,16 @@ final class WriteBuffer: StoreReader {
         _ range: KeyRange, descending: Bool, _ body: (_ key: RawSpan, _ value: RawSpan) -> Bool
     ) throws(StoreError) {
         guard !range.isEmpty else { return }
+        sort()
+        // Scan a copy, because `body` may read the buffer.
+        try layers.scan(range, descending: descending, over: base, body)
+    }
+
+    var layers: Layers { Layers(changes: changes, aside: aside) }
+
+    func sort() {
         changes.sort()
         aside?.sort()
-        let below = aside.map { OverlayStore(changes: $0, base: base) } ?? base
-        // Scan a copy, because `body` may read the buffer.
-        let changes = changes
-        try changes.scan(range, descending: descending, over: below, body)
     }
 
     // MARK: Writing out
