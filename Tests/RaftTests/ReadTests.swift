@@ -62,7 +62,56 @@ import Testing
         for id in 1...100 as ClosedRange<UInt64> { group.step(1, .read(ReadID(id))) }
         group.settle()
         #expect(group[1].reads.count == 100)
-        #expect(heartbeats(group, from: 1) == 4)  // two rounds to two members
+        #expect(heartbeats(group, from: 1) == 2)  // two rounds, each to the fastest member
+    }
+
+    @Test func `a round for reads goes to the fastest quorum, and a heartbeat to all`() throws {
+        var group = try Group(5)
+        group.elect(1)
+        group.tick(1)
+        for id in [5, 3, 2, 4] as [NodeID] {
+            while group.deliver(where: { $0.from == id || $0.to == id }) {}
+        }
+        #expect(group.step(1, .read(7)).messages.map(\.to) == [3, 5])
+        group.isolate(5)
+        group.settle()
+        #expect(group[1].reads[7] == nil)
+        group.run(ticks: 1)
+        #expect(group[1].reads[7] == .ready(1))
+        #expect(!group.step(1, .read(8)).messages.contains { $0.to == 5 })
+    }
+
+    @Test func `a round for reads goes to all once a fast member is unreachable`() throws {
+        var group = try Group(3)
+        group.elect(1)
+        group.tick(1)
+        while group.deliver(where: { $0.from == 3 || $0.to == 3 }) {}
+        group.settle()
+        group.step(1, .unreachable(3))
+        #expect(group.step(1, .read(7)).messages.map(\.to) == [2, 3])
+    }
+
+    @Test func `a follower's request confirms the leader only if the two are a quorum`() throws {
+        for (count, isConfirmed) in [(3, true), (4, false), (5, false)] {
+            var group = try Group(count)
+            group.elect(1)
+            group.step(3, .read(7))
+            while group.deliver(where: { Set([$0.from, $0.to]) == [1, 3] }) {}
+            #expect(group[3].reads[7] == (isConfirmed ? .ready(1) : nil))
+        }
+    }
+
+    @Test func `a follower's request confirms nothing from another term or store`() throws {
+        var group = try Group(3)
+        group.elect(1)
+        let own = group.replica(3)
+        for (term, incarnation) in [(9, own.incarnation), (own.term, 99)] as [(Term, Incarnation)] {
+            let request = Message(
+                from: 3, to: 1, incarnation: incarnation, term: term, body: .readRequest(attempt: 1)
+            )
+            let sent = group.step(1, .receive(request)).messages
+            #expect(!sent.contains { if case .readAnswer = $0.body { true } else { false } })
+        }
     }
 
     @Test func `a cut-off leader serves no read, and refuses it when it steps down`() throws {

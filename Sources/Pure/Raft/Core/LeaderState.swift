@@ -8,6 +8,8 @@ struct LeaderState: Hashable, Sendable {
     /// The latest heartbeat round. `rounds` has the send times of rounds that may still matter.
     var round: UInt64 = 0
     var rounds: [HeartbeatRound] = []
+    /// A round that went to all members, until a quorum has answered it.
+    var roundToRank: UInt64?
     struct HeartbeatRound: Hashable, Sendable {
         let number: UInt64
         let sentAtTick: Int

@@ -5,6 +5,12 @@
 /// arrive meanwhile share the next round. The leader serves no read before it has committed an
 /// entry of its own term, since it doesn't know the commit index until then.
 ///
+/// Two shortcuts save messages, and neither trusts a clock:
+/// - A follower's request shows its term after its reads arrived, as an answer to a round would.
+///   So the leader answers at once if the two of them are a quorum.
+/// - A round for reads goes only to the quorum that answered the last full round first. If one of
+///   those members stays silent, the next regular heartbeat confirms the reads.
+///
 /// With leases (`Settings.usesLeases`) a round that a quorum has answered confirms the leadership
 /// until `Settings.leaseTicks` after the round was **sent**: all members that answered refuse votes
 /// for longer than that. This trusts clocks to differ by at most `clockDriftPercent`, and the
@@ -63,14 +69,29 @@ extension Replica {
         readers.waiting.append(.local(id))
     }
 
-    mutating func readRequested(
-        _ attempt: UInt64, by member: NodeID, _ effects: inout Effects
-    ) {
+    mutating func readRequested(_ attempt: UInt64, in message: Message, _ effects: inout Effects) {
+        let member = message.from
         guard role == .leader, readers.count < settings.pendingReadCountMax else {
             return send(.readAnswer(attempt: attempt, index: nil), to: member, &effects)
         }
         if isQuiescent { wake(&effects) }
+        if commit >= leadership.termStart, confirmsLeadership(message) {
+            return send(.readAnswer(attempt: attempt, index: commit), to: member, &effects)
+        }
         readers.waiting.append(.remote(member, attempt: attempt))
+    }
+
+    /// Whether the sender of a message was in this leader's term, and forms a quorum with it.
+    private func confirmsLeadership(_ message: Message) -> Bool {
+        guard message.term == term, let position = position(of: message.from),
+            peers[position].incarnation == message.incarnation
+        else { return false }
+        return isQuorum { $0.id == message.from }
+    }
+
+    /// Whether this leader and the trusted voters among the chosen peers are a quorum.
+    private func isQuorum(_ isChosen: (Progress) -> Bool) -> Bool {
+        quorumValue(own: 1) { isChosen($0) ? 1 : 0 } > 0
     }
 
     /// Advances the pending reads as far as possible.
@@ -86,7 +107,7 @@ extension Replica {
         swap(&readers.waiting, &readers.confirming)
         readers.index = commit
         if holdsLease { return finishRound(&effects) }
-        startHeartbeatRound(&effects)
+        startHeartbeatRound(&effects, toFastestOnly: isQuorum(\.isAmongFastest))
         readers.round = leadership.round
         // Confirm the reads at once if this member alone is a quorum.
         confirmRound(&effects)
@@ -112,14 +133,29 @@ extension Replica {
     /// The latest heartbeat round that a quorum has answered (in joint consensus, of both the old
     /// and the new voters).
     private var roundConfirmed: UInt64 {
+        quorumValue(own: leadership.round, \.roundAcknowledged)
+    }
+
+    /// The highest value that a quorum has reached, of this leader and its trusted voters.
+    private func quorumValue(own: UInt64, _ value: (Progress) -> UInt64) -> UInt64 {
         let membership = membership
-        let own = leadership.round
         return membership.configuration.committedIndex { [peers, id] voter in
             if voter == id { return LogIndex(own) }
             guard let peer = peers.first(where: { $0.id == voter }), peer.counts(in: membership)
             else { return .zero }
-            return LogIndex(peer.roundAcknowledged)
+            return LogIndex(value(peer))
         }.rawValue
+    }
+
+    /// Records the first quorum that answers a full round.
+    mutating func noteFastestQuorum() {
+        guard let round = leadership.roundToRank, roundConfirmed >= round else { return }
+        leadership.roundToRank = nil
+        for position in peers.indices {
+            peers[position].isAmongFastest =
+                peers[position].roundAcknowledged >= round
+                && peers[position].counts(in: membership)
+        }
     }
 
     /// Answers the confirmed reads whose index is now applied.

@@ -140,11 +140,16 @@ extension Replica {
         return true
     }
 
-    /// Starts a new round by sending heartbeats to all peers.
-    mutating func startHeartbeatRound(_ effects: inout Effects, asksQuiescence: Bool = false) {
+    /// Starts a new round by sending heartbeats to all peers, or only to the fastest quorum.
+    mutating func startHeartbeatRound(
+        _ effects: inout Effects, asksQuiescence: Bool = false, toFastestOnly: Bool = false
+    ) {
         leadership.round += 1
         noteRound()
-        for position in peers.indices {
+        if !toFastestOnly, leadership.roundToRank == nil {
+            leadership.roundToRank = leadership.round
+        }
+        for position in peers.indices where !toFastestOnly || peers[position].isAmongFastest {
             if peers[position].roundAcknowledged >= peers[position].checkpoint.round {
                 peers[position].checkpoint = Progress.Checkpoint(
                     round: leadership.round, match: peers[position].match,
@@ -198,6 +203,7 @@ extension Replica {
         {
             peers[position].replicate(from: peers[position].match + 1)
         }
+        noteFastestQuorum()
         extendLease()
         if isQuiescent && peers[position].match < log.last { wake(&effects) }
     }
@@ -251,9 +257,9 @@ extension Replica {
 
     mutating func unreachable(_ member: NodeID) {
         if member == leader { return handleLeaderDisconnect() }
-        guard role == .leader, let position = position(of: member),
-            peers[position].mode == .replicate
-        else { return }
+        guard role == .leader, let position = position(of: member) else { return }
+        peers[position].isAmongFastest = false
+        guard peers[position].mode == .replicate else { return }
         peers[position].probe(from: peers[position].match + 1)
         // Pause appends until the member answers again. Heartbeats are enough until then.
         peers[position].isPaused = true

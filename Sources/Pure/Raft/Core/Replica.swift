@@ -83,7 +83,7 @@
 /// | one change at a time, planned on the latest configuration, after a commit in the leader's term | `one change is in flight…`, `a change planned on an old…`, `no change before…` | changes, change-too-early |
 /// | any leader leaves the joint state | `a replacement is one joint change`, `a new leader leaves…`, `a removed leader steps down…` | removed-leader |
 /// | learners | `a learner neither votes nor campaigns…`, `a newcomer learns…`, `…is demoted, and promoted again`, `…that has proven itself…` | learner, promotion |
-/// | reads are linearizable | `no read is served before…`, `an old round's answers…`, `an answer to an earlier attempt…`, `a cut-off leader serves no read…` | read-term, read-rounds, read-attempt, read-follower |
+/// | reads are linearizable | `no read is served before…`, `an old round's answers…`, `an answer to an earlier attempt…`, `a cut-off leader serves no read…`, `a follower's request confirms…`, `a round for reads goes to…` | read-term, read-rounds, read-attempt, read-follower |
 /// | leases | `a lease counts from when its round was sent…`, `…at the stated drift`, `no lease during a transfer…`, `no vote is given for one lease…`, `no lease outlives…` | leases, lease-transfer, lease-start |
 /// | transfer | `the target is told only when it has flushed…`, `proposals are refused meanwhile…`, `a leader whose disk has stalled…` | transfer, disk-stall |
 /// | snapshot edge cases | `a snapshot past the end…`, `…in the middle…`, `…same index and another term…`, `…less than is committed…`, `a crash between installing…` | snapshot-past-end, snapshot-over-longer-log, snapshot-resumes, snapshot-crash |
@@ -380,7 +380,7 @@ package struct Replica: Hashable, Sendable {
             servePull(id, offset: offset, to: message.from, &effects)
         case .missSnapshot(let id): missed(id, &effects)
         case .campaignNow: campaignForTransfer(message, &effects)
-        case .readRequest(let attempt): readRequested(attempt, by: message.from, &effects)
+        case .readRequest(let attempt): readRequested(attempt, in: message, &effects)
         case .readAnswer(let attempt, let index): readAnswered(attempt, index, &effects)
         case .propose(let id, let commands):
             proposeForwarded(id, commands, from: message.from, &effects)

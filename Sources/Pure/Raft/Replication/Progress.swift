@@ -40,6 +40,8 @@ struct Progress: Hashable, Sendable {
 
     /// The latest heartbeat round that the member has answered.
     var roundAcknowledged: UInt64 = 0
+    /// Whether the member was in the first quorum that answered the last full round.
+    var isAmongFastest = false
     /// How much the member had acknowledged, and had been sent, when round `checkpoint.round`
     /// began. An answer to that round or a later one that reports less shows a loss.
     var checkpoint = Checkpoint()
