@@ -274,7 +274,8 @@ extension ReplicaHost {
             case .requestAnswer:
                 guard sender(on: link) != nil else { return }
                 let answer = try coder.decode(ClientAnswer.self, from: body)
-                forwardingAnswered(answer.ticket, answer.body)
+                forwardingAnswered(
+                    answer.ticket, answer.body, leader: answer.leader.map { NodeID($0) })
             case .news:
                 guard sender(on: link) != nil else { return }
                 hooks?.heard(try coder.decode(ChangeNotification.self, from: body))

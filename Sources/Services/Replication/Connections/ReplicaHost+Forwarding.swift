@@ -11,6 +11,8 @@ internal import World
 /// 4. The outcome is unknown if the connection closes or the answer is late. The client then
 ///    retries, and another peer is asked.
 /// 5. If a replica is halted and no peer serves the group, the client is told of the halt.
+/// 6. An answer names the group's leader, which is asked from then on, to save a hop. For a while
+///    after a peer has failed the group, the node stays with the peer that works.
 struct ForwardedRequests {
     struct Request {
         let group: UInt64
@@ -30,6 +32,8 @@ struct ForwardedRequests {
     /// Requests in flight, by the request number that was sent to the peer.
     var sent: [UInt64: (request: Request, peer: NodeID, deadlineTick: Int)] = [:]
     var byteCount = 0
+    /// For each group whose peer has failed, the tick from which hints count again (invariant 6).
+    var hintTicks: [UInt64: Int] = [:]
 }
 
 extension ReplicaHost {
@@ -94,13 +98,16 @@ extension ReplicaHost {
             byteCount: request.body.byteCount, to: peer)
     }
 
-    func forwardingAnswered(_ ticket: UInt64, _ answer: ClientAnswerBody) {
+    func forwardingAnswered(_ ticket: UInt64, _ answer: ClientAnswerBody, leader: NodeID? = nil) {
         guard let sent = forwarding.sent.removeValue(forKey: ticket) else { return }
         var request = sent.request
         forwarding.byteCount -= request.body.byteCount
         if case .refused(let failure) = answer, failure.remedy != .none || failure.reason == .halted
         {
             leaveRelayPeer(sent.peer, of: request.group)
+            if failure.remedy != .askAnotherNode || sent.peer == leader {
+                forwarding.hintTicks[request.group] = tickNow + 4 * settings.requestTicks
+            }
             request.peerCountLeft -= 1
             if failure.reason == .halted { request.halt = failure }
             if failure.remedy == .askAnotherNode || failure.reason == .halted {
@@ -108,6 +115,10 @@ extension ReplicaHost {
                 if request.peerCountLeft > 0 { return forward(request) }
                 return request.whenAnswered(.refused(request.halt ?? failure))
             }
+        } else if let leader, peers[leader]?.isReady == true,
+            forwarding.hintTicks[request.group] ?? .min <= tickNow
+        {
+            relay.peers[request.group] = leader
         }
         request.whenAnswered(answer)
     }
@@ -122,7 +133,7 @@ extension ReplicaHost {
 
     /// Answers a forwarded request from this node's replica, or refuses it (invariant 2).
     func carryOut(_ request: ClientRequest, for node: NodeID) {
-        let client = ForwardingPeer(node, of: self)
+        let client = ForwardingPeer(node, asking: request.body.group, of: self)
         if let group = request.body.group, !serves(group) {
             return client.answered(
                 request.ticket, .refused(haltRefusal(of: group) ?? .noGroup(group)))
@@ -130,31 +141,34 @@ extension ReplicaHost {
         ask(request.body, ticket: request.ticket, client: client)
     }
 
-    fileprivate func send(_ answer: Answer, _ ticket: UInt64, to node: NodeID) {
+    fileprivate func send(_ answer: Answer, _ ticket: UInt64, of group: UInt64?, to node: NodeID) {
         var byteCount = 0
         if case .done(let bytes) = answer { byteCount = bytes.count }
         // Leaves space for the frame around the answer.
         guard byteCount + 64 <= settings.link.byteCountMessageMax else {
-            return send(.unknown, ticket, to: node)
+            return send(.unknown, ticket, of: group, to: node)
         }
+        let leader = group.flatMap(leader(of:))?.rawValue
         send(
-            .answer(ClientAnswer(ticket: ticket, body: answer.body)), byteCount: byteCount, to: node
-        )
+            .answer(ClientAnswer(ticket: ticket, leader: leader, body: answer.body)),
+            byteCount: byteCount, to: node)
     }
 }
 
 /// Sends the answer to a forwarded request back.
 private final class ForwardingPeer: ResponseReceiver {
     private let node: NodeID
+    private let group: UInt64?
     private unowned let host: ReplicaHost
 
-    init(_ node: NodeID, of host: ReplicaHost) {
+    init(_ node: NodeID, asking group: UInt64?, of host: ReplicaHost) {
         self.node = node
+        self.group = group
         self.host = host
     }
 
     func answered(_ ticket: UInt64, _ answer: Answer) {
-        host.assumeIsolated { $0.send(answer, ticket, to: node) }
+        host.assumeIsolated { $0.send(answer, ticket, of: group, to: node) }
     }
 }
 
