@@ -172,7 +172,8 @@ let package = Package(
         module(
             "Identity", in: "Services",
             uses: [
-                "Accounts", "Cluster", "Coding", "Control", "Crypto", "KeyValue", "Schema", "World",
+                "Accounts", "Cluster", "Coding", "Control", "Crypto", "KeyValue", "Replication",
+                "Schema", "World",
             ]),
         module(
             "Sync", in: "Services",

@@ -1,4 +1,4 @@
-internal import Schema
+package import Schema
 
 extension GroupClient {
     static func ticket(_ caller: UInt64, _ attempt: UInt64) -> UInt64 {
@@ -111,9 +111,13 @@ extension GroupClient {
         {
             refusal = error
         }
-        switch refusal?.code {
-        case .slotFrozen, .slotMoved, .slotElsewhere: return refusal
-        default: return nil
-        }
+        return refusal?.isAboutSlot == true ? refusal : nil
+    }
+}
+
+extension DriveError {
+    /// Whether the shard has refused because the drive's slot is frozen or elsewhere.
+    package var isAboutSlot: Bool {
+        code == .slotFrozen || code == .slotMoved || code == .slotElsewhere
     }
 }

@@ -65,7 +65,9 @@ extension RESTService {
         // The client may have left while the request waited.
         try Task.checkCancellation()
 
-        var caller = try await authenticate(credentials, needing: route.requirement)
+        var caller = try await authenticate(
+            credentials, needing: route.requirement,
+            firstRead: firstRead(of: request, parameters, naming: record.item))
         record.client = caller.client
         record.user = caller.account == .guest ? nil : caller.name
         try await ticket.confirm(caller.client)
@@ -88,14 +90,25 @@ extension RESTService {
         return response
     }
 
-    private func authenticate(_ credentials: Credentials, needing requirement: AuthRequirement?)
-        async throws -> Caller
-    {
+    /// A request that reads an item begins with a query of its drive, and so does a large upload.
+    private func firstRead(
+        of request: Request, _ parameters: [String: String], naming item: ItemID?
+    ) -> FirstRead? {
+        let isLarge = request.byteCountDeclared ?? 0 > files.settings.smallByteCountMax
+        guard request.method == "GET" || request.method == "HEAD" || isLarge else { return nil }
+        if let item { return .drive(item.drive) }
+        return parameters["file_id"] ?? parameters["folder_id"] == "root" ? .ownDrive : nil
+    }
+
+    private func authenticate(
+        _ credentials: Credentials, needing requirement: AuthRequirement?, firstRead: FirstRead?
+    ) async throws -> Caller {
         guard let requirement else {
             return try await authenticator.admitGuest(from: credentials.address)
         }
         do {
-            let caller = try await authenticator.admit(credentials, needing: requirement)
+            let caller = try await authenticator.admit(
+                credentials, needing: requirement, firstRead: firstRead)
             gate.remember(credentials, as: caller.client)
             return caller
         } catch {

@@ -88,7 +88,8 @@ package struct Files: Sendable {
         _ question: DriveQueryQuestion, in drive: DriveID, _ caller: Caller
     ) async throws -> DriveQueryAnswerAnswer {
         let answer = try await groups.query(
-            drive: drive.rawValue, by: caller.actor, question, until: deadline)
+            drive: drive.rawValue, by: caller.actor, question,
+            after: caller.takeReadPoint(for: drive), until: deadline)
         if case .refused(let refused) = answer { throw refused }
         return answer
     }
@@ -100,6 +101,8 @@ package struct Files: Sendable {
         request: IdempotencyKey? = nil, checked: UInt64? = nil, isIndependent: Bool = false
     ) async throws -> DriveAnswer {
         if caller.isReadOnly { throw ServiceError.readOnly }
+        // A later query of this request must see the change, so it needs a new barrier.
+        _ = caller.takeReadPoint(for: drive)
         let transaction = DriveTransaction(
             drive: drive.rawValue, actor: caller.actor, operations: operations,
             request: request?.id,

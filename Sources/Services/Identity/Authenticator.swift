@@ -10,8 +10,8 @@ package import World
 /// Implements every operation on accounts and credentials. It has an extension for each role:
 /// admitting requests, logging in, managing one's own credentials, and administration.
 ///
-/// 1. A token is looked up for each request. So revoking a token, disabling an account and changing
-///    a group take effect at once, on every gateway.
+/// 1. Each request passes a read barrier of the control group before its token counts. So revoking
+///    a token, disabling an account and changing a group take effect at once, on every gateway.
 /// 2. A wrong password and an unknown name get the same response, after the same time.
 /// 3. Guessing is limited twice. Each gateway throttles networks and links (`PasswordGuessThrottle`), and
 ///    the control group locks accounts.
@@ -40,6 +40,7 @@ package final class Authenticator: Sendable {
     let checker: PasswordChecker
     let throttle: PasswordGuessThrottle
     let rateLimiter: RequestRateLimiter
+    let tokens = TokenCache()
     private let cachedSealer = Mutex<TokenEncryptor?>(nil)
 
     /// Creates the authenticator. The executor `lane` must allow blocking, because checking a
@@ -95,8 +96,10 @@ package final class Authenticator: Sendable {
         return found
     }
 
-    func account(_ question: AccountQuery) async throws -> AccountAnswer? {
-        switch try await directory.ask(.account(question)) {
+    func account(_ question: AccountQuery, after point: ReadPoint? = nil) async throws
+        -> AccountAnswer?
+    {
+        switch try await directory.ask(.account(question), after: point, until: deadline) {
         case .account(let found): return found
         case .refused(let refused)
         where refused.code == .noAccount || refused.code == .noAccountToken:

@@ -15,15 +15,36 @@ extension LocalClient {
             bytes(await ask(.drive(drive), until: deadline, id: id) { _ in command }))
     }
 
-    /// Queries a drive. Grants and share links expire according to the cluster's date.
+    /// Waits for a read barrier of the control group. With `drive`, it waits for a barrier of that
+    /// drive's shard in the same round trip.
+    package func passBarriers(including drive: UInt64? = nil) async -> ReadPoints {
+        await barriers.pass(includingControl: true, drive: drive, for: self)
+    }
+
+    /// Queries a drive. Grants and share links expire according to the cluster's date. `point` saves
+    /// the read barrier if the same request has just passed one for this drive.
     package func query(
         drive: UInt64, by actor: Schema.Actor, _ question: DriveQueryQuestion,
-        until deadline: Instant
+        after point: ReadPoint? = nil, until deadline: Instant
     ) async throws(Failure) -> DriveQueryAnswerAnswer {
-        let answer = await ask(.drive(drive), until: deadline) { host in
-            let query = DriveQuery(
-                drive: drive, actor: actor, time: host.timeAgreed, question: question)
-            return .read((try? ShardQuery(question: .drive(query)).encoded()) ?? [])
+        @Sendable func query(at time: UInt64) -> [UInt8] {
+            let query = DriveQuery(drive: drive, actor: actor, time: time, question: question)
+            return (try? ShardQuery(question: .drive(query)).encoded()) ?? []
+        }
+        var point = point
+        if point == nil, barriers.mayServe(drive) {
+            point = await barriers.pass(includingControl: false, drive: drive, for: self).shard
+        }
+        if let point, let bytes = await read(query(at: point.time), after: point),
+            case .drive(let found) = decoded(ShardQueryAnswer.self, bytes)?.answer,
+            !found.answer.isForAnotherShard
+        {
+            return found.answer
+        }
+        // The ordinary request retries, goes through peers, and follows the drive to other shards.
+        let answer = await ask(.drive(drive), until: deadline) { [self] host in
+            barriers.localShard(of: drive, on: host, self)
+            return .read(query(at: host.timeAgreed))
         }
         switch try message(bytes(answer), ShardQueryAnswer.self).answer {
         case .drive(let found): return found.answer
@@ -33,9 +54,16 @@ extension LocalClient {
         }
     }
 
-    /// The date on which the nodes agree, in nanoseconds since 1970.
+    /// Queries the local replica. Returns nil if it can't answer.
+    private func read(_ query: [UInt8], after point: ReadPoint) async -> [UInt8]? {
+        await host.stateReader.answer(query, of: point.group, atLeast: point.version.index)
+    }
+
+    /// The date on which the nodes agree, in nanoseconds since 1970. It may be a tenth of a second
+    /// behind.
     package func timeAgreed() async -> UInt64 {
-        await withCheckedContinuation { continuation in
+        if let time = barriers.recentTime { return time }
+        return await withCheckedContinuation { continuation in
             host.enter { continuation.resume(returning: $0.timeAgreed) }
         }
     }
@@ -57,12 +85,17 @@ extension LocalClient {
                 trace: trace))
     }
 
+    /// Queries the control group. `point` saves the read barrier if the same request has just passed
+    /// one.
     package func query(
-        control question: ControlQueryQuestion, by account: UInt64, until deadline: Instant
+        control question: ControlQueryQuestion, by account: UInt64, after point: ReadPoint? = nil,
+        until deadline: Instant
     ) async throws(Failure) -> ControlQueryAnswerAnswer {
-        let query = ControlQuery(actor: account, question: question)
-        let bytes = try await self.query(
-            group: StateMachineFactory.control, bytes(of: query), until: deadline)
+        let query = try bytes(of: ControlQuery(actor: account, question: question))
+        if let point, let bytes = await read(query, after: point) {
+            return try message(bytes, ControlQueryAnswer.self).answer
+        }
+        let bytes = try await self.query(group: StateMachineFactory.control, query, until: deadline)
         return try message(bytes, ControlQueryAnswer.self).answer
     }
 
@@ -85,10 +118,9 @@ extension LocalClient {
     }
 }
 
-extension ReplicaHost {
-    /// The cluster's date in nanoseconds since 1970, but no earlier than any group time that this
-    /// node has seen.
-    fileprivate var timeAgreed: UInt64 {
-        max(timeSeen, UInt64(max(0, date?.nanosecondsSince1970 ?? 0)))
+extension DriveQueryAnswerAnswer {
+    fileprivate var isForAnotherShard: Bool {
+        guard case .refused(let error) = self else { return false }
+        return error.isAboutSlot
     }
 }

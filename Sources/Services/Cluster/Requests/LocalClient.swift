@@ -13,6 +13,7 @@ package import World
 /// `@unchecked Sendable`: all variables belong to the host's lane.
 package final class LocalClient: ResponseReceiver, @unchecked Sendable {
     package let host: ReplicaHost
+    let barriers: ReadBarriers
     private let lane: any Lane
     private let callerLast = Atomic<UInt64>(0)
     private var requests: GroupClient
@@ -25,6 +26,7 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
     package init(on host: isolated ReplicaHost, slots: SlotMap, seed: UInt64) {
         self.host = host
         lane = host.lane
+        barriers = ReadBarriers(on: host)
         requests = GroupClient(slots: slots, seed: seed)
     }
 
@@ -116,6 +118,8 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
             question, to: target, until: deadline - Instant(nanoseconds: 0), id: id)
         step(.ask(caller, request))
     }
+
+    func shard(of drive: UInt64) -> UInt64 { requests.slots.shard(of: drive) }
 
     private var now: Duration { lane.clock.now() - Instant(nanoseconds: 0) }
 

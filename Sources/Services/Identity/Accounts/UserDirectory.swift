@@ -37,11 +37,18 @@ package final class UserDirectory: ControlClient {
         try await ask(question, until: clock.now() + .seconds(10))
     }
 
-    func ask(_ question: ControlQueryQuestion, until deadline: Instant) async throws
-        -> ControlQueryAnswerAnswer
-    {
+    /// Waits for the control group's read barrier, and for that of the drive's shard. A substitute
+    /// has no barrier.
+    func passBarriers(including drive: DriveID?) async -> ReadPoints? {
+        guard substitute == nil else { return nil }
+        return await groups.passBarriers(including: drive?.rawValue)
+    }
+
+    func ask(
+        _ question: ControlQueryQuestion, after point: ReadPoint? = nil, until deadline: Instant
+    ) async throws -> ControlQueryAnswerAnswer {
         if let substitute { return try await substitute.ask(question) }
-        return try await groups.query(control: question, by: 0, until: deadline)
+        return try await groups.query(control: question, by: 0, after: point, until: deadline)
     }
 
     // MARK: Showing

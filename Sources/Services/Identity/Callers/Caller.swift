@@ -39,6 +39,7 @@ package struct Caller: Sendable {
     var credential = ""
     /// Whether the session can only be used to set up two-factor authentication.
     var needsTwoFactorSetup = false
+    var earlyBarrier: EarlyBarrier?
 
     package init(account: AccountID, name: String, drive: DriveID, quota: UInt64) {
         self.account = account

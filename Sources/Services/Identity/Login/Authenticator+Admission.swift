@@ -1,15 +1,18 @@
 internal import Accounts
+internal import Cluster
+internal import Replication
 internal import Schema
 
 extension Authenticator {
     /// Turns credentials into a caller, or refuses them.
-    package func admit(_ credentials: Credentials, needing requirement: AuthRequirement)
-        async throws
-        -> Caller
-    {
+    package func admit(
+        _ credentials: Credentials, needing requirement: AuthRequirement,
+        firstRead: FirstRead? = nil
+    ) async throws -> Caller {
         let caller: Caller
         do {
-            caller = try await authenticate(credentials, accepting: requirement.accepted)
+            caller = try await authenticate(
+                credentials, accepting: requirement.accepted, firstRead: firstRead)
         } catch let error as ServiceError {
             // Invalid tokens and links count against the rate limit of their address.
             try await rateLimiter.admit(.guest, from: credentials.address)
@@ -42,27 +45,67 @@ extension Authenticator {
         "log in, or send a valid token as `Authorization: Bearer TOKEN`")
 
     /// Returns nil if the credentials have no valid token (invariant 1).
-    private func user(with credentials: Credentials) async throws -> Caller? {
-        guard let text = credentials.token,
-            let found = try await account(AccountQuery(token: BearerToken(text: text).hash)),
-            let info = found.token, found.account.row.status == .active,
-            info.row.expires.map({ $0 > now }) ?? true
-        else { return nil }
+    private func user(with credentials: Credentials, firstRead: FirstRead? = nil) async throws
+        -> Caller?
+    {
+        guard let text = credentials.token else { return nil }
+        let hash = BearerToken(text: text).hash
+        let cached = tokens[hash]
+        let drive: DriveID? =
+            switch firstRead {
+            case .ownDrive: cached?.caller.drive
+            case .drive(let drive) where cached != nil: drive
+            default: nil
+            }
+        let points = await directory.passBarriers(including: drive)
+        var found: (caller: Caller, expires: UInt64?)
+        if let cached, cached.version == points?.control?.version {
+            found = (cached.caller, cached.expires)
+            // The shard's barrier counts only with rights that are older than it. Otherwise a new
+            // member of a group could see a file that was removed before they were added.
+            if let drive, let point = points?.shard {
+                found.caller.earlyBarrier = EarlyBarrier(point, of: drive)
+            }
+        } else {
+            guard let owner = try await owner(of: hash, after: points?.control) else { return nil }
+            found = owner
+        }
+        guard found.expires.map({ $0 > now }) ?? true else { return nil }
+        found.caller.credential = text
+        found.caller.actor.address = credentials.address
+        return found.caller
+    }
+
+    /// Looks up a token in the control group, and updates the cache.
+    private func owner(of hash: FixedBytes<32>, after point: ReadPoint?) async throws
+        -> (caller: Caller, expires: UInt64?)?
+    {
+        guard let found = try await account(AccountQuery(token: hash), after: point),
+            let info = found.token, found.account.row.status == .active
+        else {
+            tokens.set(nil, for: hash)
+            return nil
+        }
         let isSession = info.row.kind == .session
-        var caller = Caller(found, isReadOnly: info.row.isReadOnly, address: credentials.address)
+        var caller = Caller(found, isReadOnly: info.row.isReadOnly, address: nil)
         caller.token = Caller.Token(
             number: info.token, isSession: isSession, created: info.row.created)
-        caller.credential = text
         caller.needsTwoFactorSetup = found.needsSecondFactor == true && isSession
-        return caller
+        if let point {
+            tokens.set(.init(caller, expires: info.row.expires, at: point.version), for: hash)
+        }
+        return (caller, info.row.expires)
     }
 
     private func authenticate(
-        _ credentials: Credentials, accepting accepted: AuthRequirement.Accepted
+        _ credentials: Credentials, accepting accepted: AuthRequirement.Accepted,
+        firstRead: FirstRead? = nil
     ) async throws -> Caller {
         var caller = Caller(guestFrom: credentials.address)
         guard let (text, key) = credentials.link else {
-            guard let user = try await user(with: credentials) else { throw Self.unauthorized }
+            guard let user = try await user(with: credentials, firstRead: firstRead) else {
+                throw Self.unauthorized
+            }
             return user
         }
         guard accepted.contains(.link) else {

@@ -27,6 +27,8 @@ struct PendingRead {
     let group: UInt64
     let query: [UInt8]
     var awaited: LongPollCondition?
+    /// Whether the caller only waits for the read barrier, and reads the state itself.
+    var isBarrier = false
     let waiter: Requests.Waiter
 }
 
@@ -125,14 +127,33 @@ extension ReplicaHost {
         ticket: UInt64,
         client: any ResponseReceiver
     ) {
-        let slot: Group
-        do { slot = try admitting(group) } catch { return client.answered(ticket, .refused(error)) }
-        slot.requests.readers.append(
+        add(
             PendingRead(
                 group: group, query: query, awaited: awaited, waiter: waiter(ticket, client)))
+    }
+
+    /// Answers with no bytes once this node's replica has applied all entries that were committed
+    /// before the call. A query through `stateReader` is then linearizable.
+    package func readBarrier(_ group: UInt64, ticket: UInt64, client: any ResponseReceiver) {
+        add(PendingRead(group: group, query: [], isBarrier: true, waiter: waiter(ticket, client)))
+    }
+
+    private func add(_ read: PendingRead) {
+        let slot: Group
+        do { slot = try admitting(read.group) } catch {
+            return read.waiter.client.answered(read.waiter.ticket, .refused(error))
+        }
+        slot.requests.readers.append(read)
         slot.requests.waitingCount += 1
-        newRequests.addQuery(to: group)
+        newRequests.addQuery(to: read.group)
         scheduleRound()
+    }
+
+    /// The version of the replica's applied state. Nil if the group isn't here.
+    package func stateVersion(of group: UInt64) -> StateVersion? {
+        groups[group].map { slot in
+            StateVersion(replica: slot.serial, index: slot.ask { $0.applied.rawValue })
+        }
     }
 
     /// Queries only the local replica, whose answer may be stale. Used for recovery, when there is
@@ -329,6 +350,7 @@ extension ReplicaHost {
         }
         for reader in readers {
             switch read.outcome {
+            case .ready where reader.isBarrier: answer(group, reader.waiter, .done([]))
             case .ready:
                 let ticket = ReadTicket(number: nextNumber())
                 queries.add(

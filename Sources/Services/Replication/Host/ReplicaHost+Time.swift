@@ -110,6 +110,12 @@ extension ReplicaHost {
             of: peers.count + 1, own: world.clock.wallTime(), at: world.clock.now())
     }
 
+    /// The cluster's date in nanoseconds since 1970, but no earlier than any group time that this
+    /// node has seen.
+    package var timeAgreed: UInt64 {
+        max(timeSeen, UInt64(max(0, date?.nanosecondsSince1970 ?? 0)))
+    }
+
     /// The time that a command of the group would get now, in nanoseconds since 1970; 0 while
     /// unknown.
     package func time(of group: UInt64) -> UInt64 {

@@ -143,6 +143,8 @@ package actor ReplicaHost {
     /// One replica and its pending requests. It is a class, so that reading a field doesn't copy
     /// the whole core.
     final class Group {
+        /// Tells this replica from earlier ones of its group in the same process.
+        let serial: UInt64
         var core: Replica
         var requests = Requests()
         var changes = PendingStateChanges()
@@ -156,7 +158,8 @@ package actor ReplicaHost {
         /// This group's part of the host's `entryByteCount`.
         var entryByteCount = 0
 
-        init(_ restart: InitialState, at now: Instant) throws(InvariantViolation) {
+        init(_ restart: InitialState, serial: UInt64, at now: Instant) throws(InvariantViolation) {
+            self.serial = serial
             core = try Replica(restart)
             loss = restart.loss
             tickedThrough = now
@@ -234,7 +237,7 @@ package actor ReplicaHost {
     }
 
     private func add(_ group: UInt64, _ restart: InitialState) throws(InvariantViolation) {
-        groups[group] = try Group(restart, at: world.clock.now())
+        groups[group] = try Group(restart, serial: nextNumber(), at: world.clock.now())
     }
 
     func groupsChanged() {

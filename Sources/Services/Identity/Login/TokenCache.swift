@@ -1,0 +1,43 @@
+internal import Replication
+internal import Schema
+internal import Synchronization
+
+/// The accounts of recently used tokens, which saves a query of the control group for each request.
+///
+/// 1. An entry is valid only for the version of the control group's state at which it was read. Each
+///    request learns the current version from a read barrier, so revocation is never late.
+/// 2. Only valid tokens are stored, by their hash, so guessing can't displace them.
+final class TokenCache: Sendable {
+    final class Entry: Sendable {
+        let version: StateVersion
+        /// The token's owner, without the details of any request.
+        let caller: Caller
+        let expires: UInt64?
+
+        init(_ caller: Caller, expires: UInt64?, at version: StateVersion) {
+            self.caller = caller
+            self.expires = expires
+            self.version = version
+        }
+
+        /// The memory that the entry takes, in units of about 512 bytes.
+        fileprivate var weight: Int { 1 + caller.actor.groups.count / 16 }
+    }
+
+    private static let weightMax = 8_192
+
+    private let state = Mutex<(entries: [FixedBytes<32>: Entry], weight: Int)>(([:], 0))
+
+    subscript(hash: FixedBytes<32>) -> Entry? { state.withLock { $0.entries[hash] } }
+
+    /// Stores an entry, or removes the token. A full cache starts again empty.
+    func set(_ entry: Entry?, for hash: FixedBytes<32>) {
+        state.withLock { state in
+            state.weight -= state.entries.removeValue(forKey: hash)?.weight ?? 0
+            guard let entry else { return }
+            if state.weight + entry.weight > Self.weightMax { state = ([:], 0) }
+            state.entries[hash] = entry
+            state.weight += entry.weight
+        }
+    }
+}
