@@ -156,7 +156,10 @@ extension RESTService {
     /// Uploaded content must never run as a page, a script or a style sheet of this server.
     private static func attachment(_ name: String, type: String) -> [HeaderField] {
         // Search the whole `Content-Type` value, because a browser uses the last of several types.
-        let isActive = ["script", "text/css", "wasm"].contains { type.lowercased().contains($0) }
+        let lowered = Array(type.lowercased().utf8)
+        let isActive = ["script", "text/css", "wasm"].contains { word in
+            lowered.indices.contains { lowered[$0...].starts(with: word.utf8) }
+        }
         let isPostScript = type == "application/postscript"
         return [
             HeaderField("Content-Type", isActive && !isPostScript ? "text/plain" : type),
