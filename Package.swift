@@ -401,8 +401,8 @@ let package = Package(
         tests(
             of: "Node",
             uses: [
-                "Cluster", "Journal", "NativeClient", "Platform", "Raft", "Replication", "Schema",
-                "Telemetry", "TestCertificates", "World",
+                "Cluster", "Drive", "Journal", "KeyValue", "NativeClient", "Platform", "Raft",
+                "Replication", "RocksDB", "Schema", "Telemetry", "TestCertificates", "World",
             ]),
         tests(
             of: "Storage",

@@ -1,4 +1,7 @@
 import Drive
+import DriveModel
+import KeyValue
+import Schema
 import Testing
 
 @Suite struct AncestorCacheTests {
@@ -13,6 +16,48 @@ import Testing
         }
         #expect(budget.countMaxOfShard == 64)
         withExtendedLifetime(first) {}
+    }
+
+    @Test func `a small file is read from the cache until its version is deleted`() throws {
+        var shard = try Shard()
+        // The default cache is large enough to have room for contents.
+        try shard.move(to: MemoryStore(on: InMemoryDisk()))
+        func content(_ byte: UInt8) -> Content {
+            Content(source: .small(SmallContent(data: Array(repeating: byte, count: 16 << 10))))
+        }
+        let create = CreateItem(
+            parent: .item(WellKnownItem.root), name: "a", kind: .file, onClash: .refuse,
+            content: content(1))
+        let file = try #require(try shard.done(.create(create)).item)
+        let query = DriveQueryQuestion.manifest(ManifestQuery(item: file, version: 1, page: 0))
+        let answer = try shard.ask(query)
+        guard case .manifest(let manifest) = answer else { throw CancellationError() }
+        #expect(manifest.data?.count == 16 << 10)
+        var withoutRows = shard
+        withoutRows.rows = PendingWrites(on: MemoryStore(on: InMemoryDisk()))
+        #expect(try withoutRows.ask(query) == answer)
+
+        _ = try shard.done(.save(SaveFile(item: .item(file), baseVersion: 1, content: content(2))))
+        _ = try shard.done(.deleteVersion(DeleteVersion(item: .item(file), version: 1)))
+        let gone = DriveError(code: .noVersion, item: file, value: 1)
+        #expect(try shard.ask(query) == .refused(gone))
+    }
+
+    @Test func `cached rows count against the work of a query that must not block`() throws {
+        var shard = try Shard()
+        var folder = WellKnownItem.root
+        for _ in 0..<20 { folder = try shard.folder("a", in: folder) }
+        let query = ShardQuery(
+            question: .drive(
+                DriveQuery(
+                    drive: Shard.drive, actor: shard.actor, time: shard.time,
+                    question: .stat(StatQuery(item: folder)))))
+        let cache = AncestorCache()
+        let answer = try shard.machine.answer(query, from: shard.rows, cache)
+        #expect(try shard.machine.answer(query, from: shard.rows, cache, workMax: 30) == answer)
+        #expect(throws: StoreError.wouldBlock) {
+            try shard.machine.answer(query, from: shard.rows, cache, workMax: 10)
+        }
     }
 
     @Test func `the smallest budget keeps a row`() {

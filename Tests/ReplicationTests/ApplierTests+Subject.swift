@@ -21,6 +21,13 @@ extension ApplierTests {
         private var lane: VirtualLane?
         /// If true, the store fails each write as full.
         var isFull = false
+        /// Whether nonblocking reads find the store's rows.
+        var isCached = true
+        private(set) var reader: StateReader?
+        /// Whether the last `read` had to wait for another lane.
+        private(set) var hasHopped = false
+        private var loop: VirtualLane?
+        private var pairsRead: [MapPut]?
         private var indexLast = LogIndex.zero
 
         private let byteCountKnownMax: Int
@@ -36,6 +43,7 @@ extension ApplierTests {
             conditions.write = { [unowned self] () throws(StoreError) in
                 if isFull { throw StoreError(.full, "simulated") }
             }
+            conditions.isCached = { [unowned self] in isCached }
             device = InMemoryDisk(conditions)
             do { try machine.disk.makeFolder("snapshots") } catch { Issue.record("\(error)") }
             start()
@@ -45,6 +53,7 @@ extension ApplierTests {
             boot()
             enter { applier in
                 _ = try applier.open(ApplierTests.group, founding: .founding(.empty))
+                if let reader = self.reader { applier.share(with: reader) }
             }
         }
 
@@ -52,6 +61,9 @@ extension ApplierTests {
             machine.boot { process in
                 let lane = process.makeLane("state", mayBlock: true)
                 self.lane = lane
+                loop = process.makeLane("loop", mayBlock: false)
+                reader = StateReader(node: NodeID(1), lanes: [lane], workMax: 100)
+                reader?.serve([ApplierTests.group])
                 applier = Applier(
                     store: MemoryStore(on: device), machine: OrderedMap(), files: machine.disk,
                     folder: "snapshots", digestInterval: 1_000, byteCountMaxAtOnce: 10_000,
@@ -166,6 +178,19 @@ extension ApplierTests {
                 ApplierTests.group, ReadTicket(number: 1), encoded(query))
             guard case .answered(_, let bytes)? = carryOut(job).first else { return nil }
             return decoded(MapPairs.self, bytes)
+        }
+
+        /// Queries through the `StateReader`, from an event loop.
+        func read(_ query: MapQuery, atLeast index: UInt64 = 0) -> [MapPut]? {
+            guard let loop, let reader else { return nil }
+            Task(executorPreference: loop) {
+                let began = loop.clock.now()
+                let bytes = await reader.answer(encoded(query), of: group, atLeast: index)
+                self.hasHopped = loop.clock.now() > began
+                self.pairsRead = bytes.flatMap { decoded(MapPairs.self, $0) }?.pairs
+            }
+            simulator.run(for: .seconds(10))
+            return pairsRead
         }
 
         func audit() throws -> StateDigestAudit? {

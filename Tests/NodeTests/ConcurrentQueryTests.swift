@@ -1,0 +1,175 @@
+import Cluster
+import Drive
+import Platform
+import Raft
+import Replication
+import RocksDB
+import Schema
+import Synchronization
+import TestSupport
+import Testing
+import World
+
+/// Queries on real threads, against applies and flushes on RocksDB. The simulator runs one job at a
+/// time, so it can't find a missing lock.
+@Suite struct ConcurrentQueryTests {
+    private static let group = StateMachineFactory.firstShard
+    private static let drive: UInt64 = 0x1230_0000_0000_0001
+    private static let actor = Actor(user: 7)
+
+    /// One shard. Each round renames two files to its number, and saves that number in both.
+    private final class Shard: Sendable {
+        let reader: StateReader
+        let lanes: [EventLoop]
+        /// The last round that is applied, and its log index.
+        let progress = Mutex((round: 0, index: 0 as UInt64))
+        let isOver = Atomic(false)
+        private let applier: Applier
+
+        init(in folder: String) async throws {
+            lanes = try ["state", "flush", "queries-0", "queries-1"].map {
+                try EventLoop(name: $0, mayBlock: true)
+            }
+            reader = StateReader(node: NodeID(1), lanes: Array(lanes[2...]), workMax: 1_000)
+            applier = Applier(
+                store: try RocksStore(in: folder + "/state"), machine: StateMachineFactory(),
+                files: try OSFileSystem(root: folder), folder: "snapshots", digestInterval: 1_000,
+                byteCountMaxAtOnce: 10_000, lane: lanes[0])
+            _ = try await applier.open(group, founding: .founding(.empty))
+            await applier.share(with: reader)
+            reader.serve([group])
+            _ = try await apply(
+                .openSlots(OpenSlots(first: HashSlots.slot(of: drive), slotCount: 1)))
+            _ = try await apply(
+                .createDrive(CreateDrive(drive: drive, owner: actor.user, byteCountMax: 1 << 30)))
+        }
+
+        private func apply(_ body: DriveCommandBody, round: Int = 0) async throws -> DriveAnswer? {
+            let index = progress.withLock { $0.index } + 1
+            let command = Command(
+                kind: .sessionless, time: index, operation: encoded(DriveCommand(body: body))[...])
+            let entry = Entry(index: LogIndex(index), term: 1, payload: .command(command.bytes))
+            let reports = try await applier.carryOut([.apply(group, [entry])]).reports
+            progress.withLock { $0 = (round, index) }
+            guard case .applied(_, _, _, let entries)? = reports.last,
+                case .done(let bytes)? = entries.last?.outcome
+            else { return nil }
+            return decoded(DriveAnswer.self, bytes)
+        }
+
+        func apply(_ actions: [DriveOperationAction], round: Int) async throws -> [UInt64] {
+            let transaction = DriveTransaction(
+                drive: drive, actor: actor, operations: actions.map { DriveOperation(action: $0) })
+            let answer = try #require(try await apply(.transaction(transaction), round: round))
+            try #require(answer.refused == nil)
+            return answer.results.compactMap(\.item)
+        }
+
+        /// Moves the applied changes to the store, by turns in the background and at once.
+        func store(round: Int) async throws {
+            _ = try await applier.carryOut([round % 3 == 0 ? .writeOut : .setAside])
+            lanes[1].run { [applier] in #expect(throws: Never.self) { try applier.flush() } }
+        }
+
+        func ask(_ question: DriveQueryQuestion, atLeast index: UInt64) async throws
+            -> DriveQueryAnswerAnswer
+        {
+            let query = DriveQuery(drive: drive, actor: actor, time: index, question: question)
+            let bytes = await reader.answer(
+                encoded(ShardQuery(question: .drive(query))), of: group, atLeast: index)
+            switch decoded(ShardQueryAnswer.self, try #require(bytes))?.answer {
+            case .drive(let answer): return answer.answer
+            default: return .refused(DriveError(code: .malformed))
+            }
+        }
+
+        /// Ends the threads after their work, so that nothing writes to the folder later.
+        func stop() async {
+            for lane in lanes {
+                await withCheckedContinuation { done in lane.run { done.resume() } }
+                lane.stop()
+            }
+        }
+    }
+
+    /// The content is large enough for a blob file, which an event loop can't read.
+    private static func bytes(_ round: Int) -> [UInt8] {
+        Array(repeating: UInt8(truncatingIfNeeded: round), count: 3_000 + round)
+    }
+
+    private static func content(_ round: Int) -> Content {
+        Content(source: .small(SmallContent(data: bytes(round))))
+    }
+
+    private static func check(_ shard: Shard, file: UInt64) async throws {
+        let (known, index) = shard.progress.withLock { $0 }
+        let list = ListQuery(
+            folder: WellKnownItem.root, order: .name, isDescending: false, countMax: 10)
+        guard case .list(let page) = try await shard.ask(.list(list), atLeast: index),
+            case .manifest(let manifest) = try await shard.ask(
+                .manifest(ManifestQuery(item: file, page: 0)), atLeast: index)
+        else { throw Refused() }
+        let listed = Int(try #require(page.items.first?.entry.version))
+        try #require(listed >= known)
+        try #require(page.items.map(\.name) == ["a \(listed)", "b \(listed)"])
+        try #require(page.items.allSatisfy { $0.entry.byteCount == UInt64(3_000 + listed) })
+        let read = Int(manifest.version)
+        try #require(read >= listed)
+        try #require(manifest.info?.name == "a \(read)")
+        try #require(manifest.data == bytes(read))
+    }
+
+    private struct Refused: Error {}
+
+    private static func write(to shard: Shard, files: [UInt64]) async throws {
+        for round in 2...200 {
+            let actions = zip(files, ["a", "b"]).flatMap { file, name -> [DriveOperationAction] in
+                [
+                    .move(
+                        MoveItem(
+                            item: ItemReference(number: file), name: "\(name) \(round)",
+                            onClash: .refuse)),
+                    .save(
+                        SaveFile(
+                            item: ItemReference(number: file), baseVersion: UInt64(round - 1),
+                            content: content(round))),
+                ]
+            }
+            _ = try await shard.apply(actions, round: round)
+            if round % 7 == 0 { try await shard.store(round: round) }
+        }
+    }
+
+    @Test func `queries on several threads see whole commands, and never an older state`()
+        async throws
+    {
+        let folder = try ScratchFolder()
+        defer { withExtendedLifetime(folder) {} }
+        let shard = try await Shard(in: folder.path)
+        let creates = ["a 1", "b 1"].map { name in
+            DriveOperationAction.create(
+                CreateItem(
+                    parent: ItemReference(number: WellKnownItem.root), name: name, kind: .file,
+                    onClash: .refuse,
+                    content: Self.content(1)))
+        }
+        let files = try await shard.apply(creates, round: 1)
+        let loops = try (0..<3).map { try EventLoop(name: "loop-\($0)") }
+        try await withThrowingTaskGroup { readers in
+            defer { shard.isOver.store(true, ordering: .relaxed) }
+            for loop in loops {
+                readers.addTask(executorPreference: loop) {
+                    repeat {
+                        try await Self.check(shard, file: files[0])
+                        try #require(loop.isCurrent)
+                    } while !shard.isOver.load(ordering: .relaxed)
+                }
+            }
+            try await Self.write(to: shard, files: files)
+            shard.isOver.store(true, ordering: .relaxed)
+            try await readers.waitForAll()
+        }
+        for loop in loops { loop.stop() }
+        await shard.stop()
+    }
+}
