@@ -14,6 +14,8 @@ WORK_PACKAGES = fio git libreoffice-writer-nogui rsync sqlite3 vim
 DOCS_PACKAGES = curl jq python3
 # The benchmark of syncing compares Cairn with these.
 SYNC_BENCH_PACKAGES = fuse3 python3 rclone syncthing unison
+# The benchmark of files copies a tree to its peers with rclone.
+FILES_BENCH_PACKAGES = python3 rclone
 SWIFT_VERSION_MIN = 6.2
 
 # An import that Package.swift does not list for its target is an error.
@@ -186,11 +188,15 @@ TRIAL = maintenance-latency
 trial: cairn ## Run a long trial with real nodes (TRIAL=maintenance-latency, full-cluster, losses, hostile, monitoring, proxy or schemathesis)
 	Tests/Trials/$(TRIAL)
 
-bench: deps ## Measure the parts beside their peers (BENCH="loop http" picks some; BENCH=sync or "sync save idle" measures syncing)
+bench: deps ## Measure the parts beside their peers (BENCH="loop http" picks some; BENCH=files measures the API, BENCH=sync syncing)
 ifeq ($(firstword $(BENCH)),sync)
 	@cluster/deps $(SWIFT_VERSION_MIN) $(SYNC_BENCH_PACKAGES)
 	$(if $(CAIRN),,swift build -c release $(SWIFT_FLAGS) --product cairn)
 	Tests/Benchmarks/Sync/run $(wordlist 2,99,$(BENCH))
+else ifeq ($(firstword $(BENCH)),files)
+	@cluster/deps $(SWIFT_VERSION_MIN) $(FILES_BENCH_PACKAGES)
+	$(if $(CAIRN),,swift build -c release $(SWIFT_FLAGS) --product cairn)
+	Tests/Benchmarks/Files/run $(wordlist 2,99,$(BENCH))
 else
 	swift build -c release $(SWIFT_FLAGS) --product cairn-bench
 	.build/release/cairn-bench $(BENCH)
