@@ -297,7 +297,7 @@ let package = Package(
                 "Drive", "HTTP", "Journal", "KeyValue", "NativeClient", "Node", "Placement",
                 "Platform", "Raft", "RealNodes", "Replication", "RocksDB", "Schema", "Storage",
                 "TestCertificates", "TestSupport", "World",
-            ], excluding: ["Sync"]),
+            ], excluding: ["Files", "Sync"]),
         support(
             "RealNodes", at: "Tests/RealNodes",
             uses: [
@@ -360,9 +360,9 @@ let package = Package(
         tests(
             of: "Files",
             uses: [
-                "Accounts", "Cluster", "Control", "ControlModel", "Crypto", "Identity", "Journal",
-                "KeyValue", "Raft", "Replication", "Requests", "Schema", "Storage", "VirtualWorld",
-                "World",
+                "Accounts", "AllocationCounter", "APIModel", "Cluster", "Control", "ControlModel",
+                "Crypto", "Identity", "Journal", "JSON", "KeyValue", "Raft", "Replication",
+                "Requests", "Schema", "Storage", "VirtualWorld", "World",
             ]),
         tests(of: "Histories"),
         tests(of: "HTTP", uses: ["COpenSSL", "Platform", "World"]),

@@ -17,6 +17,8 @@ package final class Simulator: @unchecked Sendable {
     /// The time of the current or last event.
     package private(set) var now = Instant(nanoseconds: 0)
     package private(set) var eventCount = 0
+    /// The jobs that one lane has given to another. Each would wake a real thread.
+    package internal(set) var crossingCount = 0
     package private(set) var trace: SimulationTrace
     /// Counts escapes from the simulation: reads of the system's clocks or random source, and jobs
     /// for a real thread. Such jobs, for example from a task without a lane, aren't run. A run with

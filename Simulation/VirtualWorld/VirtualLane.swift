@@ -81,6 +81,7 @@ package final class VirtualLane: Lane, @unchecked Sendable {
 
     private func put(_ job: Job) {
         guard process.endedAt == nil else { return }
+        if let lane = simulator.runningLane, lane !== self { simulator.crossingCount += 1 }
         // Insert by time: a long job on another lane may have queued work with a later time.
         let time = simulator.time
         var place = jobs.count

@@ -9,6 +9,8 @@ package final class VirtualNetwork: @unchecked Sendable {
     package var settings: NetworkSettings
     /// The number of message faults of each kind. A run's report adds them up.
     package private(set) var faults: [String: Int] = [:]
+    /// The number of messages that were sent.
+    package private(set) var messageCount = 0
 
     private struct DirectedMachinePair: Hashable {
         let source: String
@@ -105,6 +107,7 @@ package final class VirtualNetwork: @unchecked Sendable {
     /// Delivers `message` to the other end after a delay, unless a fault hits it.
     fileprivate func carry(_ message: [UInt8], from near: VirtualLink, to far: VirtualLink) {
         let sentAt = simulator.time
+        messageCount += 1
         if happens(settings.breakProbability, "break") {
             near.breakOff(.reset)
             near.lane.run { near.finish(.reset) }

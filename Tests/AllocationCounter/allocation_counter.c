@@ -8,9 +8,11 @@
 #include <malloc.h>
 #include <stddef.h>
 
-static _Thread_local uint64_t count;
+static _Thread_local uint64_t count, byte_count;
 
 uint64_t allocation_count(void) { return count; }
+
+uint64_t allocated_byte_count(void) { return byte_count; }
 
 uint64_t heap_byte_count(void) { return mallinfo2().uordblks + mallinfo2().hblkhd; }
 
@@ -23,27 +25,32 @@ void *__libc_memalign(size_t alignment, size_t size);
 
 void *malloc(size_t size) {
     count++;
+    byte_count += size;
     return __libc_malloc(size);
 }
 
 void *calloc(size_t number, size_t size) {
     count++;
+    byte_count += number * size;
     return __libc_calloc(number, size);
 }
 
 void *realloc(void *pointer, size_t size) {
     count++;
+    byte_count += size;
     return __libc_realloc(pointer, size);
 }
 
 int posix_memalign(void **pointer, size_t alignment, size_t size) {
     count++;
+    byte_count += size;
     *pointer = __libc_memalign(alignment, size);
     return *pointer ? 0 : 12;  // ENOMEM
 }
 
 void *aligned_alloc(size_t alignment, size_t size) {
     count++;
+    byte_count += size;
     return __libc_memalign(alignment, size);
 }
 
