@@ -56,7 +56,7 @@ import Testing
         for _ in 0..<10 { try once() }
         let before = allocation_count()
         for _ in 0..<1000 { try once() }
-        #expect(allocation_count() - before == 1000 * unoptimised)
+        #expect(allocation_count() - before == 0)
     }
 
     @Test(.enabled(if: countsAllocations, "a sanitizer has its own allocator"))
@@ -66,16 +66,9 @@ import Testing
         for _ in 0..<10 { _ = try unsafe coder.decode(LogEntry.self, from: bytes.span.bytes) }
         let before = allocation_count()
         for _ in 0..<1000 { _ = try unsafe coder.decode(LogEntry.self, from: bytes.span.bytes) }
-        #expect(allocation_count() - before == 1000 + 1000 * unoptimised)
+        #expect(allocation_count() - before == 1000)
     }
 }
-
-/// The extra allocations per coder call in an unoptimized build.
-#if DEBUG
-    private let unoptimised: UInt64 = 1
-#else
-    private let unoptimised: UInt64 = 0
-#endif
 
 private let countsAllocations = {
     let before = allocation_count()
