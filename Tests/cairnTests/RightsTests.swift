@@ -44,7 +44,9 @@ import Testing
             GET files/{file_id}
             GET files/{file_id}/download
             GET files/{file_id}/thumbnail
+            GET files/{file_id}/download?redirect=true
             GET files/{file_id}/chunks
+            GET files/{file_id}/chunks/{offset}
             GET files/zip?ids={file_id}
             GET folders/{folder_id}/contents
             """
@@ -219,7 +221,7 @@ import Testing
         let owner: APIClient
         private let nobody: APIClient
         private var clients: [Caller: APIClient] = [:]
-        private var values = ["version_id": "1", "page": "0"]
+        private var values = ["version_id": "1", "page": "0", "offset": "0"]
         private var requestCount = 0
 
         init(_ server: RunningServer) throws {

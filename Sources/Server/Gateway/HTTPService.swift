@@ -137,6 +137,7 @@ package final class HTTPService: Sendable {
             files, authenticator, thumbnails,
             node: RESTService.Node(
                 gateways: { await node.gateways() },
+                publicURLs: { await node.publicURLs() },
                 clusterStatus: { await node.clusterStatus },
                 history: { period in
                     await history.sampleSpace(of: node)

@@ -183,11 +183,12 @@ package final class NodeServer: Sendable {
     }
 
     /// Starts taking part in the cluster, and announces `endpoint` as the node's HTTP address.
-    package func begin(servingHTTPAt endpoint: Endpoint) async {
+    package func begin(servingHTTPAt endpoint: Endpoint, publicURL: String? = nil) async {
         await storage.disk.setProblemSource { [weak self] in
             await self?.problems() ?? NodeProblems()
         }
-        await maintenance.begin(addresses + [advertised(endpoint)])
+        let published = publicURL.map { [NodeAddress(publicURL: $0).endpoint] } ?? []
+        await maintenance.begin(addresses + [advertised(endpoint)] + published)
     }
 
     /// The HTTP address of each gateway in the cluster.
@@ -195,6 +196,16 @@ package final class NodeServer: Sendable {
         let nodes = await replicas.tasks.reconciler?.map?.nodes ?? []
         return nodes.filter { $0.row.state == .active && $0.row.roles.gateway }
             .compactMap { $0.row.httpAddress.map { "\($0)" } }
+    }
+
+    /// The public URL of each storage node that has one, by the node's number.
+    package func publicURLs() async -> [UInt64: String] {
+        var urls: [UInt64: String] = [:]
+        for item in await replicas.tasks.reconciler?.map?.nodes ?? []
+        where item.row.state == .active && item.row.roles.storage {
+            urls[item.node] = item.row.publicURL
+        }
+        return urls
     }
 
     /// Updates the gauges.

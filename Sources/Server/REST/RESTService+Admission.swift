@@ -44,6 +44,7 @@ extension RESTService {
     private func dispatch(
         _ request: Request, _ origin: RequestOrigin, _ record: inout RequestRecord
     ) async throws -> Response {
+        if let response = request.preflightResponse { return response }
         let (route, parameters) = try Self.router.route(for: request)
         record.operation = route.name
         record.kind = route.definition.rawBodies.isEmpty ? .interactive : .upload
@@ -53,8 +54,9 @@ extension RESTService {
         if let refusal = Self.refusal(ofBodyOf: request) { return refusal }
         try requireService()
         let credentials =
-            route.requirement == nil
-            ? Credentials(from: origin.address) : try Credentials(of: request, from: origin)
+            try await signedCredentials(of: request, from: origin)
+            ?? (route.requirement == nil
+                ? Credentials(from: origin.address) : Credentials(of: request, from: origin))
         let presumed = gate.presumedClient(of: credentials)
         record.client = presumed
         let ticket = try await gate.open(for: presumed)

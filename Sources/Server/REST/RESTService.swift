@@ -15,17 +15,21 @@ package struct RESTService: Sendable {
     package struct Node: Sendable {
         /// Returns the addresses of all gateways, so that clients can fail over.
         let gateways: @Sendable () async -> [String]
+        /// Returns the `--public-url` of each storage node that has one.
+        let publicURLs: @Sendable () async -> [UInt64: String]
         let clusterStatus: @Sendable () async throws -> JSONValue
         let history: @Sendable (API.HistoryPeriod) async -> API.NodeHistory
         let isDrained: @Sendable () -> Bool
 
         package init(
             gateways: @escaping @Sendable () async -> [String],
+            publicURLs: @escaping @Sendable () async -> [UInt64: String],
             clusterStatus: @escaping @Sendable () async throws -> JSONValue,
             history: @escaping @Sendable (API.HistoryPeriod) async -> API.NodeHistory,
             isDrained: @escaping @Sendable () -> Bool
         ) {
             self.gateways = gateways
+            self.publicURLs = publicURLs
             self.clusterStatus = clusterStatus
             self.history = history
             self.isDrained = isDrained

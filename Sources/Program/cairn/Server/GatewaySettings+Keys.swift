@@ -39,9 +39,10 @@ extension GatewaySettings {
                 pemChain: Array(SmallFile.text(at: chain).utf8),
                 pemKey: Array(SmallFile.text(at: key).utf8))
         }
+        let publicHost = settings[ServerConfigKeys.publicURL].flatMap { WebOrigin($0)?.hostName }
         let hosts =
             settings[ServerConfigKeys.clientListen].map(\.host)
-            + [settings[ServerConfigKeys.advertise]].compactMap(\.self)
+            + [settings[ServerConfigKeys.advertise], publicHost].compactMap(\.self)
         guard let own = try folder.makeClientCertificate(for: hosts) else { throw NoCertificate() }
         return try Certificate(pemChain: Array(own.chain.utf8), pemKey: Array(own.key.utf8))
     }

@@ -54,7 +54,8 @@ struct NodeProcess {
             on: loops)
         // A full disk must not stop the node. Admin commands then need --address.
         try? LocalAdminAccess(in: folder.path).write(address: node.nativeEndpoint.reachableLocally)
-        await node.begin(servingHTTPAt: clients.endpoints[0])
+        await node.begin(
+            servingHTTPAt: clients.endpoints[0], publicURL: settings[ServerConfigKeys.publicURL])
         logger.info(
             "started",
             [

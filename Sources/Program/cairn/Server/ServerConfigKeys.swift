@@ -20,7 +20,7 @@ enum ServerConfigKeys {
             "Addresses",
             [
                 clientListen, nodeListen, adminListen, storageListen, metricsListen, advertise,
-                peers,
+                publicURL, peers,
             ]),
         HelpSection("Node certificates", [certificateLife]),
         HelpSection(
@@ -113,6 +113,11 @@ enum ServerConfigKeys {
         optional: "advertise", .string,
         help: "Host name or IP address at which other machines reach this node. Defaults to "
             + "the listen address.")
+    static let publicURL = Key(
+        optional: "public-url", .origin,
+        help: "URL at which clients reach this node's --client-listen, such as "
+            + "https://n3.example.org. They then exchange its chunks with it directly. Needs the "
+            + "storage role, but not the gateway role.")
 
     static let peers = Key(
         "peers", .map(of: .endpoint, name: "NODE"), default: [String: Endpoint](),

@@ -191,6 +191,8 @@ extension API {
         package var chunkSize = 0
         package var missing: [Digest] = []
         package var chunkURL: String?
+        package var urls: [String] = []
+        package var isDirect = false
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -200,6 +202,10 @@ extension API {
                 "chunk_url", \.chunkURL,
                 "Where to PUT each missing chunk, with its hash in place of `{hash}` and the same credentials."
             ),
+            .defaulted(
+                "upload_urls", \.urls,
+                "A signed URL to PUT each of `missing_chunks`, valid for 15 minutes."),
+            .defaulted("direct", \.isDirect, "Whether any of these URLs is on a storage node."),
         ]
     }
 

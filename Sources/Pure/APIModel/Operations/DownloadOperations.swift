@@ -9,11 +9,14 @@ extension API {
             "Download a file. `Repr-Digest` has its checksum, if known. 503 if it can't be "
                 + "read; a later failure ends the connection early.", access: .readOrLink,
             otherResponses: [
-                .init(206, "The requested range.", .binary), .init(304, "The ETag is current."),
+                .init(206, "The requested range.", .binary),
+                .init(302, "With `redirect`: `Location` is a signed URL for this version."),
+                .init(304, "The ETag is current."),
             ])
 
         package var id = ""
         package var version: Int?
+        package var redirects: Bool?
         package var range: String?
         package var ifNoneMatch: String?
         package var ifRange: String?
@@ -22,9 +25,28 @@ extension API {
         package static let fields: [Field<Self>] = [
             .path("file_id", \.id),
             .optional("version", \.version, in: .query, "Defaults to the current version."),
+            .optional("redirect", \.redirects, in: .query, "Redirects to a signed URL."),
             .optional("Range", \.range, in: .header, "One range, such as `bytes=0-499`."),
             .optional("If-None-Match", \.ifNoneMatch, in: .header),
             .optional("If-Range", \.ifRange, in: .header),
+        ]
+    }
+
+    package struct DownloadChunk: APIOperation {
+        package typealias Output = Bytes
+        package static let definition = OperationDefinition(
+            .get, "files/{file_id}/chunks/{offset}", "Download one chunk of a file.",
+            access: .readOrLink)
+
+        package var id = ""
+        package var offset = 0
+        package var version: Int?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .path("file_id", \.id),
+            .path("offset", \.offset, "The position of the chunk in the file."),
+            .optional("version", \.version, in: .query, "Defaults to the current version."),
         ]
     }
 
@@ -69,11 +91,12 @@ extension API {
         package typealias Output = FileChunks
         package static let definition = OperationDefinition(
             .get, "files/{file_id}/chunks",
-            "List a file's chunks in order, with its checksum. Download a chunk with `Range`.",
+            "List a file's chunks in order, with its checksum and a signed URL for each chunk.",
             access: .readOrLink)
 
         package var id = ""
         package var version: Int?
+        package var offset: Int?
         package var paging = Paging()
 
         package init() {}
@@ -81,6 +104,7 @@ extension API {
             [
                 .path("file_id", \.id),
                 .optional("version", \.version, in: .query, "Defaults to the current version."),
+                .optional("offset", \.offset, in: .query, "Skips the chunks that begin earlier."),
             ] + Field.embedding(\.paging, Paging.fields)
     }
 
@@ -88,12 +112,14 @@ extension API {
         package var hash = Digest.zero
         package var offset = 0
         package var size = 0
+        package var url: String?
 
         package init() {}
         package static let fields: [Field<Self>] = [
             .required("hash", \.hash, "The SHA-256 of the chunk."),
             .required("offset", \.offset, "The position of the chunk in the file."),
             .required("size", \.size),
+            .optional("url", \.url, "A signed URL to GET the chunk, valid for 15 minutes."),
         ]
     }
 
@@ -103,6 +129,7 @@ extension API {
         package var size = 0
         package var etag = ""
         package var checksum: Digest?
+        package var isDirect = false
         package var chunks = ResultPage<FileChunk>()
 
         package init() {}
@@ -111,6 +138,7 @@ extension API {
                 .required("version", \.version), .required("size", \.size),
                 .required("etag", \.etag),
                 .nullable("checksum", \.checksum, "The SHA-256 of the whole file, if it is known."),
+                .defaulted("direct", \.isDirect, "Whether any `url` is on a storage node."),
             ] + Field.embedding(\.chunks, ResultPage<FileChunk>.fields)
     }
 }

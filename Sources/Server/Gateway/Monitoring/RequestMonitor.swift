@@ -71,6 +71,7 @@ final class RequestMonitor: Sendable {
         count(outcome)
         request.whenFinished { [self, outcome] in finish($0, outcome) }
         response.headers.append(HeaderField("Cairn-Trace-Id", trace.text))
+        response.headers += request.crossOriginHeaders
         return response
     }
 
@@ -101,7 +102,7 @@ final class RequestMonitor: Sendable {
         received.add(UInt64(request.byteCountReceived))
         sent.add(UInt64(request.byteCountSent))
         guard let accessLog else { return }
-        // The URL isn't logged, because it may contain a public link's secret code and key.
+        // The URL isn't logged, because it may contain a signature, or a public link's secrets.
         let record = outcome.record
         var fields: LogFields = [
             "operation": .text(record.operation), "status": .number(outcome.status),

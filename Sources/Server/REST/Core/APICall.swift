@@ -32,7 +32,7 @@ final class APICall {
 
     /// The query without the parameters that are credentials.
     func query() throws -> [(name: String, value: String)] {
-        try request.target.queryItems().filter { !["link", "key"].contains($0.name) }
+        try request.target.queryItems().filter { !["link", "key", "signature"].contains($0.name) }
     }
 
     func parameters<Operation: APIOperation>(_ query: [(name: String, value: String)]) throws

@@ -44,8 +44,8 @@ extension RESTService {
     private func startCommitUpload(_ input: API.StartCommitUpload, _ call: APICall) async throws
         -> API.ResumableUpload
     {
-        API.ResumableUpload(
-            try await files.beginUpload(
+        try await describe(
+            files.beginUpload(
                 forCommitIn: call.item(input.folder), replacing: input.replacing.map(call.item),
                 byteCount: input.size, digest: input.digest, chunks: DeclaredChunks(input.chunks),
                 for: call.caller), call)

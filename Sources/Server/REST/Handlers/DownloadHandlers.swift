@@ -11,12 +11,16 @@ internal import World
 extension RESTService {
     static let downloadRoutes = [
         Route(responding: downloadFile), Route(responding: downloadZip),
-        Route(responding: getThumbnail), Route(listFileChunks),
+        Route(responding: getThumbnail), Route(listFileChunks), Route(responding: downloadChunk),
     ]
 
     private func downloadFile(_ input: API.DownloadFile, _ call: APICall) async throws -> Response {
         let content = try await files.content(
             of: call.item(input.id), version: input.version.map { UInt64($0) }, for: call.caller)
+        // A file that was never saved has no version that a URL could name.
+        if input.redirects == true, content.version > 0 {
+            return try await redirect(to: content, call)
+        }
         let tag = "\(content.tag)"
         let validators = [HeaderField("ETag", tag), Self.privateCaching]
         if let known = input.ifNoneMatch, known.contains(tag) || known == "*" {
@@ -54,6 +58,22 @@ extension RESTService {
             return Response(status: status, headers: headers, body: .bytes(bytes))
         }
         return .stream(status: status, headers: headers, byteCount: range.count) { writer in
+            try await download.read { try await writer.write($0, $1) }
+        }
+    }
+
+    private func downloadChunk(_ input: API.DownloadChunk, _ call: APICall) async throws -> Response
+    {
+        let (content, range) = try await files.chunk(
+            at: UInt64(input.offset), of: call.item(input.id),
+            version: input.version.map { UInt64($0) }, for: call.caller)
+        let headers =
+            [Self.privateCaching] + Self.attachment("chunk", type: "application/octet-stream")
+        guard call.request.method != "HEAD" else {
+            return .stream(headers: headers, byteCount: range.count) { _ in }
+        }
+        let download = try await files.download(content, range, for: call.caller)
+        return .stream(headers: headers, byteCount: range.count) { writer in
             try await download.read { try await writer.write($0, $1) }
         }
     }
@@ -131,16 +151,28 @@ extension RESTService {
     {
         let (content, page) = try await files.chunks(
             of: call.item(input.id), version: input.version.map { UInt64($0) },
-            PageRequest(input.paging), for: call.caller)
-        let chunks = await API.ResultPage(page) { chunk in
+            from: UInt64(input.offset ?? 0), PageRequest(input.paging), for: call.caller)
+        let (id, version) = ("\(content.id)", Int(clamping: content.version))
+        let signed = try await signedURLs(
+            for: page.elements.map { chunk in
+                let offset = Int(clamping: chunk.offset)
+                return (
+                    chunk.hash,
+                    API.DownloadChunk { ($0.id, $0.offset, $0.version) = (id, offset, version) }
+                )
+            },
+            on: files.suitsDirectDownload(content, for: call.caller) ? publicURLs(for: call) : [:],
+            call)
+        var chunks = await API.ResultPage(page) { chunk in
             API.FileChunk {
                 $0.hash = chunk.hash
                 $0.offset = Int(clamping: chunk.offset)
                 $0.size = chunk.byteCount
             }
         }
+        for (index, url) in signed.urls.enumerated() { chunks.items[index].url = url }
         return API.FileChunks {
-            $0.version = Int(clamping: content.version)
+            ($0.version, $0.isDirect) = (version, signed.isDirect)
             $0.size = Int(clamping: content.byteCount)
             $0.etag = "\(content.tag)"
             $0.checksum = content.checksum

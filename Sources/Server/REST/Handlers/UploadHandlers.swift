@@ -65,8 +65,8 @@ extension RESTService {
     {
         var file = try UploadRequest(input.upload.file, input.conditions, call)
         file.byteCount = input.upload.size
-        return API.ResumableUpload(
-            try await files.beginUpload(
+        return try await describe(
+            files.beginUpload(
                 of: file, chunks: DeclaredChunks(input.upload.chunks),
                 hasMore: input.upload.hasMore, for: call.caller), call)
     }
@@ -74,10 +74,21 @@ extension RESTService {
     private func declareChunks(_ input: API.DeclareChunks, _ call: APICall) async throws
         -> API.ResumableUpload
     {
-        API.ResumableUpload(
-            try await files.declare(
+        try await describe(
+            files.declare(
                 DeclaredChunks(input.chunks), page: input.page, of: Self.upload(input.upload),
                 for: call.caller), call)
+    }
+
+    /// Converts an upload, and signs a URL for each of its missing chunks.
+    func describe(_ upload: ResumableUpload, _ call: APICall) async throws -> API.ResumableUpload {
+        var described = API.ResumableUpload(upload, call)
+        let id = described.id
+        (described.urls, described.isDirect) = try await signedURLs(
+            for: upload.missing.map { hash in
+                (hash, API.UploadChunk { ($0.upload, $0.hash) = (id, hash) })
+            }, on: publicURLs(for: call), call)
+        return described
     }
 
     private func uploadChunk(_ input: API.UploadChunk, _ call: APICall) async throws

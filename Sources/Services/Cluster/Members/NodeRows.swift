@@ -11,6 +11,12 @@ extension NodeAddress {
         self.init(host: endpoint.host, port: UInt32(endpoint.port))
     }
 
+    /// The whole URL takes the place of the host, and the port means nothing. So nodes of earlier
+    /// releases store it like any other address.
+    package init(publicURL: String) {
+        self.init(host: publicURL, port: 443)
+    }
+
     package var endpoint: Endpoint {
         Endpoint(host: host, port: UInt16(clamping: port))
     }
@@ -22,6 +28,8 @@ extension ClusterNodeRow {
     package var addressForClients: Endpoint? { addresses.dropFirst().first?.endpoint }
     package var addressForChunks: Endpoint? { addresses.dropFirst(2).first?.endpoint }
     package var httpAddress: Endpoint? { addresses.dropFirst(3).first?.endpoint }
+    /// The URL at which clients exchange chunks with this node, if the operator has given one.
+    package var publicURL: String? { addresses.dropFirst(4).first?.host }
 }
 
 extension FormatVersions {

@@ -31,10 +31,11 @@ extension Files {
     /// Lists the chunks of a version in order. All pages describe the version of the first page. A
     /// small file, which is stored inline, is listed as one chunk.
     package func chunks(
-        of id: ItemID, version: UInt64? = nil, _ request: PageRequest, for caller: Caller
+        of id: ItemID, version: UInt64? = nil, from start: UInt64 = 0, _ request: PageRequest,
+        for caller: Caller
     ) async throws -> (content: FileContent, chunks: ResultPage<FileChunk>) {
         let scope = CursorScope("chunks", [id, version ?? 0], for: caller)
-        var (version, offset) = (version, 0 as UInt64)
+        var (version, offset) = (version, start)
         if let position = try await position(of: request.cursor, in: scope) {
             var reader = KeyReader(position[...])
             version = reader.fixed()
@@ -44,7 +45,7 @@ extension Files {
         if let data = content.firstPage.data {
             let chunk = FileChunk(
                 hash: unsafe SHA256.digest(of: data.span.bytes), offset: 0, byteCount: data.count)
-            return (content, ResultPage(elements: [chunk]))
+            return (content, ResultPage(elements: offset == 0 ? [chunk] : []))
         }
         var page = content.firstPage
         if offset > 0 { page = try await manifestPage(of: id, content.version, at: offset, caller) }

@@ -25,5 +25,11 @@ package struct WebOrigin: Equatable, Sendable, CustomStringConvertible {
             host: url.dropFirst(isSecure ? 8 : 7).dropLast(url.last == "/" ? 1 : 0))
     }
 
+    /// The host without its port, and without the brackets of an IPv6 address.
+    package var hostName: String {
+        String(
+            host.hasPrefix("[") ? host.dropFirst().prefix { $0 != "]" } : host.prefix { $0 != ":" })
+    }
+
     package var description: String { "\(isSecure ? "https" : "http")://\(host)" }
 }

@@ -391,7 +391,11 @@ extension ClusterStatus.Node {
             ("roles", array(node.row.roles.list.map { JSONValue(.string($0.rawValue)) })),
             ("state", .string("\(node.row.state)")), ("health", .string(health)),
             ("reason", reason.isEmpty ? .null : .string(reason)),
-            ("addresses", array(node.row.addresses.map { JSONValue(.string("\($0.endpoint)")) })),
+            (
+                "addresses",
+                array(node.row.addresses.prefix(4).map { JSONValue(.string("\($0.endpoint)")) })
+            ),
+            ("public_url", node.row.publicURL.map { .string($0) } ?? .null),
             ("software", status.map { .string($0.software) } ?? .null),
             ("leaders", JSON.number(leaderCount)),
             (
