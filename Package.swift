@@ -87,8 +87,8 @@ let package = Package(
         module(
             "Client", in: "Tools",
             uses: [
-                "APIModel", "CCurl", "Chunking", "Coding", "Crypto", "Descriptors", "IgnoreRules",
-                "JSON", "Platform", "World",
+                "APIModel", "CCurl", "Chunking", "CLinuxFiles", "Coding", "Crypto", "Descriptors",
+                "IgnoreRules", "JSON", "Platform", "World",
             ]),
         module(
             "Commands", in: "Tools",

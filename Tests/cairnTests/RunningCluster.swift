@@ -37,7 +37,7 @@ final class RunningCluster {
         ]
     }
 
-    func join() throws {
+    func join(_ ownFlags: [String] = []) throws {
         let token = try value(of: "token", in: cairn("token", "create", "--json").output)
         let next = "\(folder)/\(servers.count + 1)"
         try FileManager.default.createDirectory(
@@ -45,7 +45,8 @@ final class RunningCluster {
         let port = try servers[0].port(of: "admin")
         servers.append(
             try RunningServer(
-                Self.freeAddresses() + flags + ["--join", "127.0.0.1:\(port)", "--token", token],
+                Self.freeAddresses() + flags + ownFlags
+                    + ["--join", "127.0.0.1:\(port)", "--token", token],
                 folder: next, variables: nodeVariables))
     }
 

@@ -24,6 +24,9 @@ static inline CURLcode cairn_set_transfer(CURL *handle, CURLoption option, cairn
 static inline CURLcode cairn_set_progress(CURL *handle, curl_xferinfo_callback call) {
     return curl_easy_setopt(handle, CURLOPT_XFERINFOFUNCTION, call);
 }
+static inline CURLMcode cairn_keep_connections(CURLM *multi, long count) {
+    return curl_multi_setopt(multi, CURLMOPT_MAXCONNECTS, count);
+}
 static inline long cairn_status(CURL *handle) {
     long status = 0;
     curl_easy_getinfo(handle, CURLINFO_RESPONSE_CODE, &status);

@@ -51,6 +51,15 @@ static inline void start_writeback(int file, long offset, long count) {
 
 static inline int set_lease(int file, int type) { return fcntl(file, 1024 /* F_SETLEASE */, type); }
 
+// Whether syncing the file system makes its files durable. That is certain for ext4, XFS, Btrfs and
+// F2FS, but not for FUSE or the network.
+static inline int has_reliable_sync(int file) {
+    struct statfs system;
+    if (fstatfs(file, &system) != 0) return 0;
+    unsigned type = system.f_type;
+    return type == 0xEF53 || type == 0x58465342 || type == 0x9123683E || type == 0xF2F52010;
+}
+
 // Whether the file is on NFS or SMB.
 static inline int is_on_network(int file) {
     struct statfs system;

@@ -6,7 +6,7 @@ internal import Crypto
 /// their bytes, however the base was cut. It looks for them in three places: in line with the last
 /// chunk that it found, at the same distance from the end of the file, and at its own cuts.
 ///
-/// - The file is read once, in order, and the hashes are those of the bytes that were read.
+/// - `next` reads the file once, in order, and the hashes are those of the bytes that were read.
 /// - Empty content has no chunks, and content up to `ChunkSizes.minimum` has one.
 /// - Longer content that equals the base gets exactly the base's list.
 /// - A new chunk is below the minimum only at the end of the file, so edits don't fragment a file.
@@ -31,6 +31,7 @@ package struct Chunker: Sendable {
     private var shift = 0
     private var window: [UInt8] = []
     private var windowOffset = 0
+    private var readsBlocks = false
     /// The hashes of ranges at or after `offset`, so that no range is hashed twice.
     private var hashes: [Range<Int>: Digest] = [:]
 
@@ -88,12 +89,16 @@ package struct Chunker: Sendable {
 
     /// Returns the bytes of the next chunk, so that the caller can hash them on another thread.
     /// This replaces `next` for a file without a base, and adds nothing to `chunks`.
-    package mutating func nextBytes(read: Read) throws -> [UInt8]? {
+    ///
+    /// It copies no bytes. Instead it reads large blocks, each from the start of a chunk, so the
+    /// end of a block is read twice.
+    package mutating func nextBytes(read: Read) throws -> ArraySlice<UInt8>? {
         guard offset < byteCount else { return nil }
+        readsBlocks = true
         let end = try contentDefinedCut(read)
         try fillWindow(upTo: end, read)
         defer { offset = end }
-        return Array(window[offset - windowOffset..<end - windowOffset])
+        return window[offset - windowOffset..<end - windowOffset]
     }
 
     private mutating func nextCut(_ read: Read) throws -> Int {
@@ -168,8 +173,9 @@ package struct Chunker: Sendable {
     }
 
     private mutating func fillWindow(upTo end: Int, _ read: Read) throws {
-        let start = windowOffset + window.count
+        var (start, end) = (windowOffset + window.count, end)
         guard start < end else { return }
+        if readsBlocks { (start, end) = (offset, min(byteCount, offset + 2 * sizes.maximum)) }
         let bytes = try read(start, end - start)
         guard bytes.count == end - start else { throw FileShrank() }
         if start == offset {

@@ -6,6 +6,8 @@ package actor ClientPool {
     package nonisolated let progress = HTTPConnection.ByteCounters()
     package nonisolated let connectionCount: Int
     nonisolated let isUploadOnly: Bool
+    nonisolated let isLoggedIn: Bool
+    nonisolated let nodes: DirectNodes
     private var free: [Worker] = []
     private var waiting: [CheckedContinuation<Worker, Never>] = []
 
@@ -13,6 +15,8 @@ package actor ClientPool {
     package init(_ login: Login, connectionCount: Int, refreshesGateways: Bool = true) throws {
         self.connectionCount = connectionCount
         isUploadOnly = login.link?.isUploadOnly == true
+        isLoggedIn = login.link == nil
+        nodes = DirectNodes(login)
         for number in 0..<connectionCount {
             let client = try APIClient(login, progress: progress)
             if number == 0, refreshesGateways { client.refreshGateways() }

@@ -185,8 +185,8 @@ package import Synchronization
             buffer, size, count, context in
             guard let buffer = unsafe buffer, let context = unsafe context else { return 0 }
             let transfer = unsafe Unmanaged<Transfer>.fromOpaque(context).takeUnretainedValue()
-            let bytes = unsafe [UInt8](UnsafeRawBufferPointer(start: buffer, count: size * count))
-            return transfer.take(bytes) ? bytes.count : 0
+            return unsafe transfer.take(.init(start: buffer, count: size * count))
+                ? size * count : 0
         }
         unsafe _ = cairn_set_transfer(native, CURLOPT_HEADERFUNCTION) {
             buffer, size, count, context in
@@ -258,11 +258,15 @@ extension HTTPConnection.Transfer {
         response.headers[line[..<colon].lowercased()] = String(value.prefix { !$0.isNewline })
     }
 
-    fileprivate func take(_ bytes: [UInt8]) -> Bool {
+    fileprivate func take(_ bytes: UnsafeRawBufferPointer) -> Bool {
         progress.received.wrappingAdd(bytes.count, ordering: .relaxed)
         supervision?.downLimit?.take(bytes.count)
-        if let sink, (200..<300).contains(response.status) { return sink(bytes) }
-        response.body += bytes
-        return response.body.count < supervision?.responseByteCountMax ?? 64 << 20
+        if let sink, (200..<300).contains(response.status) { return sink(unsafe Array(bytes)) }
+        let byteCountMax = supervision?.responseByteCountMax ?? 64 << 20
+        if response.body.isEmpty, let declared = Int(response.headers["content-length"] ?? "") {
+            response.body.reserveCapacity(min(max(0, declared), byteCountMax))
+        }
+        unsafe response.body += bytes
+        return response.body.count < byteCountMax
     }
 }

@@ -66,7 +66,7 @@ package enum FileCommands {
         flag: "checksum", short: "c",
         help: "Compare all files by content, even if size and time are equal.")
     static let connections = Key(
-        "connections", .integer(1...64), default: 4, help: "The number of parallel transfers.",
+        "connections", .integer(1...64), default: 10, help: "The number of parallel transfers.",
         reach: .flag)
     static let sendsAll = Key(
         flag: "force",

@@ -13,6 +13,7 @@ struct TransferCommands {
 
     init(_ settings: Settings, remotePaths: [String]) throws {
         self.settings = settings
+        FileDescriptorLimit.raiseLimit()
         pool = try ClientPool(
             FileCommands.login(settings, for: remotePaths),
             connectionCount: settings[Keys.connections])

@@ -39,6 +39,9 @@ package protocol SyncServer: AnyObject, Sendable {
     /// aligned groups of `SyncLimits.chunkRunCountMax` chunks.
     func uploadChunks(_ bytes: [UInt8], _ chunks: [ChunkInfo], at index: Int, of upload: String)
         async throws
+    /// The indices of the chunks that were sent without an error, but haven't arrived. That happens
+    /// only if they took a way that isn't trusted. They take a trusted one when they are sent again.
+    func unconfirmedChunks(of upload: String) async throws -> [Int]
     func cancelUpload(_ upload: String) async throws
 
     /// Records that this device is up to date as of `cursor`, for the list of devices.
@@ -48,6 +51,8 @@ package protocol SyncServer: AnyObject, Sendable {
 }
 
 extension SyncServer {
+    package func unconfirmedChunks(of upload: String) async throws -> [Int] { [] }
+
     package func uploadChunks(
         _ bytes: [UInt8], _ chunks: [ChunkInfo], at index: Int, of upload: String
     ) async throws {

@@ -205,6 +205,10 @@ extension SyncEngine {
             totals.uploadedByteCount += byteCount
             noteProgress(of: id, byteCount: byteCount)
         }
+        let unconfirmed = try await server.unconfirmedChunks(of: upload.id)
+        guard !unconfirmed.isEmpty else { return }
+        let rest = PendingUpload(id: upload.id, missing: unconfirmed)
+        try await send(chunks, to: rest, for: id, epoch, read: read)
     }
 
     /// Joins the indices of consecutive chunks into ranges that fit one request each.

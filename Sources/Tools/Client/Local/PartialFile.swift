@@ -1,3 +1,4 @@
+internal import CLinuxFiles
 internal import Descriptors
 internal import Crypto
 internal import Glibc
@@ -10,7 +11,9 @@ internal import World
 /// 2. Its name depends only on the destination, so a later run resumes or overwrites it.
 /// 3. It is locked, and has no other hard link. A link or another user's file in its place is
 ///    removed.
-final class PartialFile {
+///
+/// `@unchecked Sendable`: it has one user at a time.
+final class PartialFile: @unchecked Sendable {
     /// Makes the check of the destination and the rename atomic within this process.
     private static let renaming = Mutex(())
 
@@ -58,8 +61,9 @@ final class PartialFile {
     /// Keeps the bytes that an interrupted download left, unless there are more than
     /// `byteCountMax`.
     func resume(byteCountMax: Int) throws {
-        guard try file.status().byteCount <= byteCountMax else { return try restart() }
-        while case let bytes = try file.read(1 << 20, at: byteCount), !bytes.isEmpty {
+        let found = try file.status().byteCount
+        guard found <= byteCountMax else { return try restart() }
+        while found > 0, case let bytes = try file.read(1 << 20, at: byteCount), !bytes.isEmpty {
             hasher.update(array: bytes)
             byteCount += bytes.count
         }
@@ -77,6 +81,9 @@ final class PartialFile {
         byteCount += bytes.count
     }
 
+    /// Starts to write the bytes from `offset` to the disk, so that the final sync has little to do.
+    func startWriting(from offset: Int) { file.use { start_writeback($0, offset, 0) } }
+
     /// Returns the checksum of all bytes. Only `restart`, `commit` or `discard` may follow.
     func finish() -> Digest { hasher.finish() }
 
@@ -86,16 +93,41 @@ final class PartialFile {
     }
 
     /// Syncs the file and renames it to the destination. Fails if the destination is no longer as
-    /// `expected`. A file that is replaced keeps its permissions, and a new one gets `mode` without
-    /// the umask.
+    /// `expected`.
     func commit(modified: WallTime, mode: mode_t?, expecting expected: FileStatus?) throws {
+        try setAttributes(modified: modified, mode: mode, replacing: expected)
+        try file.sync()
+        try rename(expecting: expected)
+    }
+
+    /// A file that is replaced keeps its permissions, and a new one gets `mode` without the umask.
+    func setAttributes(modified: WallTime, mode: mode_t?, replacing expected: FileStatus?) throws {
         guard file.use({ unsafe futimens($0, modified.fileTimes) }) == 0 else {
             throw TransferError(cannot: "set the modification time")
         }
         if let permissions = expected?.permissions ?? mode.map({ $0 & ~LocalPath.creationMask }) {
             setPermissions(permissions)
         }
-        try file.sync()
+    }
+
+    /// Syncs several files, with one call for each file system that allows it.
+    static func sync(_ partials: [PartialFile]) throws {
+        var synced: Set<UInt64> = []
+        for file in partials.map(\.file) {
+            let device = try file.status().identity.device
+            guard !synced.contains(device) else { continue }
+            guard file.use({ has_reliable_sync($0) }) != 0 else {
+                try file.sync()
+                continue
+            }
+            // This reports the errors since the first of the files was opened.
+            try file.call(orCannot: "sync") { sync_file_system($0) }
+            synced.insert(device)
+        }
+    }
+
+    /// Gives a synced file its final name. Fails if the destination is no longer as `expected`.
+    func rename(expecting expected: FileStatus?) throws {
         let (destination, folder, name) = (destination, folder, name)
         try Self.renaming.withLock { _ in
             guard try destination.status() == expected, let target = destination.names.last else {

@@ -124,5 +124,9 @@ struct SourceFile: Sendable {
 extension SHA256 {
     mutating func update(array: [UInt8]) { unsafe update(array.span.bytes) }
 
+    mutating func update(slice: ArraySlice<UInt8>) { unsafe update(slice.span.bytes) }
+
+    static func digest(slice: ArraySlice<UInt8>) -> Digest { unsafe digest(of: slice.span.bytes) }
+
     static func digest(array: [UInt8]) -> Digest { unsafe digest(of: array.span.bytes) }
 }

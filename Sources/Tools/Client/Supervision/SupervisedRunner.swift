@@ -6,6 +6,9 @@ internal import CCurl
 @safe final class SupervisedRunner: @unchecked Sendable {
     private let multi = unsafe curl_multi_init()
 
+    /// Direct transfers alternate between the storage nodes, so several connections stay open.
+    init() { unsafe _ = cairn_keep_connections(multi, 16) }
+
     deinit { unsafe curl_multi_cleanup(multi) }
 
     func wakeUp() { unsafe _ = curl_multi_wakeup(multi) }
@@ -28,7 +31,9 @@ internal import CCurl
                 return CURLE_FAILED_INIT
             }
             if runningCount == 0 { return unsafe cairn_result(multi) }
-            if case let count = unsafe cairn_transferred(handle), count != byteCount {
+            if case let count = unsafe cairn_transferred(handle),
+                abs(count - byteCount) >= supervision.progressByteCountMin
+            {
                 (byteCount, progressed) = (count, .now)
             }
             let left = supervision.silenceMax - progressed.duration(to: .now)

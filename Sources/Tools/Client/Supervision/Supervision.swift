@@ -4,6 +4,8 @@ package struct Supervision: Sendable {
     package var silenceMax: Duration
     /// A shorter limit on silence, which applies if there is another gateway to try.
     package var failoverSilenceMax: Duration?
+    /// Fewer bytes than this don't end a silence.
+    var progressByteCountMin = 1
     package var responseByteCountMax = 16 << 20
     package var upLimit: BandwidthLimit?
     package var downLimit: BandwidthLimit?

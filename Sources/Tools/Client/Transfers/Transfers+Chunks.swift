@@ -34,7 +34,15 @@ extension Transfers {
                     ($0.upload, $0.page) = (begun.id, first / Self.chunkCountPerPage)
                     $0.chunks = Self.fields(of: chunks)
                 }
-                let answer = first == 0 ? begun : try await run { try $0.call(page) }
+                var answer = first == 0 ? begun : try await run { try $0.call(page) }
+                countReused(among: chunks, missing: answer.missing)
+                let sentCount = try await sendDirectly(answer.directURLs, chunks, of: file.source)
+                if sentCount > 0 {
+                    // Only the gateway can tell what the storage nodes have really stored.
+                    let expectedCount = answer.missing.count - sentCount
+                    answer = try await run { try $0.call(page) }
+                    if answer.missing.count > expectedCount { nodes.pause() }
+                }
                 try await send(Set(answer.missing), among: chunks, of: file.source, for: begun.id)
             }
             return try await run { client in
@@ -54,18 +62,62 @@ extension Transfers {
         return fields
     }
 
-    /// Sends chunks in parallel, and stops at the first failure.
+    private func countReused(among chunks: ArraySlice<ChunkedFile.Chunk>, missing: [Digest]) {
+        var missing = Set(missing)
+        for chunk in chunks where missing.remove(chunk.hash) == nil {
+            pool.progress.sent.wrappingAdd(chunk.range.count, ordering: .relaxed)
+            pool.progress.reused.wrappingAdd(chunk.range.count, ordering: .relaxed)
+        }
+    }
+
+    /// Sends the chunks that have a URL to their storage nodes. Returns how many those have taken.
+    private func sendDirectly(
+        _ urls: [Digest: SignedURL], _ chunks: ArraySlice<ChunkedFile.Chunk>, of source: SourceFile
+    ) async throws -> Int {
+        var urls = urls
+        let jobs = chunks.compactMap { chunk in
+            urls.removeValue(forKey: chunk.hash).map { (url: $0, range: chunk.range) }
+        }
+        let sentCount = Atomic(0)
+        try await send(jobs, byteCount: \.range.count) { job, client in
+            guard self.nodes.accepts(job.url) else { return }
+            let bytes = try source.read(job.range)
+            try source.verifyUnchanged()
+            guard client.upload(bytes, to: job.url, self.nodes) else { return }
+            sentCount.add(1, ordering: .relaxed)
+        }
+        return sentCount.load(ordering: .relaxed)
+    }
+
+    /// Runs requests in parallel within the memory budget, and stops at the first failure.
+    private func send<Job: Sendable>(
+        _ jobs: [Job], byteCount: (Job) -> Int,
+        _ request: @escaping @Sendable (Job, APIClient) throws -> Void
+    ) async throws {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            for (index, job) in jobs.enumerated() {
+                if index >= pool.connectionCount { try await group.next() }
+                let byteCount = byteCount(job)
+                group.addTask {
+                    try await self.budget.holding(byteCount) {
+                        try Task.checkCancellation()
+                        try await self.run { try request(job, $0) }
+                    }
+                }
+            }
+            try await group.waitForAll()
+        }
+    }
+
+    /// Sends chunks through the gateway.
     private func send(
         _ missing: Set<Digest>, among chunks: ArraySlice<ChunkedFile.Chunk>, of source: SourceFile,
         for upload: String
     ) async throws {
         var missing = missing
         var runs: [ArraySlice<ChunkedFile.Chunk>] = []
-        for (index, chunk) in zip(chunks.indices, chunks) {
-            if missing.remove(chunk.hash) == nil {
-                pool.progress.sent.wrappingAdd(chunk.range.count, ordering: .relaxed)
-                pool.progress.reused.wrappingAdd(chunk.range.count, ordering: .relaxed)
-            } else if let run = runs.last, run.endIndex == index,
+        for (index, chunk) in zip(chunks.indices, chunks) where missing.remove(chunk.hash) != nil {
+            if let run = runs.last, run.endIndex == index,
                 run.count < API.UploadChunks.countMax,
                 chunk.range.upperBound - run[run.startIndex].range.lowerBound
                     <= Self.requestByteCountMax
@@ -75,14 +127,8 @@ extension Transfers {
                 runs.append(chunks[index...index])
             }
         }
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            for (index, run) in runs.enumerated() {
-                if index >= pool.connectionCount { try await group.next() }
-                group.addTask {
-                    try await self.run { try Self.send(run, of: source, for: upload, $0) }
-                }
-            }
-            try await group.waitForAll()
+        try await send(runs, byteCount: { $0.reduce(0) { $0 + $1.range.count } }) {
+            try Self.send($0, of: source, for: upload, $1)
         }
     }
 

@@ -38,9 +38,9 @@ extension Transfers {
             async let next = run { _ in try done.next(in: source, hasBase: !known.isEmpty) }
             async let hashed = done.chunks.map {
                 $0.known
-                    ?? ChunkInfo(hash: SHA256.digest(array: $0.bytes), byteCount: $0.bytes.count)
+                    ?? ChunkInfo(hash: SHA256.digest(slice: $0.bytes), byteCount: $0.bytes.count)
             }
-            for chunk in done.chunks { hasher.update(array: chunk.bytes) }
+            for chunk in done.chunks { hasher.update(slice: chunk.bytes) }
             chunks += await hashed
             step = try await next
         } while !step.chunks.isEmpty
@@ -53,7 +53,7 @@ extension Transfers {
         private static let byteCount = 8 << 20
 
         var chunker: Chunker
-        var chunks: [(bytes: [UInt8], known: ChunkInfo?)] = []
+        var chunks: [(bytes: ArraySlice<UInt8>, known: ChunkInfo?)] = []
 
         func next(in source: SourceFile, hasBase: Bool) throws -> CuttingStep {
             var step = CuttingStep(chunker: chunker)
@@ -61,7 +61,7 @@ extension Transfers {
             while step.chunker.offset < chunker.offset + Self.byteCount {
                 if hasBase {
                     guard let chunk = try step.chunker.next(read: read) else { break }
-                    step.chunks.append((Array(step.chunker.lastBytes), chunk))
+                    step.chunks.append((Array(step.chunker.lastBytes)[...], chunk))
                 } else {
                     guard let bytes = try step.chunker.nextBytes(read: read) else { break }
                     step.chunks.append((bytes, nil))

@@ -33,10 +33,15 @@ extension Transfers {
                 report(.failed(folder.text, error))
             }
         }
-        let written = await inParallel(plan.files) { [failedFolders] file -> LocalPath? in
+        let batched = await downloadInBatches(
+            plan.files.filter { !failedFolders.contains($0.destination.parent) })
+        changedFolders.formUnion(batched.folders)
+        let left =
+            batched.left + plan.files.filter { failedFolders.contains($0.destination.parent) }
+        let written = await inParallel(left) { [failedFolders] file -> LocalPath? in
             do {
                 guard !failedFolders.contains(file.destination.parent) else { throw Self.noFolder }
-                try await self.run { try self.download(file, $0) }
+                try await self.download(file)
                 return file.destination.parent
             } catch {
                 self.report(.failed(file.destination.text, error))
@@ -62,16 +67,35 @@ extension Transfers {
 
     private static let noFolder = TransferError("its folder could not be created")
 
-    private func download(_ file: DownloadPlan.File, _ client: APIClient) throws {
-        guard !file.isLink else { return try downloadLink(file, client) }
+    static func partialFile(for file: DownloadPlan.File) throws -> PartialFile {
         let partial = try PartialFile(for: file.destination)
         // The final permissions may be restrictive, so only the owner may read the partial file.
         if file.existing != nil || file.mode != nil { partial.setPermissions(0o600) }
+        return partial
+    }
+
+    private func download(_ file: DownloadPlan.File) async throws {
+        guard !file.isLink else { return try await run { try self.downloadLink(file, $0) } }
+        let partial = try await run { _ in try Self.partialFile(for: file) }
         let checksum: Digest
-        do { checksum = try fetch(file, into: partial, client) } catch {
-            if partial.byteCount == 0 || file.remote.checksum == nil { partial.discard() }
+        do {
+            try await run { try self.reuseLocalBytes(for: file, in: partial, $0) }
+            if file.remote.byteCount - partial.byteCount >= Self.parallelByteCountMin {
+                try await downloadInParallel(file.remote, into: partial)
+            }
+            checksum = try await run { try Self.complete(partial, with: file.remote, $0) }
+        } catch {
+            if partial.byteCount == 0 || file.remote.checksum == nil {
+                try await pool.run { _ in partial.discard() }
+            }
             throw error
         }
+        try await pool.run { _ in try self.commit(partial, as: file, checksum) }
+    }
+
+    private func commit(_ partial: PartialFile, as file: DownloadPlan.File, _ checksum: Digest)
+        throws
+    {
         do {
             if file.remote.checksum == nil, file.existing?.byteCount == file.remote.byteCount {
                 guard try SourceFile(file.destination).checksum() != checksum else {
@@ -132,16 +156,22 @@ extension Transfers {
         return try version?.savedBy == client.call(API.GetMe()).id
     }
 
-    /// Completes the partial file and returns its checksum. A corrupt partial file is downloaded
-    /// again.
-    private func fetch(
-        _ file: DownloadPlan.File, into partial: PartialFile, _ client: APIClient
-    ) throws -> Digest {
+    /// Takes what an interrupted download has left, and what the file at the destination has.
+    private func reuseLocalBytes(
+        for file: DownloadPlan.File, in partial: PartialFile, _ client: APIClient
+    ) throws {
         let remote = file.remote
         try partial.resume(byteCountMax: remote.checksum == nil ? 0 : remote.byteCount)
         pool.progress.received.wrappingAdd(partial.byteCount, ordering: .relaxed)
         pool.progress.reused.wrappingAdd(partial.byteCount, ordering: .relaxed)
         try reuseLocalChunks(for: file, in: partial, client)
+    }
+
+    /// Completes the partial file and returns its checksum. A corrupt partial file is downloaded
+    /// again.
+    private static func complete(
+        _ partial: PartialFile, with remote: RemoteFile, _ client: APIClient
+    ) throws -> Digest {
         for _ in 0..<2 {
             try client.download(remote, from: partial.byteCount) { try partial.append($0) }
             let checksum = partial.finish()
@@ -151,7 +181,7 @@ extension Transfers {
         throw RemoteFile.damaged
     }
 
-    private func reportDownloaded(_ file: DownloadPlan.File) {
+    func reportDownloaded(_ file: DownloadPlan.File) {
         report(
             .transferred(
                 source: file.source.text, destination: file.destination.text,

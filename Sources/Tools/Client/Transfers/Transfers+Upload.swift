@@ -120,6 +120,8 @@ extension Transfers {
 
     private func saveWhole(_ file: File, from source: SourceFile) async throws -> UploadResult {
         let folder = try await file.folder.id(self)
+        await budget.acquire(source.status.byteCount)
+        defer { budget.release(source.status.byteCount) }
         return try await run { client in
             let bytes = try source.readAll()
             let checksum = SHA256.digest(array: bytes)

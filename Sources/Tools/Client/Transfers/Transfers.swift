@@ -39,6 +39,8 @@ package final class Transfers: Sendable {
     /// The bytes of all files in the plan that is being executed.
     package let plannedByteCount = Atomic<Int>(0)
     let options: Options
+    let budget = TransferBudget()
+    var nodes: DirectNodes { pool.nodes }
     let report: @Sendable (Event) -> Void
     /// An error that ends the transfer, because all further requests would fail the same way, each
     /// after a long wait.
@@ -70,9 +72,10 @@ package final class Transfers: Sendable {
     /// Runs jobs in parallel. A job may return further jobs, which run too; their outputs come
     /// after its own.
     func walk<Job: Sendable, Output: Sendable>(
-        _ jobs: [Job], _ visit: @escaping @Sendable (Job) async -> (Output, [Job])
+        _ jobs: [Job], atOnce: Int = .max,
+        _ visit: @escaping @Sendable (Job) async -> (Output, [Job])
     ) async -> [Output] {
-        let activeCountMax = 2 * pool.connectionCount
+        let activeCountMax = min(atOnce, 2 * pool.connectionCount)
         return await withTaskGroup(of: (Output, [Job]).self) { group in
             var waiting = Array(jobs.reversed())
             var outputs: [Output] = []

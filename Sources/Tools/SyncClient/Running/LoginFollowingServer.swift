@@ -141,6 +141,10 @@ final class LoginFollowingServer: SyncServer {
         try await use { try await $0.uploadChunks(bytes, chunks, at: index, of: upload) }
     }
 
+    func unconfirmedChunks(of upload: String) async throws -> [Int] {
+        try await use { try await $0.unconfirmedChunks(of: upload) }
+    }
+
     func cancelUpload(_ upload: String) async throws {
         try await use { try await $0.cancelUpload(upload) }
     }

@@ -22,7 +22,7 @@ struct UploadRecords {
 
 // Commits, and the uploads that they complete.
 extension RESTSyncServer {
-    private static let chunkCountPerPage = 1_024
+    static let chunkCountPerPage = 1_024
     /// The API takes times up to the end of the year 2261.
     private static let nanosecondsMax: Int64 = 9_214_646_400 * 1_000_000_000 - 1
 
@@ -118,6 +118,8 @@ extension RESTSyncServer {
         var reason = ServerError(status: error.status, code: error.code, error.message)
         // The checksum was computed from the very bytes that were sent, so the network is at fault.
         if error.code == "checksum_mismatch" { reason.kind = .unavailable }
+        // A storage node may have dropped what it was sent, so the next attempt uses the gateway.
+        if error.code == "chunks_missing" { connections.nodes.pause() }
         return .refused(reason)
     }
 
@@ -134,38 +136,40 @@ extension RESTSyncServer {
         }
     }
 
+    static func page(of chunks: [ChunkInfo], at start: Int) -> API.ChunkFields {
+        let page = chunks[start...].prefix(chunkCountPerPage)
+        return API.ChunkFields { ($0.hashes, $0.sizes) = (page.map(\.hash), page.map(\.byteCount)) }
+    }
+
     private func declare(_ chunks: [ChunkInfo], replacing file: SyncID?) async throws
         -> PendingUpload
     {
-        func page(at start: Int) -> API.ChunkFields {
-            let page = chunks[start...].prefix(Self.chunkCountPerPage)
-            return API.ChunkFields {
-                ($0.hashes, $0.sizes) = (page.map(\.hash), page.map(\.byteCount))
-            }
-        }
         let start = API.StartCommitUpload {
             ($0.folder, $0.replacing) = (folder.text(root), file.map(folder.text))
             ($0.size, $0.digest) = (
                 chunks.reduce(0) { $0 + $1.byteCount }, Digest(ofChunks: chunks)
             )
-            $0.chunks = page(at: 0)
+            $0.chunks = Self.page(of: chunks, at: 0)
         }
         let begun = try await connections.call(start, .write(0))
         _ = try folder.id(begun.id)
         uploads.withLock {
             if $0.running.count < UploadRecords.countMax { $0.running.insert(begun.id) }
         }
+        var isDirect = begun.isDirect
         var missing = Set(begun.missing.prefix(Self.chunkCountPerPage))
         for first in stride(
             from: Self.chunkCountPerPage, to: chunks.count, by: Self.chunkCountPerPage)
         {
             let next = API.DeclareChunks {
                 ($0.upload, $0.page) = (begun.id, first / Self.chunkCountPerPage)
-                $0.chunks = page(at: first)
+                $0.chunks = Self.page(of: chunks, at: first)
             }
             let answer = try await connections.call(next, .write(0))
             missing.formUnion(answer.missing.prefix(Self.chunkCountPerPage))
+            isDirect = isDirect || answer.isDirect
         }
+        if isDirect { recordDirectUpload(begun, of: chunks) }
         let indices = chunks.indices.filter { missing.remove(chunks[$0].hash) != nil }
         return PendingUpload(id: begun.id, missing: indices)
     }
@@ -177,6 +181,22 @@ extension RESTSyncServer {
     }
 
     package func uploadChunks(
+        _ bytes: [UInt8], _ chunks: [ChunkInfo], at index: Int, of upload: String
+    ) async throws {
+        let areSent = await uploadDirectly(bytes, chunks, at: index, of: upload)
+        guard areSent.contains(true) else {
+            return try await uploadToGateway(bytes, chunks, at: index, of: upload)
+        }
+        var rest = bytes[...]
+        for (position, chunk) in chunks.enumerated() {
+            defer { rest = rest.dropFirst(chunk.byteCount) }
+            guard !areSent[position] else { continue }
+            let part = Array(rest.prefix(chunk.byteCount))
+            try await uploadToGateway(part, [chunk], at: index + position, of: upload)
+        }
+    }
+
+    private func uploadToGateway(
         _ bytes: [UInt8], _ chunks: [ChunkInfo], at index: Int, of upload: String
     ) async throws {
         let operation = API.UploadChunks {

@@ -20,6 +20,7 @@ package final class RESTSyncServer: SyncServer {
     let device: String?
     let connections: ServerConnections
     let uploads = Mutex(UploadRecords())
+    let direct = Mutex(DirectRecords())
     private let polls = Mutex(Polls())
 
     private struct Polls {
@@ -129,6 +130,15 @@ package final class RESTSyncServer: SyncServer {
     // MARK: Content
 
     package func fetch(_ ranges: [VersionRange]) async throws -> [Result<[UInt8], ServerError>] {
+        let delivered = await fetchDirectly(ranges)
+        let left = zip(ranges, delivered).filter { $1 == nil }.map(\.0)
+        var fetched = try await fetchFromGateway(left)[...]
+        return delivered.map { $0.map { .success($0) } ?? fetched.removeFirst() }
+    }
+
+    private func fetchFromGateway(_ ranges: [VersionRange]) async throws
+        -> [Result<[UInt8], ServerError>]
+    {
         guard !ranges.isEmpty else { return [] }
         let operation = API.FetchFiles {
             $0.ranges = ranges.map { wanted in

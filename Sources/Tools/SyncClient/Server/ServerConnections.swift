@@ -15,6 +15,10 @@ final class ServerConnections: Sendable {
         case poll(Duration, Interruption)
     }
 
+    let nodes: DirectNodes
+    private let login: Login
+    /// The connections to storage nodes, which are made when they are first needed.
+    private let direct = Mutex<ClientPool?>(nil)
     private let requests: ClientPool
     private let uploads: ClientPool
     private let downloads: ClientPool
@@ -36,6 +40,7 @@ final class ServerConnections: Sendable {
             try ClientPool(login, connectionCount: count, refreshesGateways: false)
         }
         (requests, uploads, downloads, poll) = (try pool(4), try pool(6), try pool(4), try pool(1))
+        (self.login, nodes) = (login, DirectNodes(login))
         headers = device.map { ["Cairn-Device: \($0)"] } ?? []
         self.upLimit = upLimit.map { BandwidthLimit(bytesPerSecond: $0) }
         self.downLimit = downLimit.map { BandwidthLimit(bytesPerSecond: $0) }
@@ -68,6 +73,30 @@ final class ServerConnections: Sendable {
                 throw converted
             }
         }
+    }
+
+    /// Runs a request to a storage node for each job that isn't nil. Ten such requests run at once,
+    /// for all transfers together.
+    func runDirectly<Job: Sendable, Value: Sendable>(
+        _ jobs: [Job?], _ request: @escaping @Sendable (APIClient, Job) -> Value?
+    ) async -> [Value?] {
+        let pool = direct.withLock { [login] pool in
+            pool = pool ?? (try? ClientPool(login, connectionCount: 10, refreshesGateways: false))
+            return pool
+        }
+        let limits = supervision(for: .listing)
+        let tasks = jobs.map { job in
+            Task<Value?, Never> {
+                guard let pool, let job else { return nil }
+                return try? await pool.run { client in
+                    client.supervision = limits
+                    return request(client, job)
+                }
+            }
+        }
+        var values: [Value?] = []
+        for task in tasks { values.append(await task.value) }
+        return values
     }
 
     /// The bytes that the unfinished requests of large transfers have moved so far.
