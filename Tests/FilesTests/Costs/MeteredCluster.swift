@@ -148,7 +148,7 @@ final class MeteredCluster: @unchecked Sendable {
         return try #require(outcome.result).get()
     }
 
-    /// Makes `count` requests one after the other, and returns their results and their mean costs.
+    /// Makes `count` requests in sequence, and returns their results and their mean costs.
     func measure<Value>(
         _ count: Int, at node: Int,
         _ request: @escaping @Sendable (Gateway, Int) async throws -> Value
