@@ -14,6 +14,15 @@ import World
     private static let pinned = CostTable(
         """
                          barriers entries messages syncs crossings queries reads allocations kilobytes
+        put, leader           1.0     3.0      6.1   3.0      12.3     0.0  27.0        1776       299
+        get, leader           2.0     0.0      2.0   0.0       2.0     1.0   0.0         393        61
+        stat, leader          2.0     0.0      2.1   0.0       2.0     1.0   0.0         394        22
+        list, leader          2.0     0.0      2.1   0.0       2.0     1.0   1.0        2032       181
+        put, follower         1.0     3.0      8.1   3.0      12.3     0.0  28.3        2068       344
+        get, follower         2.0     0.0      2.1   0.0       2.0     1.0   0.0         304        57
+        stat, follower        2.0     0.0      2.1   0.0       2.0     1.0   0.0         299        18
+        list, follower        2.0     0.0      2.1   0.0       2.0     1.0   1.0        1957       176
+        JSON of a list        0.0     0.0      0.0   0.0       0.0     0.0   0.0         164        48
         """)
 
     private static let requestCount = 100
@@ -112,6 +121,12 @@ private struct User: Sendable {
                 file, from: InMemoryByteSource(contents[number]), for: admit(gateway))
         }
         let ids = try puts.results.map { try #require($0.item).id }
+        // Reads before the next flush would find their rows in the write buffer. The rest lets the
+        // groups fall asleep, so one request wakes them.
+        cluster.rest(for: .seconds(6))
+        _ = try cluster.run(at: node) { gateway in
+            try await gateway.files.item(folder, path: [], for: admit(gateway, reading: folder))
+        }
         let gets = try cluster.measure(count, at: node) { gateway, number in
             let caller = try await admit(gateway, reading: ids[number])
             let content = try await gateway.files.content(

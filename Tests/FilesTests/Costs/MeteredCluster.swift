@@ -148,6 +148,8 @@ final class MeteredCluster: @unchecked Sendable {
         return try #require(outcome.result).get()
     }
 
+    func rest(for duration: Duration) { simulator.run(for: duration) }
+
     /// Makes `count` requests in sequence, and returns their results and their mean costs.
     func measure<Value>(
         _ count: Int, at node: Int,
