@@ -94,7 +94,10 @@ import World
         settings.delayedEntryCountMax = 3
         leader = try LostLeaderTests.start(1, on: simulator, network, settings: settings)
         follower = try LostLeaderTests.start(2, on: simulator, network, settings: settings)
-        simulator.run(for: .milliseconds(60_100))
+        simulator.run(for: .seconds(60))
+        // Each test begins early in one of the follower's ticks.
+        let tick = ask(follower.host) { $0.tick }
+        while ask(follower.host, { $0.tick }) == tick { simulator.run(for: .milliseconds(20)) }
     }
 
     /// Commits one command, and returns how many entries the follower hasn't applied afterwards.
@@ -108,12 +111,20 @@ import World
 
     private var lag: Int { applied(on: leader.host) - applied(on: follower.host) }
 
-    private func applied(on host: ReplicaHost) -> LogIndex {
-        let index = Mutex(LogIndex.zero)
-        host.enter { host in index.withLock { $0 = host.groups[Self.group]?.core.applied ?? .zero }
+    private func applied(on host: ReplicaHost) -> Int {
+        ask(host) { Int($0.groups[Self.group]?.core.applied.rawValue ?? 0) }
+    }
+
+    private func ask(
+        _ host: ReplicaHost, _ question: @escaping @Sendable (isolated ReplicaHost) -> Int
+    ) -> Int {
+        let answer = Mutex(0)
+        host.enter { host in
+            let value = question(host)
+            answer.withLock { $0 = value }
         }
         simulator.run(for: .milliseconds(1))
-        return index.withLock { $0 }
+        return answer.withLock { $0 }
     }
 
     @Test func `the first command is applied at once, and later ones in bounded batches`() {
