@@ -149,6 +149,13 @@ final class MeteredCluster: @unchecked Sendable {
     }
 
     func rest(for duration: Duration) { simulator.run(for: duration) }
+    /// Cuts a node off from the others.
+    func isolate(_ node: Int) {
+        for peer in 1...3 where peer != node {
+            network.cut(from: "n\(node)", to: "n\(peer)")
+            network.cut(from: "n\(peer)", to: "n\(node)")
+        }
+    }
 
     /// Makes `count` requests in sequence, and returns their results and their mean costs.
     func measure<Value>(
