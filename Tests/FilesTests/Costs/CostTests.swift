@@ -14,15 +14,15 @@ import World
     private static let pinned = CostTable(
         """
                          barriers entries messages syncs crossings queries reads allocations kilobytes
-        put, leader           1.0     3.0      6.1   3.0      12.3     0.0  27.0        1776       299
-        get, leader           2.0     0.0      2.0   0.0       2.0     1.0   0.0         393        61
-        stat, leader          2.0     0.0      2.1   0.0       2.0     1.0   0.0         394        22
-        list, leader          2.0     0.0      2.1   0.0       2.0     1.0   1.0        2032       181
-        put, follower         1.0     3.0      8.1   3.0      12.3     0.0  28.3        2068       344
-        get, follower         2.0     0.0      2.1   0.0       2.0     1.0   0.0         304        57
-        stat, follower        2.0     0.0      2.1   0.0       2.0     1.0   0.0         299        18
-        list, follower        2.0     0.0      2.1   0.0       2.0     1.0   1.0        1957       176
-        JSON of a list        0.0     0.0      0.0   0.0       0.0     0.0   0.0         164        48
+        put, leader           1.0     3.0      6.1   3.0      12.3     0.0  27.1        1979       312
+        get, leader           2.0     0.0      2.1   0.0       2.0     1.0   3.0         429        63
+        stat, leader          2.0     0.0      2.0   0.0       2.0     1.0   0.0         387        21
+        list, leader          2.0     0.0      2.1   0.0       2.0     1.0   1.0        1556       166
+        put, follower         1.0     3.0      8.1   3.0      12.3     0.0  28.4        2065       332
+        get, follower         2.0     0.0      2.1   0.0       2.0     1.0   3.0         336        59
+        stat, follower        2.0     0.0      2.0   0.0       2.0     1.0   0.0         293        18
+        list, follower        2.0     0.0      2.1   0.0       2.0     1.0   1.0        1455       161
+        JSON of a list        0.0     0.0      0.1   0.0       0.0     0.0   0.0         170        48
         """)
 
     private static let requestCount = 100
