@@ -2,7 +2,7 @@
 
 # What the C libraries and tools are called in Debian.
 PACKAGES = libargon2-dev libcurl4-openssl-dev libevent-dev libisal-dev libmicrohttpd-dev libprotobuf-c-dev libprotobuf-dev \
-	libfuse3-dev librocksdb-dev libsqlite3-dev libssl-dev libwslay-dev libzstd-dev protobuf-c-compiler \
+	libfuse3-dev libjemalloc-dev librocksdb-dev libsqlite3-dev libssl-dev libwslay-dev libzstd-dev protobuf-c-compiler \
 	libjs-marked node-dompurify node-prismjs iproute2 nftables
 # The web page's tests need a browser, and the whole suite also needs the programs that render thumbnails.
 BROWSER_PACKAGES = chromium python3-venv
@@ -20,6 +20,9 @@ SWIFT_VERSION_MIN = 6.2
 
 # An import that Package.swift does not list for its target is an error.
 SWIFT_FLAGS = --explicit-target-dependency-import-check error
+# Calls into a static Swift runtime are cheaper. The flag changes how modules are compiled, so all
+# programs in .build/release have it.
+RELEASE_FLAGS = -c release --static-swift-stdlib $(SWIFT_FLAGS)
 SWIFT_SOURCES = Package.swift Sources Simulation Tests
 # Tests walk through millions of states, and a simulator's seed takes sixty times as long when it is
 # not optimised. Assertions stay on.
@@ -38,10 +41,14 @@ deps: ## Install the Debian packages that are missing; check the Swift version
 	@cluster/deps $(SWIFT_VERSION_MIN) $(PACKAGES)
 
 build: cairn ## Build both programs, optimised, into .build/release
-	swift build -c release $(SWIFT_FLAGS) --product cairn-sim
+	swift build $(RELEASE_FLAGS) --product cairn-sim
 
+# Only this program gets jemalloc: benchmarks and sanitizers bring their own allocator.
+# A program that contains the Swift runtime prints backtraces only if the backtracer is beside it.
 cairn: deps
-	swift build -c release $(SWIFT_FLAGS) --product cairn
+	swift build $(RELEASE_FLAGS) -Xlinker -ljemalloc --product cairn
+	@ln -sf $(dir $(realpath $(shell command -v swiftc)))../libexec/swift/linux/swift-backtrace-static \
+	    .build/release/swift-backtrace
 
 # These suites repeat at length, with real nodes, what shorter tests and the simulator show.
 SLOW_SUITES = ^cairnTests\.(Chaos|LocalCluster|Storage|Upgrade)SlowTests
@@ -132,7 +139,7 @@ NEW_SEEDS = $(shell first=$$(date +%s%3N); echo $$first..$$((first + $(COUNT) - 
 
 sim: SEEDS := $(NEW_SEEDS)
 sim: deps ## Hunt with new seeds in the simulator (COUNT=500; SEEDS=… repeats those of a run)
-	swift build -c release $(SWIFT_FLAGS) --product cairn-sim
+	swift build $(RELEASE_FLAGS) --product cairn-sim
 	@echo 'To repeat this run: make sim SEEDS=$(SEEDS)'
 	.build/release/cairn-sim raft --seeds $(SEEDS)
 	.build/release/cairn-sim chunks --seeds $(SEEDS)
@@ -177,7 +184,7 @@ mutants-known: deps ## Hunt the hand-written mutants, for hours (SEEDS=2000; MUT
 MINUTES = 1
 
 chaos: deps build ## Break a real cluster under load (MINUTES=1 NODES=3 SEED=…), then play out stories
-	swift build -c release $(SWIFT_FLAGS) --product cairn-chaos
+	swift build $(RELEASE_FLAGS) --product cairn-chaos
 	.build/release/cairn-chaos run --for $(MINUTES)m --nodes $(NODES) $(if $(SEED),--seed $(SEED))
 	@for story in replace grow full-disk stalled-disk wrong-clock strangers; do \
 	    .build/release/cairn-chaos $$story || exit 1; \
@@ -191,14 +198,14 @@ trial: cairn ## Run a long trial with real nodes (TRIAL=maintenance-latency, ful
 bench: deps ## Measure the parts beside their peers (BENCH="loop http" picks some; BENCH=files measures the API, BENCH=sync syncing)
 ifeq ($(firstword $(BENCH)),sync)
 	@cluster/deps $(SWIFT_VERSION_MIN) $(SYNC_BENCH_PACKAGES)
-	$(if $(CAIRN),,swift build -c release $(SWIFT_FLAGS) --product cairn)
+	$(if $(CAIRN),,$(MAKE) --no-print-directory cairn)
 	Tests/Benchmarks/Sync/run $(wordlist 2,99,$(BENCH))
 else ifeq ($(firstword $(BENCH)),files)
 	@cluster/deps $(SWIFT_VERSION_MIN) $(FILES_BENCH_PACKAGES)
-	$(if $(CAIRN),,swift build -c release $(SWIFT_FLAGS) --product cairn)
+	$(if $(CAIRN),,$(MAKE) --no-print-directory cairn)
 	Tests/Benchmarks/Files/run $(wordlist 2,99,$(BENCH))
 else
-	swift build -c release $(SWIFT_FLAGS) --product cairn-bench
+	swift build $(RELEASE_FLAGS) --product cairn-bench
 	.build/release/cairn-bench $(BENCH)
 endif
 

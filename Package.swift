@@ -69,10 +69,12 @@ let package = Package(
         program(
             "cairn", at: "Sources/Program/cairn",
             uses: [
-                "Accounts", "Admin", "Backup", "CommandLine", "Commands", "Gateway", "HTTP",
+                "Accounts", "Admin", "AllocatorOptions", "Backup", "CommandLine", "Commands",
+                "Gateway", "HTTP",
                 "Identity", "JSON", "Mount", "NativeClient", "Node", "Platform", "Replication",
                 "Schema", "SyncClient", "Telemetry", "World",
             ]),
+        .target(name: "AllocatorOptions", path: "Sources/Program/AllocatorOptions"),
         program("schema-generator", at: "Sources/Program/SchemaGenerator"),
         .plugin(
             name: "EmbedWebPage", capability: .buildTool(), path: "Sources/Program/EmbedWebPage"),
