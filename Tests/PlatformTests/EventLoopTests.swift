@@ -129,6 +129,52 @@ import World
         #expect(count.load(ordering: .relaxed) == 1)
     }
 
+    @Test func `many timers keep their order while others are moved, disarmed and released`()
+        async throws
+    {
+        let loop = try EventLoop(name: "test")
+        defer { loop.stop() }
+        let timers = Mutex<[Int: any LaneTimer]>([:])
+        let fired = Mutex<[Int]>([])
+        let expected = (0..<300).filter { $0 % 3 == 0 }
+        await withCheckedContinuation { done in
+            loop.run {
+                for number in (0..<300).map({ $0 * 7 % 300 }) {
+                    let timer = loop.makeTimer {
+                        fired.withLock { $0.append(number) }
+                        if number == expected.last { done.resume() }
+                    }
+                    timer.arm(after: number % 2 == 0 ? .zero : .seconds(3_600 + number))
+                    timers.withLock { $0[number] = timer }
+                }
+                timers.withLock { timers in
+                    for number in 0..<300 {
+                        switch number % 3 {
+                        case 0: timers[number]?.arm(after: .microseconds(number))
+                        case 1: timers[number]?.disarm()
+                        default: timers[number] = nil
+                        }
+                    }
+                }
+            }
+        }
+        #expect(fired.withLock { $0 } == expected)
+    }
+
+    @Test func `a timer fires although the loop went to sleep for another time`() async throws {
+        let loop = try EventLoop(name: "test")
+        defer { loop.stop() }
+        await Task(executorPreference: loop) {
+            let other = loop.makeTimer {}
+            other.arm(after: .seconds(3_600))
+            await loop.sleep(.milliseconds(1))
+            other.arm(after: .milliseconds(2))
+            await loop.sleep(.milliseconds(1))
+            other.disarm()
+            await loop.sleep(.milliseconds(5))
+        }.value
+    }
+
     @Test func `entering an actor off its loop traps`() async {
         await #expect(processExitsWith: .failure) {
             let loop = try EventLoop(name: "test")

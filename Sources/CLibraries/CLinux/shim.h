@@ -9,12 +9,23 @@
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/statvfs.h>
+#include <sys/timerfd.h>
 #include <sys/uio.h>
 
 // `prctl` and `openat` are variadic, and so not visible to Swift. The kernel truncates a thread
 // name to 15 bytes.
 static inline void name_this_thread(const char *name) {
     prctl(PR_SET_NAME, name, 0, 0, 0);
+}
+
+static inline int make_alarm(void) {
+    return timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);
+}
+
+// Makes the descriptor readable at a time of CLOCK_MONOTONIC, which must not be zero.
+static inline int set_alarm(int alarm, uint64_t nanoseconds) {
+    struct itimerspec time = {{0, 0}, {nanoseconds / 1000000000, nanoseconds % 1000000000}};
+    return timerfd_settime(alarm, TFD_TIMER_ABSTIME, &time, 0);
 }
 
 static inline int open_at(int folder, const char *path, int flags, mode_t mode) {

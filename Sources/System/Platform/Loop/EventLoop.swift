@@ -53,8 +53,10 @@ package import World
     let base: OpaquePointer
     /// The buffers that this loop's connections share.
     let buffers = SharedSocketBuffers()
+    let timers: TimerQueue
     private var thread: pthread_t?
     private var wakeEvent: OpaquePointer?
+    private var alarmEvent: OpaquePointer?
     /// Connections and listeners, which only the loop keeps alive.
     private var retainedObjects: [ObjectIdentifier: any EventLoopRetained] = [:]
     /// The jobs of the loop's current iteration. The array is reused to avoid allocations.
@@ -74,13 +76,11 @@ package import World
         self.isBackground = isBackground
         self.clock = clock
         _ = brokenPipesAreIgnored
+        timers = try TimerQueue()
         wakeDescriptor = eventfd(0, Int32(EFD_NONBLOCK | EFD_CLOEXEC))
         guard wakeDescriptor >= 0 else { throw NetworkError.system(errno) }
-        // libevent's precise timer costs a descriptor and gives microseconds instead of
-        // milliseconds.
         let config = unsafe event_config_new()
         defer { unsafe event_config_free(config) }
-        unsafe event_config_set_flag(config, Int32(EVENT_BASE_FLAG_PRECISE_TIMER.rawValue))
         unsafe event_config_set_flag(config, Int32(EVENT_BASE_FLAG_NOLOCK.rawValue))
         guard let base = unsafe event_base_new_with_config(config) else {
             let code = errno
@@ -154,6 +154,7 @@ package import World
 
     deinit {
         if let wakeEvent = unsafe wakeEvent { unsafe event_free(wakeEvent) }
+        if let alarmEvent = unsafe alarmEvent { unsafe event_free(alarmEvent) }
         unsafe event_base_free(base)
         Glibc.close(wakeDescriptor)
     }
@@ -164,6 +165,9 @@ package import World
         unsafe wakeEvent = event_new(
             base, wakeDescriptor, Int16(EV_READ | EV_PERSIST | EV_ET), { _, _, _ in }, nil)
         unsafe event_add(wakeEvent, nil)
+        unsafe alarmEvent = event_new(
+            base, timers.descriptor, Int16(EV_READ | EV_PERSIST | EV_ET), { _, _, _ in }, nil)
+        unsafe event_add(alarmEvent, nil)
         var thread = pthread_t()
         // The thread retains the loop until it ends, so a running loop is never freed.
         let context = unsafe Unmanaged.passRetained(self)
@@ -206,13 +210,16 @@ package import World
                 continue
             }
             hasSlept = mustWait
+            if mustWait { timers.prepareForSleep() }
             unsafe event_base_loop(base, EVLOOP_ONCE | (mustWait ? 0 : EVLOOP_NONBLOCK))
             if mustWait { inbox.withLock { $0.wantsWake = false } }
+            timers.fireDue()
         }
         while !runJobs() || !jobs.isEmpty { jobs.removeAll() }
         for resident in retainedObjects.values { resident.loopWillStop() }
         retainedObjects = [:]
         waiting = []
+        timers.removeAll()
     }
 
     /// Runs the jobs that are in the inbox now, but not the jobs that they add. Returns whether the
@@ -274,41 +281,7 @@ package import World
     // MARK: Timers
 
     package func makeTimer(_ fire: @escaping @Sendable () -> Void) -> any LaneTimer {
-        Timer(loop: self, fire: fire)
-    }
-
-    /// `@unchecked Sendable`: used on the loop's thread only, which every method checks.
-    @safe private final class Timer: LaneTimer, @unchecked Sendable {
-        private let loop: EventLoop
-        private let fire: @Sendable () -> Void
-        private var event: OpaquePointer?
-
-        init(loop: EventLoop, fire: @escaping @Sendable () -> Void) {
-            self.loop = loop
-            self.fire = fire
-            // The event doesn't retain the timer, because it is freed together with it.
-            unsafe event = event_new(
-                loop.base, -1, 0,
-                { _, _, context in
-                    let timer = unsafe Unmanaged<Timer>.fromOpaque(context!)
-                    unsafe timer.takeUnretainedValue().fire()
-                }, Unmanaged.passUnretained(self).toOpaque())
-        }
-
-        deinit {
-            unsafe event_free(event)
-        }
-
-        func arm(after delay: Duration) {
-            loop.checkIsolated()
-            var time = timeval(max(delay, .zero))
-            unsafe event_add(event, &time)
-        }
-
-        func disarm() {
-            loop.checkIsolated()
-            unsafe event_del(event)
-        }
+        LoopTimer(loop: self, fire: fire)
     }
 }
 
