@@ -57,7 +57,7 @@ package final class HTTPService: Sendable {
             MetricsRouter(node, api, admission, registry: registry, on: loops[0]), on: loops[0],
             logger: log.logger(for: "http"))
         proxyWatching = Task { [servers] in
-            await ProxySettingsWatcher.run(api.authenticator, servers)
+            await ProxySettingsWatcher.run(api.authenticator, node.replicas, servers)
         }
         sampling = Task {
             repeat {

@@ -1,16 +1,23 @@
 internal import Control
 internal import HTTP
 internal import Identity
+internal import Node
 internal import Platform
 internal import Schema
 
 /// Passes the cluster's public address and trusted proxies to the HTTP servers.
 enum ProxySettingsWatcher {
     /// Runs until it is cancelled. While the control group is unreachable, the last settings stay.
-    static func run(_ authenticator: Authenticator, _ servers: [Server]) async {
+    static func run(_ authenticator: Authenticator, _ replicas: Replicas, _ servers: [Server]) async
+    {
         var current: ProxySettings?
+        var readAt: UInt64?
         repeat {
-            guard let settings = try? await authenticator.settings() else { continue }
+            let index = await replicas.controlIndex
+            guard index == nil || index != readAt,
+                let settings = try? await authenticator.settings()
+            else { continue }
+            readAt = index
             let proxy = ProxySettings(
                 publicURL: WebOrigin(settings[.clusterURL].text ?? ""),
                 trustedProxies: IPNetwork.list(settings[.trustedProxies].text ?? "") ?? [])

@@ -9,7 +9,7 @@ internal import World
 /// Applies accounts' quotas to their drives, and deletes the drives of deleted accounts. Runs on
 /// the leader of the control group.
 ///
-/// 1. Each account change adds a row to the audit log, which is read every two seconds.
+/// 1. Each account change adds a row to the audit log, which is read within two seconds.
 /// 2. A new leader checks all accounts, and again every hour. So a change that was missed in the
 ///    audit log is only delayed.
 actor AccountDriveReconciler {
@@ -20,6 +20,8 @@ actor AccountDriveReconciler {
     private let control: LocalControlClient
     /// The last audit row that was processed. Nil if all accounts have to be checked.
     private var seen: UInt64?
+    /// The control group's index before the last complete pass.
+    private var checkedIndex: UInt64?
     private var lastFullCheck = SystemClock.shared.now()
 
     init(_ replicas: Replicas) {
@@ -32,7 +34,7 @@ actor AccountDriveReconciler {
             try? await Task.sleep(for: Self.interval)
             if await isLeading {
                 // If a shard has no leader, the next pass retries.
-                try? await look()
+                try? await lookIfChanged()
             } else {
                 seen = nil
             }
@@ -46,6 +48,14 @@ actor AccountDriveReconciler {
     }
 
     private var now: Instant { SystemClock.shared.now() }
+
+    private func lookIfChanged() async throws {
+        let index = await replicas.controlIndex
+        guard seen == nil || index != checkedIndex || now - lastFullCheck >= Self.intervalOfAll
+        else { return }
+        try await look()
+        checkedIndex = index
+    }
 
     private func look() async throws {
         guard let seen, now - lastFullCheck < Self.intervalOfAll else {

@@ -9,7 +9,7 @@ package import World
 /// The periodic tasks of a node's process. They track the peers' addresses, renew the certificate,
 /// report readiness, and stop a removed node. `GroupReconciler` does the same for groups.
 ///
-/// The tasks run a few times a second.
+/// The tasks run five times a second, and less often on an idle node (`TickPacer`).
 package actor NodeMaintenance {
     /// The dependencies that the node's process provides.
     package struct Environment: Sendable {
@@ -31,7 +31,6 @@ package actor NodeMaintenance {
         var warn: @Sendable (String) -> Void
     }
 
-    private static let interval: Duration = .milliseconds(200)
     /// The interval between checks that the node still belongs to the cluster.
     private static let doubt: Duration = .seconds(3)
     /// How many other nodes are asked in each check of whether the cluster has removed this node.
@@ -46,6 +45,7 @@ package actor NodeMaintenance {
     private let environment: Environment
     private let peerCalls: PeerRPCClient
     private let renewal: CertificateRenewer
+    private let pacer = TickPacer(by: SystemClock.shared)
     private var quorums = QuorumMonitor()
     private var task: Task<Void, Never>?
     /// The cluster map that `GroupReconciler` read last.
@@ -82,6 +82,9 @@ package actor NodeMaintenance {
     /// Starts the tasks, and announces `addresses` to the other nodes.
     package func begin(_ addresses: [Endpoint]) {
         self.addresses = addresses
+        replicas.host.enter { [tasks = replicas.tasks, pacer] _ in
+            tasks.assumeIsolated { $0.whenTicked = { pacer.ticked(isIdle: $0) } }
+        }
         task = Task {
             // Readiness has its own task, because the other jobs wait for answers from other nodes,
             // which may take long while this node is cut off.
@@ -103,7 +106,7 @@ package actor NodeMaintenance {
     private func watchReadiness() async {
         while !Task.isCancelled {
             await checkReadiness()
-            try? await Task.sleep(for: Self.interval)
+            await pacer.pause()
         }
     }
 
@@ -122,7 +125,7 @@ package actor NodeMaintenance {
                     failedLast[place] = "\(error)"
                 }
             }
-            try? await Task.sleep(for: Self.interval)
+            await pacer.pause()
         }
     }
 

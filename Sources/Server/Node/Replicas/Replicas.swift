@@ -167,6 +167,14 @@ package final class Replicas: Sendable {
         throw .refused(reason: "no reachable node answers for group \(group)")
     }
 
+    /// The applied index of the local replica of the control group, if there is one.
+    ///
+    /// A linearizable read wakes the group on all nodes for seconds. So a periodic task notes this
+    /// index before it reads, and reads again only once the index has changed.
+    package var controlIndex: UInt64? {
+        get async { await look { $0.status(of: StateMachineFactory.control)?.applied.rawValue } }
+    }
+
     /// Runs `body` on the executor of the `ReplicaHost`.
     package func look<Result: Sendable>(
         _ body: @escaping @Sendable (isolated ReplicaHost) -> Result

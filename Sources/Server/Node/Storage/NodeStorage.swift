@@ -105,8 +105,14 @@ package final class NodeStorage: Sendable {
         Task { await maintenance.run() }
         let pools = [disk.pool, client.pool, client.downloadPool, maintenanceClient.pool]
         Task { [weak storage] in
+            var renewal: (index: UInt64?, due: Instant)?
             while let storage, !Task.isCancelled {
-                await storage.renewStorageLease()
+                let index = await replicas.controlIndex
+                if index == nil
+                    || renewal.map({ $0.index != index || $0.due <= clock.now() }) ?? true
+                {
+                    renewal = await storage.renewStorageLease().map { (index, $0) }
+                }
                 await storage.findFailedDisks()
                 for pool in pools { pool.releaseUnused() }
                 try? await Task.sleep(for: .seconds(5))
@@ -118,22 +124,26 @@ package final class NodeStorage: Sendable {
     /// Renews the lease under which this node acknowledges chunks. A node that the cluster
     /// considers lost isn't consulted when its chunks are deleted or moved, so it has to stop
     /// acknowledging well before that.
-    private func renewStorageLease() async {
+    ///
+    /// Returns when to renew the lease if the settings stay the same, or nil after a failure.
+    private func renewStorageLease() async -> Instant? {
         let began = SystemClock.shared.now()
-        guard let lostTime = try? await control.duration(of: .nodeLostTime) else { return }
+        guard let lostTime = try? await control.duration(of: .nodeLostTime) else { return nil }
         await disk.serve(until: began + lostTime * 2 / 3)
         guard let scrubInterval = try? await control.duration(of: .scrubTime),
             let garbageCollectionInterval = try? await control.duration(
                 of: .garbageCollectionInterval),
             let repairRate = try? await control.number(of: .repairRate),
             let repairRateBusy = try? await control.number(of: .repairRateBusy)
-        else { return }
+        else { return nil }
         await maintenance.change { settings in
             settings.scrubInterval = scrubInterval
             settings.garbageCollectionInterval = garbageCollectionInterval
             settings.repairRate = Int(clamping: repairRate)
             settings.repairRateBusy = Int(clamping: repairRateBusy)
         }
+        // A short lease is renewed at each turn.
+        return lostTime < .seconds(120) ? began : began + lostTime / 6
     }
 
     /// Nodes whose disks were out of service when they last answered.

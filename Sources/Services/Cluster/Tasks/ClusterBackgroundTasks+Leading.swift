@@ -26,7 +26,12 @@ extension ClusterBackgroundTasks: ReplicaHostHooks, ResponseReceiver {
         if group != StateMachineFactory.map { due.insert(group) }
     }
 
-    package nonisolated func ticked() { assumeIsolated { $0.begin() } }
+    package nonisolated func ticked() {
+        assumeIsolated { tasks in
+            tasks.whenTicked?(tasks.host.assumeIsolated { $0.isIdle })
+            tasks.begin()
+        }
+    }
 
     private var tick: Int { host.assumeIsolated { $0.tick } }
 

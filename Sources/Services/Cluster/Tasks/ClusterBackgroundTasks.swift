@@ -84,6 +84,8 @@ package actor ClusterBackgroundTasks {
     /// Receives drive changes. Nil if nothing listens for them.
     let watch: DriveChangeNotifier?
     var news = NotificationState()
+    /// Called at each tick of the host, with whether the host is idle.
+    package var whenTicked: (@Sendable (_ isIdle: Bool) -> Void)?
     var led: [UInt64: LeaderTasks] = [:]
     /// Groups whose background tasks are checked with the next tick.
     var due: Set<UInt64> = []

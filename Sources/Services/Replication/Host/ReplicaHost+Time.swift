@@ -82,7 +82,7 @@ extension ReplicaHost {
 
     /// True if no work is in progress and every group is quiet. Until input arrives, only the
     /// connections need periodic work.
-    private var isIdle: Bool {
+    package var isIdle: Bool {
         logQueue.isIdle && stateQueue.isIdle && stateFlush.isIdle && snapshotQueue.isIdle
             && queries.isEmpty && damaged.fenced.isEmpty && takesWrites && !isRoundDue
             && unauthenticated.isEmpty && changing.isEmpty && !isStopping

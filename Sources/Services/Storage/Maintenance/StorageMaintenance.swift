@@ -168,7 +168,7 @@ package actor StorageMaintenance {
                 try? await node.checkpoint()
                 checkpointed = await client.now
             }
-            await pause(Self.interval)
+            await pause(untilStep(of: Self.interval))
         }
         for task in tasks { await task.value }
     }
@@ -186,7 +186,7 @@ package actor StorageMaintenance {
     ) async {
         while !isStopped {
             if let view = latestView { await body(self, view) }
-            await pause(interval)
+            await pause(untilStep(of: interval))
         }
     }
 
@@ -198,6 +198,13 @@ package actor StorageMaintenance {
         await client.view?.epoch == view.epoch && !isStopped
     }
 
+    /// The time until the clock reaches a multiple of `interval`. The tasks wake at such times, so
+    /// that they share one wake-up of the thread.
+    private func untilStep(of interval: Duration) -> Duration {
+        let step = UInt64(max(interval.nanoseconds, 1))
+        return .nanoseconds(step - client.lane.clock.now().nanoseconds % step)
+    }
+
     /// Sleeps in short steps, so that a stop needn't wait. Ends early once `isDue` returns true.
     func pause(_ duration: Duration, until isDue: ((PlacementView) -> Bool)? = nil) async {
         let clock = client.lane.clock
@@ -206,7 +213,7 @@ package actor StorageMaintenance {
             if let isDue, let view = latestView, isDue(view) { return }
             let now = clock.now()
             guard now < end else { return }
-            let due = min(end, now + Self.interval)
+            let due = min(end, now + untilStep(of: Self.interval))
             await withCheckedContinuation { continuation in
                 client.assumeIsolated { $0.ring(at: due) { continuation.resume() } }
             }
