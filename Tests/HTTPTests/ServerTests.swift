@@ -69,6 +69,17 @@ import World
         }
     }
 
+    @Test func `a list has the values of all fields with its name`() async throws {
+        try await withServer(answer: { request in
+            .text(
+                ["X-One", "X-Two", "X-None"].map { request.list($0) ?? "-" }.joined(separator: " "))
+        }) { server, _ in
+            let client = try Client(to: server.endpoint)
+            let fields = "X-Two: a\r\nx-one: b\r\nx-TWO: c\r\n"
+            #expect(try client.ask("GET", "/", fields: fields).text == "b a,c -")
+        }
+    }
+
     @Test func `header fields are found whatever their case, repeated ones too`() async throws {
         try await withServer(answer: { request in
             let tags = request.headers.filter { $0.name.lowercased() == "x-tag" }.map(\.value)

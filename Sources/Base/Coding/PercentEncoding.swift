@@ -1,12 +1,14 @@
 /// Percent-encodes a URL path segment or query value. Every byte except letters, digits and `-._~`
 /// becomes `%` and two hex digits.
 package func percentEncoded(_ text: String) -> String {
-    let digits = Array("0123456789ABCDEF")
-    return text.utf8.reduce(into: "") { text, byte in
+    func digit(_ value: UInt8) -> UInt8 { value + (value < 10 ? 48 : 55) }
+    var bytes: [UInt8] = []
+    bytes.reserveCapacity(text.utf8.count)
+    for byte in text.utf8 {
         switch byte {
-        case 48...57, 65...90, 97...122, 45, 46, 95, 126:
-            text.unicodeScalars.append(Unicode.Scalar(byte))
-        default: text += "%\(digits[Int(byte >> 4)])\(digits[Int(byte & 15)])"
+        case 48...57, 65...90, 97...122, 45, 46, 95, 126: bytes.append(byte)
+        default: bytes += [UInt8(ascii: "%"), digit(byte >> 4), digit(byte & 15)]
         }
     }
+    return String(decoding: bytes, as: UTF8.self)
 }

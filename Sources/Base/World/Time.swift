@@ -43,6 +43,8 @@ package protocol Clock: AnyObject, Sendable {
 extension Duration {
     /// The duration in whole nanoseconds, rounded towards zero. Up to 292 years fit.
     package var nanoseconds: Int64 {
-        components.seconds * 1_000_000_000 + components.attoseconds / 1_000_000_000
+        // Up to nine seconds need no division of 128 bits.
+        if let short = Int64(exactly: attoseconds) { return short / 1_000_000_000 }
+        return Int64(attoseconds / 1_000_000_000)
     }
 }

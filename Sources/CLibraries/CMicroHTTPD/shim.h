@@ -1,6 +1,7 @@
 #pragma once
 #include <stdarg.h>
 #include <stdio.h>
+#include <strings.h>
 #include <sys/socket.h>
 #include <sys/types.h>
 #include <gnutls/abstract.h>
@@ -76,6 +77,24 @@ static inline void *connection_context(struct MHD_Connection *connection) {
 
 static inline size_t connection_header_size(struct MHD_Connection *connection) {
     return MHD_get_connection_info(connection, MHD_CONNECTION_INFO_REQUEST_HEADER_SIZE)->header_size;
+}
+
+struct field_count {
+    const char *name;
+    int count;
+};
+
+static inline enum MHD_Result count_field(
+    void *context, enum MHD_ValueKind kind, const char *name, const char *value) {
+    struct field_count *fields = context;
+    if (strcasecmp(name, fields->name) == 0) fields->count += 1;
+    return MHD_YES;
+}
+
+static inline int count_header_fields(struct MHD_Connection *connection, const char *name) {
+    struct field_count fields = {name, 0};
+    MHD_get_connection_values(connection, MHD_HEADER_KIND, count_field, &fields);
+    return fields.count;
 }
 
 // Returns the connection's TLS session, or null without TLS.

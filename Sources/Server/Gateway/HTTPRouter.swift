@@ -3,6 +3,7 @@ internal import HTTP
 internal import Platform
 internal import Node
 internal import REST
+internal import Synchronization
 internal import Telemetry
 internal import World
 
@@ -15,6 +16,7 @@ actor HTTPRouter: RequestHandler {
     private let monitor: RequestMonitor
     private let loop: EventLoop
     private let requests: MetricFamily<Counter>
+    private lazy var apiRequests = requests.child("api")
 
     nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe loop.asUnownedSerialExecutor()
@@ -36,12 +38,12 @@ actor HTTPRouter: RequestHandler {
     }
 
     func answer(_ request: Request) throws -> Response? {
-        let path = String(request.target.path)
-        if path.hasPrefix(API.prefix) {
-            requests.child("api").add()
+        if request.target.text.hasPrefix(API.prefix) {
+            apiRequests.add()
             node.storage.countRequest()
             return nil
         }
+        let path = String(request.target.path)
         if let response = try HealthChecks.answer(request, of: node) {
             requests.child("health").add()
             return response
@@ -62,7 +64,7 @@ actor HTTPRouter: RequestHandler {
 
     /// Handles the requests that need asynchronous work.
     func respond(to request: Request) async throws -> Response {
-        guard request.target.path.hasPrefix(API.prefix) else {
+        guard request.target.text.hasPrefix(API.prefix) else {
             return try await page.read().answer(request)
         }
         return await monitor.respond(to: request, from: RequestOrigin(of: request), with: api)
@@ -71,9 +73,8 @@ actor HTTPRouter: RequestHandler {
 
 /// Provides the web page: the embedded one, or one from a developer's source folder.
 actor WebPageSource {
-    /// The web page, or nil if it is reloaded from its source folder for each request.
-    nonisolated let known: WebPage?
-    private let folder: String
+    private let folder: String?
+    private let isBundled = Atomic(false)
     private let lane: EventLoop
 
     nonisolated var unownedExecutor: UnownedSerialExecutor {
@@ -82,10 +83,17 @@ actor WebPageSource {
 
     /// `lane` is the executor that reads the page's files, so it must allow blocking.
     init(folder: String?, on lane: EventLoop) {
-        self.folder = folder ?? ""
+        self.folder = folder
         self.lane = lane
-        known = folder == nil ? .builtIn : nil
     }
 
-    func read() throws -> WebPage { try known ?? WebPage(folder: folder) }
+    /// The web page, or nil if `read` has to make it. The embedded page is bundled and compressed at
+    /// its first request, and a source folder at each request.
+    nonisolated var known: WebPage? { isBundled.load(ordering: .acquiring) ? .builtIn : nil }
+
+    func read() throws -> WebPage {
+        if let folder { return try WebPage(folder: folder) }
+        defer { isBundled.store(true, ordering: .releasing) }
+        return .builtIn
+    }
 }

@@ -48,9 +48,7 @@ extension RESTService {
         let (route, parameters) = try Self.router.route(for: request)
         record.operation = route.name
         record.kind = route.definition.rawBodies.isEmpty ? .interactive : .upload
-        record.item =
-            ["file_id", "folder_id"].compactMap { parameters[$0].flatMap { ItemID($0) } }
-            .first
+        record.item = (parameters["file_id"] ?? parameters["folder_id"]).flatMap { ItemID($0) }
         if let refusal = Self.refusal(ofBodyOf: request) { return refusal }
         try requireService()
         let credentials =

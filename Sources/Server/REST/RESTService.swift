@@ -12,7 +12,7 @@ package import Thumbnails
 /// Its methods run on the loop of the HTTP server that calls them.
 package struct RESTService: Sendable {
     /// What the service needs to know about its node and cluster.
-    package struct Node: Sendable {
+    package final class Node: Sendable {
         /// Returns the addresses of all gateways, so that clients can fail over.
         let gateways: @Sendable () async -> [String]
         /// Returns the `--public-url` of each storage node that has one.

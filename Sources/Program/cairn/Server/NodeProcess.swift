@@ -184,7 +184,8 @@ struct NodeProcess {
     private func makeLoops() throws -> [EventLoop] {
         let asked = settings[ServerConfigKeys.loops]
         let count = asked > 0 ? asked : EventLoop.coreCount
-        return try (0..<count).map { try EventLoop(name: "loop-\($0)") }
+        // The task of each request prefers its loop.
+        return try (0..<count).map { try EventLoop(name: "loop-\($0)", isPreferred: true) }
     }
 }
 

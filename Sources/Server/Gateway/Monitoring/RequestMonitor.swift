@@ -26,6 +26,7 @@ final class RequestMonitor: Sendable {
         .seconds, [1, 2, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 10_000].map { $0 * 1_000_000 })
 
     private let history: ActivityHistory
+    private let traces = TraceIDGenerator(seededBy: SystemRandom())
     private let accessLog: Logger?
     private let logger: Logger
     private let requests: MetricFamily<Counter>
@@ -55,8 +56,7 @@ final class RequestMonitor: Sendable {
         -> Response
     {
         let trace =
-            request.header("traceparent").flatMap { TraceID(traceparent: $0) }
-            ?? TraceID(high: .random(in: 1 ... .max), low: .random(in: 0 ... .max))
+            request.header("traceparent").flatMap { TraceID(traceparent: $0) } ?? traces.next()
         var outcome = Outcome(
             trace: trace, address: origin.address, began: SystemClock.shared.now())
         var response: Response

@@ -24,6 +24,9 @@ extension Credentials {
 
     /// Extracts a Bearer token, or the password of Basic authentication.
     private static func token(in header: String) -> String? {
+        if header.hasPrefix("Bearer "), header.utf8.count > 7 {
+            return String(Substring(header.utf8.dropFirst(7)))
+        }
         let words = header.split(separator: " ", maxSplits: 1)
         guard words.count == 2 else { return nil }
         switch words[0].lowercased() {

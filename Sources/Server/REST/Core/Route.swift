@@ -4,14 +4,16 @@ internal import Identity
 internal import JSON
 
 /// An operation together with its handler.
-struct Route: Sendable {
+final class Route: Sendable {
     let operation: any APIOperation.Type
     let name: String
     let definition: OperationDefinition
+    /// The authentication that the route requires. Nil if it needs no credentials.
+    let requirement: AuthRequirement?
     let run: @Sendable (RESTService, APICall) async throws -> Response
 
     /// `handler` is a method of the service, which returns the operation's output.
-    init<Operation: APIOperation>(
+    convenience init<Operation: APIOperation>(
         _ handler:
             @escaping @Sendable (RESTService) -> (Operation, APICall) async throws ->
             Operation.Output
@@ -37,7 +39,7 @@ struct Route: Sendable {
     }
 
     /// `handler` makes the whole response, such as a download.
-    init<Operation: APIOperation>(
+    convenience init<Operation: APIOperation>(
         responding handler:
             @escaping @Sendable (RESTService) -> (Operation, APICall) async throws -> Response
     ) {
@@ -54,11 +56,11 @@ struct Route: Sendable {
         self.operation = operation
         name = operation.name
         definition = operation.definition
+        requirement = Self.requirement(of: operation.definition)
         self.run = run
     }
 
-    /// The authentication that the route requires. Nil if it needs no credentials.
-    var requirement: AuthRequirement? {
+    private static func requirement(of definition: OperationDefinition) -> AuthRequirement? {
         let account: AuthRequirement.Accepted = [.session, .apiToken]
         return switch definition.access {
         case .anonymous: nil
@@ -77,59 +79,93 @@ struct Route: Sendable {
 
 /// Finds the route of a request.
 struct Router: Sendable {
-    private struct Entry {
-        let segments: [String]
-        let route: Route
+    /// The routes that share a path, apart from the names of its parameters.
+    private final class Resource: Sendable {
+        /// The segments of the path. Nil stands for a parameter.
+        let pattern: [String?]
+        let entries: [Entry]
 
-        func matches(_ path: [String]) -> Bool {
-            segments.count == path.count
-                && zip(segments, path).allSatisfy { $0.hasPrefix("{") || $0 == $1 }
+        init(_ pattern: [String?], _ routes: [Route]) {
+            self.pattern = pattern
+            entries = routes.map { Entry($0) }
         }
 
-        var parameterCount: Int { segments.count { $0.hasPrefix("{") } }
+        var parameterCount: Int { pattern.count { $0 == nil } }
+
+        func matches(_ path: ArraySlice<String>) -> Bool {
+            guard pattern.count == path.count else { return false }
+            for index in 1..<pattern.count {
+                if let name = pattern[index], name != path[path.startIndex + index] { return false }
+            }
+            return true
+        }
+    }
+
+    private struct Entry {
+        let route: Route
+        let method: String
+        let parameters: [(index: Int, name: String)]
+
+        init(_ route: Route) {
+            self.route = route
+            method = route.definition.method.rawValue
+            parameters = route.definition.path.split(separator: "/").enumerated()
+                .filter { $1.hasPrefix("{") }.map { ($0, String($1.dropFirst().dropLast())) }
+        }
     }
 
     let routes: [Route]
-    /// The routes by the first segment of their path, which is never a parameter.
-    private let entries: [String: [Entry]]
+    /// The resources by the first segment of their path, which is never a parameter. Those with the
+    /// fewest parameters come first, because a literal segment wins over a parameter: in
+    /// `files/upload`, `upload` is not a file's ID.
+    private let resources: [String?: [Resource]]
 
     init(_ routes: [Route]) {
         self.routes = routes
-        let entries = routes.map { route in
-            Entry(
-                segments: route.definition.path.split(separator: "/").map { String($0) },
-                route: route)
+        let byPattern = Dictionary(grouping: routes) { route -> [String?] in
+            route.definition.path.split(separator: "/").map { $0.hasPrefix("{") ? nil : String($0) }
         }
-        self.entries = Dictionary(grouping: entries) { $0.segments[0] }
+        // Of two paths with as many parameters, the one with the earlier literal segment wins.
+        func rank(_ resource: Resource) -> [Int] {
+            [resource.parameterCount] + resource.pattern.map { $0 == nil ? 1 : 0 }
+        }
+        let all = byPattern.map { Resource($0, $1) }
+            .sorted { rank($0).lexicographicallyPrecedes(rank($1)) }
+        resources = Dictionary(grouping: all) { $0.pattern[0] }
     }
 
     /// Returns the request's route, and the values of its path parameters.
     func route(for request: Request) throws -> (Route, [String: String]) {
-        let path = Array(try request.target.names().dropFirst(2))
-        var matches = entries[path.first ?? ""]?.filter { $0.matches(path) } ?? []
-        // A literal path segment wins over a parameter: in `files/upload`, `upload` is not a file's
-        // ID.
-        guard let fewest = matches.map(\.parameterCount).min() else {
-            throw HTTPError(
+        let path = try request.target.names().dropFirst(2)
+        let method = request.method == "HEAD" ? "GET" : request.method
+        var allowed: [String] = []
+        var parameterCount: Int?
+        for resource in resources[path.first] ?? [] where resource.matches(path) {
+            if let parameterCount, resource.parameterCount > parameterCount { break }
+            for entry in resource.entries where entry.method == method {
+                var parameters: [String: String] = [:]
+                for (index, name) in entry.parameters {
+                    parameters[name] = path[path.startIndex + index]
+                }
+                return (entry.route, parameters)
+            }
+            parameterCount = resource.parameterCount
+            allowed += resource.entries.map(\.method)
+        }
+        throw Self.refusal(of: request, allowed: allowed.joined(separator: ", "))
+    }
+
+    private static func refusal(of request: Request, allowed: String) -> HTTPError {
+        guard !allowed.isEmpty else {
+            return HTTPError(
                 status: 404, code: "not_found",
                 message: "there is no \(request.target.path); "
                     + "\(API.prefix)openapi.json lists all operations")
         }
-        matches.removeAll { $0.parameterCount > fewest }
-        let method = request.method == "HEAD" ? "GET" : request.method
-        guard let match = matches.first(where: { $0.route.definition.method.rawValue == method })
-        else {
-            let allowed = matches.map(\.route.definition.method.rawValue).joined(separator: ", ")
-            var error = HTTPError(
-                status: 405, code: "method_not_allowed",
-                message: "\(request.target.path) takes \(allowed)")
-            error.headers = [HeaderField("Allow", allowed)]
-            throw error
-        }
-        var parameters: [String: String] = [:]
-        for (segment, value) in zip(match.segments, path) where segment.hasPrefix("{") {
-            parameters[String(segment.dropFirst().dropLast())] = value
-        }
-        return (match.route, parameters)
+        var error = HTTPError(
+            status: 405, code: "method_not_allowed",
+            message: "\(request.target.path) takes \(allowed)")
+        error.headers = [HeaderField("Allow", allowed)]
+        return error
     }
 }

@@ -98,7 +98,8 @@ struct FairQueue<Waiter: Sendable>: Sendable {
     /// Returns the waiting client that holds the least of the resource, among those whose first
     /// request is within their limit.
     private func nextClient() -> ClientID? {
-        queues.lazy.filter { isWithinShare($0.value[0].amount, of: $0.key) }
+        guard waitingCount > 0 else { return nil }
+        return queues.lazy.filter { isWithinShare($0.value[0].amount, of: $0.key) }
             .min {
                 (heldBy[$0.key, default: 0], $0.value[0].turn)
                     < (heldBy[$1.key, default: 0], $1.value[0].turn)

@@ -54,13 +54,15 @@ package final class RequestGate: Sendable {
 
     /// The client that a request is charged to until it is authenticated (invariant 2).
     package func presumedClient(of credentials: Credentials) -> ClientID {
-        state.withLock { $0.owners[credentials.fingerprint] }
+        let fingerprint = credentials.fingerprint
+        return state.withLock { $0.owners[fingerprint] }
             ?? .address(network(of: credentials.address))
     }
 
     /// Records whom the credentials belong to. Nil means that they are invalid.
     package func remember(_ credentials: Credentials, as client: ClientID?) {
-        state.withLock { $0.owners[credentials.fingerprint] = client }
+        let fingerprint = credentials.fingerprint
+        state.withLock { $0.owners[fingerprint] = client }
     }
 
     /// Registers a new open request. Throws if the client has too many.
@@ -232,7 +234,9 @@ extension Credentials {
     /// secrets.
     fileprivate var fingerprint: Int {
         var hasher = Hasher()
-        for part in [token, link?.code, link?.key] { hasher.combine(part) }
+        hasher.combine(token)
+        hasher.combine(link?.code)
+        hasher.combine(link?.key)
         return hasher.finalize()
     }
 }
@@ -249,7 +253,7 @@ private struct BoundedCache<Key: Hashable, Value> {
         set {
             if young.count >= Self.generationCountMax { (young, old) = ([:], young) }
             young[key] = newValue
-            old[key] = nil
+            if !old.isEmpty { old[key] = nil }
         }
     }
 }

@@ -290,7 +290,8 @@ package import World
 extension Request {
     /// The value of a header that is a list, and so may come in several lines.
     package func list(_ name: String) -> String? {
-        guard header(name) != nil else { return nil }
+        guard let first = header(name) else { return nil }
+        if connection?.fieldCount(name) == 1 { return first }
         let wanted = name.lowercased()
         return headers.filter { $0.name.lowercased() == wanted }.map(\.value).joined(separator: ",")
     }

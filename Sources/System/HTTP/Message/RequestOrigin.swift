@@ -10,9 +10,11 @@ package struct RequestOrigin: Equatable, Sendable {
     package let isSecure: Bool
     /// Whether the client is known to reach this server through a proxy.
     package let isProxied: Bool
-    /// The scheme and host of the client's request. Nil if it named no valid host.
-    private let site: WebOrigin?
+    private let host: String
     private let publicURL: WebOrigin?
+
+    /// The scheme and host of the client's request. Nil if it named no valid host.
+    private var site: WebOrigin? { WebOrigin(isSecure: isSecure, host: host) }
 
     package init(of request: Request) {
         self.init(
@@ -38,7 +40,7 @@ package struct RequestOrigin: Equatable, Sendable {
         address = client.address?.description ?? peer
         isSecure = client.scheme.map { ["https", "wss"].contains($0) } ?? (isTLS || isAtSecureURL)
         isProxied = client != ProxyHop() || isSecure != isTLS
-        site = WebOrigin(isSecure: isSecure, host: host)
+        self.host = host
         publicURL = proxy.publicURL
     }
 

@@ -9,8 +9,17 @@ package struct HeaderField: Equatable, Sendable {
 
     /// Whether the field can be written without ending its line or injecting another field.
     var isValid: Bool {
-        !name.isEmpty && name.utf8.allSatisfy(isTokenByte)
-            && value.utf8.allSatisfy { $0 == 0x09 || (0x20...0x7E).contains($0) || $0 >= 0x80 }
+        !name.isEmpty && name.allBytesSatisfy(isTokenByte)
+            && value.allBytesSatisfy { $0 == 0x09 || (0x20...0x7E).contains($0) || $0 >= 0x80 }
+    }
+}
+
+extension String {
+    /// The same as `utf8.allSatisfy`, which is several times slower.
+    @inline(__always) func allBytesSatisfy(_ isValid: (UInt8) -> Bool) -> Bool {
+        let bytes = utf8.span
+        for index in bytes.indices where !isValid(bytes[index]) { return false }
+        return true
     }
 }
 

@@ -7,7 +7,7 @@ package struct Target: Equatable, Sendable {
 
     /// Returns nil if the text has bytes that aren't allowed in a request line.
     init?(_ text: String) {
-        guard text.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) else { return nil }
+        guard text.allBytesSatisfy({ (0x21...0x7E).contains($0) }) else { return nil }
         self.text = text
         if let mark = text.utf8.firstIndex(of: UInt8(ascii: "?")) {
             path = text[..<mark]
@@ -22,8 +22,20 @@ package struct Target: Equatable, Sendable {
     /// `.` and `..` are rejected, to prevent path traversal.
     package func names() throws(HTTPError) -> [String] {
         var names: [String] = []
-        for part in path.split(separator: "/") {
-            let name = try decoded(part)
+        names.reserveCapacity(6)
+        let bytes = text.utf8.span
+        let end = path.utf8.count
+        var (start, isEncoded) = (0, false)
+        for index in 0...end {
+            let byte = index < end ? bytes[index] : UInt8(ascii: "/")
+            if byte == UInt8(ascii: "%") { isEncoded = true }
+            guard byte == UInt8(ascii: "/") else { continue }
+            defer { (start, isEncoded) = (index + 1, false) }
+            guard start < index else { continue }
+            var name = unsafe bytes.extracting(start..<index).withUnsafeBufferPointer {
+                unsafe String(decoding: $0, as: UTF8.self)
+            }
+            if isEncoded { name = try decoded(name[...]) }
             if name == "." || name == ".." {
                 throw .badRequest(
                     "bad_path", "the path contains the segment \(name); send a normalized path")
@@ -36,7 +48,8 @@ package struct Target: Equatable, Sendable {
     /// The value of the first query parameter with that name. It is empty if the parameter has no
     /// `=`.
     package func queryItem(_ name: String) throws(HTTPError) -> String? {
-        for item in (query ?? "").split(separator: "&") {
+        guard let query else { return nil }
+        for item in query.split(separator: "&") {
             let parts = item.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             guard try decoded(parts[0], plusIsSpace: true) == name else { continue }
             return parts.count == 2 ? try decoded(parts[1], plusIsSpace: true) : ""
@@ -46,7 +59,8 @@ package struct Target: Equatable, Sendable {
 
     /// All query parameters, in order.
     package func queryItems() throws(HTTPError) -> [(name: String, value: String)] {
-        try (query ?? "").split(separator: "&").map { (item) throws(HTTPError) in
+        guard let query else { return [] }
+        return try query.split(separator: "&").map { (item) throws(HTTPError) in
             let parts = item.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             let value = parts.count == 2 ? try decoded(parts[1], plusIsSpace: true) : ""
             return (try decoded(parts[0], plusIsSpace: true), value)

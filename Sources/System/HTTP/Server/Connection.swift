@@ -54,7 +54,7 @@ internal import World
         deadline = server.now + server.limits.header
     }
 
-    var remote: Endpoint { unsafe Endpoint(connection_address(handle)) }
+    private(set) lazy var remote = unsafe Endpoint(connection_address(handle))
 
     // MARK: Header
 
@@ -70,6 +70,11 @@ internal import World
             return nil
         }
         return unsafe String(cString: value)
+    }
+
+    /// The number of header fields with that name, ignoring case.
+    func fieldCount(_ name: String) -> Int {
+        Int(unsafe count_header_fields(handle, name))
     }
 
     func fields() -> [HeaderField] {

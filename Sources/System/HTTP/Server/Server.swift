@@ -38,6 +38,7 @@ package import World
     private var watch: FileDescriptorWatcher?
     private var isRoundDue = false
     private var sweepTimer: (any LaneTimer)?
+    private var isSweepDue = false
     private var connections: [Connection] = []
     private var webSockets: [WebSocket] = []
     private var lingering: [LingeringSocket] = []
@@ -161,7 +162,6 @@ package import World
         self.watch = watch
         watch.watch(for: .readable)
         sweepTimer = loop.makeTimer { [unowned self] in sweep() }
-        sweepTimer?.arm(after: settings.sweepInterval)
         // libmicrohttpd starts listening when it first runs.
         runDaemon()
         return nil
@@ -284,6 +284,7 @@ package import World
     private func add(_ connection: Connection) {
         connection.position = connections.count
         connections.append(connection)
+        sweepLater()
         openCount += 1
         openCountOfAddress[connection.address, default: 0] += 1
         let countMax = settings.connectionCountMax
@@ -412,7 +413,14 @@ package import World
 
     // MARK: Deadlines
 
+    private func sweepLater() {
+        guard !isSweepDue else { return }
+        isSweepDue = true
+        sweepTimer?.arm(after: settings.sweepInterval)
+    }
+
     private func sweep() {
+        isSweepDue = false
         now = loop.clock.now().nanoseconds
         // Iterate backwards: ending a connection may remove it and move the last one into its
         // place.
@@ -427,7 +435,12 @@ package import World
         detectDisconnects()
         // Let libmicrohttpd do the work that no event signals.
         runSoon()
-        sweepTimer?.arm(after: settings.sweepInterval)
+        // A server without clients has no deadlines, and lets its loop sleep.
+        if !connections.isEmpty || !webSockets.isEmpty || !lingering.isEmpty
+            || !previousCertificates.isEmpty
+        {
+            sweepLater()
+        }
     }
 
     /// Finds clients that have hung up, with one system call. libmicrohttpd doesn't watch a
@@ -462,6 +475,7 @@ package import World
                 now = loop.clock.now().nanoseconds
                 if let before = self.certificate {
                     previousCertificates.append((before, until: now + 2 * limits.header))
+                    sweepLater()
                 }
                 self.certificate = certificate
                 continuation.resume()

@@ -16,7 +16,12 @@ extension TraceID {
 
     /// The 32 hexadecimal digits that the log shows too.
     package var text: String {
-        let digits = String(UInt128(high) << 64 | UInt128(low), radix: 16)
-        return String(repeating: "0", count: 32 - digits.utf8.count) + digits
+        unsafe String(unsafeUninitializedCapacity: 32) { digits in
+            for index in 0..<32 {
+                let digit = UInt8((index < 16 ? high : low) >> (60 - index % 16 * 4) & 15)
+                unsafe digits[index] = digit + (digit < 10 ? 48 : 87)
+            }
+            return 32
+        }
     }
 }
