@@ -1,20 +1,18 @@
 import KeyValue
+import RandomDraws
 import RocksDB
 import TestSupport
 import Testing
 
 @Suite struct NonblockingReadTests {
-    @Test func `unflushed rows are read without blocking, even empty ones`() throws {
+    @Test func `unflushed rows are read without blocking`() throws {
         try withFolder { folder in
             let store = try RocksStore(in: folder)
             var batch = WriteBatch()
             batch.put([1], [7])
-            batch.put([2], [])
             try store.write(batch)
             #expect(try store.nonblocking.read([1]) == [7])
-            #expect(try store.nonblocking.read([2]) == [])
             #expect(try store.nonblocking.read([3]) == nil)
-            #expect(try store.nonblocking.pairs() == store.pairs())
         }
     }
 
@@ -39,13 +37,46 @@ import Testing
                 #expect(try store.read(key) == key)
                 #expect(try store.nonblocking.read(key) == key)
                 // A scan must not end quietly at a file that isn't cached.
-                guard key != keys.last else { break }
                 #expect(throws: StoreError.wouldBlock) { try store.nonblocking.pairs() }
                 #expect(throws: StoreError.wouldBlock) {
                     try store.nonblocking.pairs(descending: true)
                 }
             }
-            #expect(try store.nonblocking.pairs().map(\.key) == keys)
+        }
+    }
+
+    /// The cache is so small that filters, indexes and rows are each missing at times.
+    @Test func `a nonblocking read never returns an older value, or misses a row`() throws {
+        try withFolder { folder in
+            var settings = RocksStore.Settings()
+            settings.byteCountCached = 128 << 10
+            let store = try RocksStore(in: folder, settings)
+            let count: UInt64 = 20_000
+            for step in [1, 3] as [UInt8] {
+                var batch = WriteBatch()
+                for number in stride(from: 0, to: count, by: Int(step)) {
+                    batch.put([UInt8](fixed: number), Array(repeating: step, count: 500))
+                }
+                try store.write(batch)
+                try store.flush()
+            }
+            var draws = SeededRandom(seed: 1)
+            var counts = (answered: 0, blocked: 0)
+            for _ in 0..<1_000 {
+                let near = UInt64(draws.below(Int(count) - 50))
+                _ = try store.read([UInt8](fixed: near))
+                for number in [near + UInt64(draws.below(50)), UInt64(draws.below(Int(count)))] {
+                    do throws(StoreError) {
+                        let value = try store.nonblocking.read([UInt8](fixed: number))
+                        #expect(value?.first == (number % 3 == 0 ? 3 : 1))
+                        counts.answered += 1
+                    } catch {
+                        #expect(error == .wouldBlock)
+                        counts.blocked += 1
+                    }
+                }
+            }
+            #expect(counts.answered > 0 && counts.blocked > 0)
         }
     }
 

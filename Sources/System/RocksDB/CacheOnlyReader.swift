@@ -11,22 +11,15 @@ internal import KeyValue
 
     /// RocksDB's `kBlockCacheTier`.
     private static let blockCacheTier: Int32 = 1
-    /// The most deleted or overwritten keys that one step of a scan skips.
-    private static let skippedKeyCountMax: UInt64 = 1_000
 
     init(_ database: Database, _ family: ColumnFamily) {
         self.database = database
         self.family = family
         unsafe options = Database.makeReadOptions()
-        unsafe Self.restrict(options)
+        unsafe rocksdb_readoptions_set_read_tier(options, Self.blockCacheTier)
     }
 
     deinit { unsafe rocksdb_readoptions_destroy(options) }
-
-    static func restrict(_ options: OpaquePointer) {
-        unsafe rocksdb_readoptions_set_read_tier(options, blockCacheTier)
-        unsafe rocksdb_readoptions_set_max_skippable_internal_keys(options, skippedKeyCountMax)
-    }
 
     func read<Result>(_ key: RawSpan, _ body: (RawSpan) -> Result) throws(StoreError) -> Result? {
         let found: Result??
@@ -35,40 +28,21 @@ internal import KeyValue
                 value.isEmpty ? nil : .some(body(value))
             }
         } catch {
-            throw Self.classified(error)
+            // RocksDB calls the result incomplete if it needs a file. The blocking read reports any
+            // other failure.
+            throw error.kind == .failed ? .wouldBlock : error
         }
         guard let found else { return nil }
-        if let found { return found }
-        // RocksDB reports an empty value for any key that may be in a file which isn't open. A scan
-        // tells that from a row that really is empty.
-        let lower = [UInt8](copying: key)
-        var result: Result?
-        try scan(KeyRange(from: lower, to: lower + [0]), descending: false) { _, value in
-            result = body(value)
-            return false
-        }
-        return result
+        // RocksDB may report an empty value for a key whose file isn't open.
+        guard let found else { throw .wouldBlock }
+        return found
     }
 
+    /// Always throws. When an iterator of RocksDB 7.8 moves on to a file that isn't cached, it
+    /// skips the rest of that level without an error.
     func scan(
         _ range: KeyRange, descending: Bool, _ body: (RawSpan, RawSpan) -> Bool
     ) throws(StoreError) {
-        guard !range.isEmpty else { return }
-        var options = ScanOptions()
-        options.isCacheOnly = true
-        let upper = range.upper ?? []
-        var iterator = unsafe database.iterator(
-            in: family, from: range.lower.span.bytes, to: upper.span.bytes, options: options)
-        do throws(StoreError) {
-            try walk(&iterator, descending: descending, body)
-        } catch {
-            throw Self.classified(error)
-        }
-    }
-
-    /// RocksDB calls the result incomplete if it needs a file. No other failure is expected without
-    /// I/O, and the blocking read would report it.
-    private static func classified(_ error: StoreError) -> StoreError {
-        error.kind == .failed ? .wouldBlock : error
+        throw .wouldBlock
     }
 }

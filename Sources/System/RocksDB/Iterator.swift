@@ -12,8 +12,6 @@ package struct ScanOptions: Sendable {
     package var fillsCache = true
     /// The read-ahead size. With 0 it starts small and doubles as the scan proceeds.
     package var readAheadByteCount = 0
-    /// Makes the scan fail where it would read a file, or skip many deleted keys.
-    var isCacheOnly = false
 
     package init() {}
 }
@@ -64,7 +62,6 @@ package struct ScanOptions: Sendable {
         unsafe rocksdb_readoptions_set_prefix_same_as_start(options, scan.isWithinPrefix ? 1 : 0)
         unsafe rocksdb_readoptions_set_fill_cache(options, scan.fillsCache ? 1 : 0)
         unsafe rocksdb_readoptions_set_readahead_size(options, scan.readAheadByteCount)
-        if scan.isCacheOnly { unsafe CacheOnlyReader.restrict(options) }
         if let snapshot = unsafe snapshot {
             unsafe rocksdb_readoptions_set_snapshot(options, snapshot)
         }
