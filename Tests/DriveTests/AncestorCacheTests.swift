@@ -43,6 +43,26 @@ import Testing
         #expect(try shard.ask(query) == .refused(gone))
     }
 
+    @Test func `a listing is read from the cache until an entry of its folder changes`() throws {
+        var shard = try Shard()
+        let folder = try shard.folder("folder")
+        let file = try shard.file("a", in: folder)
+        #expect(try shard.names(in: folder) == ["a"])
+        _ = try shard.file("elsewhere")
+        var stale = shard
+        let entries = DriveKeys(drive: Shard.drive).table(.entry)
+        try stale.rows.removeAll(in: KeyRange(prefix: entries))
+        #expect(try stale.names(in: folder) == ["a"])
+
+        _ = try shard.file("b", in: folder)
+        #expect(try shard.names(in: folder) == ["a", "b"])
+        _ = try shard.done(.rename(file, "c"))
+        #expect(try shard.names(in: folder) == ["b", "c"])
+        #expect(try shard.names(in: folder, isDescending: true) == ["c", "b"])
+        _ = try shard.done(.move(file, to: WellKnownItem.root))
+        #expect(try shard.names(in: folder, isDescending: true) == ["b"])
+    }
+
     @Test func `cached rows count against the work of a query that must not block`() throws {
         var shard = try Shard()
         var folder = WellKnownItem.root

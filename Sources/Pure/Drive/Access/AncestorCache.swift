@@ -38,6 +38,7 @@ package final class AncestorCache {
     /// extra hashes, but a name whose hash is missing is free. Hashes are valid only in this
     /// process.
     private var names: GenerationalCache<ItemKey, Set<Int>>
+    private var listings = ListingCache()
     private var paths: GenerationalCache<Path, UInt64>
     private var drives: GenerationalCache<UInt64, (row: DriveRow, era: UInt64)>
     private var slots: [UInt32: SlotRow] = [:]
@@ -184,6 +185,16 @@ package final class AncestorCache {
         return lock.withLock { _ in isData ? body(&contents) : body(&rows) }
     }
 
+    // MARK: Listings
+
+    func listing(of folder: UInt64, in drive: UInt64) -> ListingCache.Listing? {
+        lock.withLock { _ in listings.listing(of: folder, in: drive, countMax: countMax) }
+    }
+
+    func put(_ listing: ListingCache.Listing, of folder: UInt64, in drive: UInt64) {
+        lock.withLock { _ in listings.put(listing, of: folder, in: drive, countMax: countMax) }
+    }
+
     // MARK: Paths
 
     func folder(at path: String, in drive: UInt64) -> UInt64? {
@@ -223,6 +234,7 @@ package final class AncestorCache {
     /// Updates the cache with a command's changes, which must already be in the state.
     func take(_ changed: TransactionWorkspace, of drive: UInt64) {
         changedDrive = drive
+        for key in changed.cachedKeys { listings.rowChanged(at: key, in: drive) }
         for key in changed.contentKeys {
             withCache(forContentAt: key) { unsafe $0.replace(key.span.bytes, nil) }
         }
@@ -276,6 +288,7 @@ package final class AncestorCache {
         folders.removeAll()
         rows.removeAll()
         contents.removeAll()
+        listings = ListingCache()
         names.removeAll()
         paths.removeAll()
         drives.removeAll()

@@ -7,7 +7,8 @@ package final class AncestorCacheBudget: Sendable {
     private static let messagesShare = 8
     /// The system's page cache has the small files too, so only the hottest need a second copy.
     private static let contentByteCountLimit = 32 << 20
-    /// The approximate memory for one folder, over all caches and both generations.
+    /// The approximate memory for one folder and one listed child, over all caches and both
+    /// generations.
     private static let messageByteCount = 2 << 10
 
     private let countMax: Int

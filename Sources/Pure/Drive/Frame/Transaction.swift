@@ -49,7 +49,7 @@ final class Transaction: TypedRows {
     private let workspace: TransactionWorkspace
     private(set) var changedRowCount = 0
     private var lookupCount = 0
-    private var readRowCount = 0
+    private(set) var readRowCount = 0
     /// The actor's rights from the grants on single items. The items of a page or a batch have the
     /// same ancestors, whose grants are therefore looked up once.
     var knownRights: [UInt64: ItemRights] = [:]
@@ -363,7 +363,7 @@ final class Transaction: TypedRows {
         try countReads(count / Limits.byteCountPerReadRow)
     }
 
-    private func countReads(_ count: Int) throws(Failure) {
+    func countReads(_ count: Int) throws(Failure) {
         readRowCount += count
         try checkQueryWork()
         guard readRowCount <= limits.readRowCountMax || !hasBudget else {

@@ -145,7 +145,7 @@ extension Transaction {
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
         let page =
             try query.order == .name || shape.isOrdered
-            ? storedPage(query, after: query.cursor?[...], countMax: countMax)
+            ? cachedPage(query, countMax: countMax)
             : sortedPage(query, after: query.cursor?[...], countMax: countMax)
         var answer = ListAnswer(childCount: shape.childCount)
         answer.items.reserveCapacity(page.children.count)
@@ -179,9 +179,25 @@ extension Transaction {
         return isFound
     }
 
-    private struct FolderListingPage {
-        var children: [(name: NameKey, entry: EntryRow)] = []
-        var hasMore = false
+    /// Like `storedPage`, but takes a folder's first page from the cache if it can.
+    private func cachedPage(_ query: ListQuery, countMax: Int) throws(Failure) -> FolderListingPage
+    {
+        guard let ancestors, query.cursor == nil, query.offset == 0, changes.isEmpty else {
+            return try storedPage(query, after: query.cursor?[...], countMax: countMax)
+        }
+        if let known = ancestors.listing(of: query.folder, in: keys.id), known.order == query.order,
+            known.isDescending == query.isDescending, known.countMax == countMax
+        {
+            try countReads(known.readRowCount)
+            return known.page
+        }
+        let countBefore = readRowCount
+        let page = try storedPage(query, after: nil, countMax: countMax)
+        let listing = ListingCache.Listing(
+            order: query.order, isDescending: query.isDescending, countMax: countMax, page: page,
+            readRowCount: readRowCount - countBefore)
+        ancestors.put(listing, of: query.folder, in: keys.id)
+        return page
     }
 
     /// Reads a page of a folder's children in stored order: by name, or from the sort index.
@@ -193,7 +209,6 @@ extension Transaction {
             isByName
             ? keys.entries(of: query.folder) : keys.order(query.order, of: query.folder)
         var page = FolderListingPage()
-        page.children.reserveCapacity(min(countMax, 64))
         var skippedCount = 0
         try scan(prefix, after: start, descending: query.isDescending) {
             (rest, value) throws(Failure) in
