@@ -324,7 +324,7 @@ let package = Package(
             ]),
 
         tests(of: "APIModel", uses: ["JSON", "World"]),
-        tests(of: "Backup", uses: ["Crypto", "Schema", "VirtualWorld", "World"]),
+        tests(of: "Backup", uses: ["Crypto", "Replication", "Schema", "VirtualWorld", "World"]),
         tests(
             of: "cairn",
             uses: [

@@ -1,4 +1,5 @@
 import Backup
+import Replication
 import Schema
 import Testing
 
@@ -182,7 +183,7 @@ import Testing
     @Test func `a group that the last backup does not have needs its state`() throws {
         let manifest = BackupManifest(
             version: 1, cluster: FixedBytes { _ in 1 }, time: 60, made: 1, groups: [])
-        #expect(throws: BackupRun.Failure.needsStates(group: 9)) {
+        #expect(throws: BackupRun.Failure.otherShards) {
             try BackupRun(continuing: manifest, groups: [9], made: 2)
         }
     }
@@ -208,9 +209,33 @@ import Testing
             logs: [], through: 5, throughTerm: 1)
         let manifest = BackupManifest(
             version: 1, cluster: FixedBytes { _ in 1 }, time: 60, made: 1, groups: [record])
-        #expect(throws: BackupRun.Failure.needsStates(group: 7)) {
+        #expect(throws: BackupRun.Failure.otherShards) {
             try BackupRun(continuing: manifest, groups: [], made: 2)
         }
+    }
+
+    @Test(arguments: [false, true])
+    func `a shard that came and went since the last backup needs states`(_ came: Bool) throws {
+        let record = BackupGroup(
+            group: 0, state: Self.state(0, through: 3).state, stateByteCount: 0, lists: [],
+            logs: [], through: 5, throughTerm: 1)
+        let manifest = BackupManifest(
+            version: 1, cluster: FixedBytes { _ in 1 }, time: 60, made: 1, groups: [record])
+        var run = try BackupRun(continuing: manifest, groups: [0], made: 2)
+        var effects = BackupRun.Effects()
+        run.begin(into: &effects)
+        run.take(.marked(ClientMarked(index: 7, time: 90)), to: .open(group: 0), into: &effects)
+        run.take(.marked(ClientMarked(index: 8, time: 91)), to: .open(group: 0), into: &effects)
+        run.take(.groups([0], next: 0), to: .groups, into: &effects)
+        let body: ControlCommandBody = came ? .addShard(AddShard()) : .sweep(SweepControl())
+        let operation = try ControlCommand(actor: 0, body: body).encoded()
+        var log = Self.log(4)
+        log.entries[1] = LogEntry(
+            term: 1, kind: .command,
+            payload: Command(kind: .sessionless, operation: operation[...]).bytes)
+        run.take(.log(log), to: .open(group: 0), into: &effects)
+        #expect(effects.failure == (came ? .otherShards : nil))
+        #expect((effects.manifest == nil) == came)
     }
 
     @Test func `a stalled member ends the run, but a slow one does not`() {

@@ -88,6 +88,8 @@ package struct BackupRun: Sendable {
         /// A full backup is needed: the group's log no longer reaches back to the last backup, or
         /// that backup has lost a part.
         case needsStates(group: UInt64)
+        /// A full backup is needed, because shards were added or removed since the last backup.
+        case otherShards
         /// The log was truncated before it was read, or the member hasn't applied it in time.
         case tooSlow(group: UInt64)
         case groupsChanged
@@ -103,6 +105,8 @@ package struct BackupRun: Sendable {
                 "the last backup can't be continued: the log of group \(group) no longer reaches "
                     + "back to it, or it has lost a part of that group; create a full backup "
                     + "(`cairn admin backup create`), and then back up the log more often"
+            case .otherShards:
+                "shards were added or removed since the last backup; create a full backup"
             case .tooSlow(let group):
                 "the log of group \(group) was truncated before it was copied, or its member "
                     + "stalled; try again, and see `cairn admin status`"
@@ -185,9 +189,7 @@ package struct BackupRun: Sendable {
         }
         // Take a full backup if the set of groups has changed: earlier points in time still need a
         // removed group.
-        if let other = Set(groups).symmetricDifference(parts.keys).min() {
-            throw .needsStates(group: other)
-        }
+        guard Set(groups) == Set(parts.keys) else { throw .otherShards }
     }
 
     private var groups: [UInt64] { parts.keys.sorted() }
@@ -312,6 +314,11 @@ package struct BackupRun: Sendable {
             // Invariant 6: a backup must not span a recovery of the group, which changes the epoch.
             return end(.logChanged(group: group), &effects)
         }
+        // A shard may have come and gone since the last backup. The times between would lack it.
+        if isLogOnly, group == StateMachineFactory.control, entries.contains(where: Self.addsShard)
+        {
+            return end(.otherShards, &effects)
+        }
         if let newest = entries.last {
             let blob = encoded(
                 BackupLog(group: group, first: record.through + 1, entries: Array(entries)))
@@ -335,6 +342,13 @@ package struct BackupRun: Sendable {
         } else {
             askForPage(of: group, after: [], into: &effects)
         }
+    }
+
+    private static func addsShard(_ entry: LogEntry) -> Bool {
+        guard entry.kind == .command, let command = Command(entry.payload),
+            case .addShard = decoded(ControlCommand.self, command.operation)?.body
+        else { return false }
+        return true
     }
 
     private static func chunks(in entries: ArraySlice<LogEntry>, of group: UInt64) -> [UInt8] {

@@ -17,6 +17,8 @@ struct ClusterBackup {
     /// The maximum number of backup attempts. A backup restarts if a node stopped or a Raft log was
     /// truncated, and reuses the data that is already stored.
     private static let attemptCountMax = 3
+    /// How long a backup starts again while the cluster adds or removes one shard after another.
+    private static let shardsPatience = Duration.seconds(120)
     /// The limit on concurrent requests. Each returns at most 8 MiB.
     private static let askCountMax = 8
 
@@ -35,10 +37,18 @@ struct ClusterBackup {
     }
 
     func make(isLogOnly: Bool) async throws -> CreatedBackup {
-        var attempt = 1
+        var (attempt, isLogOnly) = (1, isLogOnly)
+        let deadline = ContinuousClock.now + Self.shardsPatience
         while true {
             do {
                 return try await makeOnce(isLogOnly: isLogOnly, attempt: attempt)
+            } catch BackupRun.Failure.otherShards {
+                Terminal.say("The shards have changed, so this is a full backup.\n")
+                isLogOnly = false
+                continue
+            } catch BackupRun.Failure.groupsChanged where ContinuousClock.now < deadline {
+                try await Task.sleep(for: .seconds(2))
+                continue
             } catch  where attempt < Self.attemptCountMax && Self.isRetryable(error) {
                 // Wait before retrying: a node that is busy, or has just started, is ready a moment
                 // later.
@@ -215,7 +225,7 @@ struct ClusterBackup {
 extension BackupRun.Failure {
     fileprivate var isRetryable: Bool {
         switch self {
-        case .needsStates: false
+        case .needsStates, .otherShards: false
         case .tooSlow, .groupsChanged, .logChanged, .damagedOnTheWay, .damagedState: true
         }
     }
