@@ -72,10 +72,11 @@ extension Model {
 
     private var settingsAnswer: SettingsAnswer {
         SettingsAnswer(
-            settings: Setting.all.map { setting in
+            settings: knownSettings.map { setting in
                 let row = settings[setting.name]
                 return SettingInfo(
-                    name: setting.name, value: row?.value ?? setting.defaultValue, row: row)
+                    name: setting.name, value: row?.value ?? setting.defaultValue(at: version),
+                    row: row)
             })
     }
 

@@ -271,7 +271,8 @@ package final class StorageMachines: @unchecked Sendable {
         guard let next = view.next else { return }
         for partition in confirmedCount..<PlacementTable.partitionCount {
             confirmedCount = partition
-            let old = view.current.owners(of: partition)
+            let isShrinking = next.copyCount < view.current.copyCount
+            let old = isShrinking ? [] : view.current.owners(of: partition)
             for node in next.owners(of: partition) where !old.contains(node) {
                 let bits = confirmed[node]?[partition / 8] ?? 0
                 guard bits & 1 << UInt8(partition % 8) != 0 else { return }

@@ -104,6 +104,55 @@ import Testing
         #expect(try group.refused(.planMoves(twice)) == .slotMoving)
     }
 
+    @Test func `from format version 3, the steps of a move aren't audited`() throws {
+        var group = try Self.planned()
+        func auditCount(of move: UInt64) throws -> UInt64 {
+            let before = try #require(try group.cluster()).changeNext
+            try group.advance(move, to: .begun, .frozen, .copied, .switched, .done)
+            return try #require(try group.cluster()).changeNext - before
+        }
+        #expect(try auditCount(of: 1) == 5)
+        try group.upgrade()
+        #expect(try auditCount(of: 2) == 0)
+        #expect(try group.problems() == [])
+    }
+
+    @Test(arguments: [(4, 1, 3, true), (5, 1, 7, true), (3, 2, 3, false)])
+    func `an upgrade keeps the voters of a large cluster, and an operator's shards`(
+        nodeCount: Int, shardCount: Int, voterCount: Int, isAutomatic: Bool
+    ) throws {
+        var group = try ControlGroup()
+        for number in 2...nodeCount { _ = try group.node("n\(number)", key: number) }
+        if shardCount > 1 { _ = try group.shard() }
+        func value(_ name: String) throws -> SettingValue? {
+            try group.settings().first { $0.name == name }?.value
+        }
+        #expect(try value("shard.replicas")?.number == 7)
+        #expect(try value("shard.auto") == nil)
+        #expect(try group.refused(.set("shard.replicas-per-node", 1)) == .noSetting)
+        try group.upgrade()
+        #expect(try value("shard.replicas")?.number == UInt64(voterCount))
+        #expect(try value("shard.auto")?.flag == isAutomatic)
+        #expect(try group.problems() == [])
+    }
+
+    @Test func `from format version 3, the nodes that stay confirm a smaller placement`() throws {
+        var group = try ControlGroup()
+        _ = try group.node("n2", key: 2)
+        try group.upgrade()
+        for (epoch, count) in [(0, 2), (1, 1)] as [(UInt64, UInt64)] {
+            let members = (1...count).map { PlacementMember(node: $0, weight: 100) }
+            let table = InitialClusterState.table(of: members)
+            try group.done(
+                .beginPlacement(BeginPlacement(epoch: epoch, members: members, table: table)))
+        }
+        let finish = ControlCommandBody.finishPlacement(FinishPlacement(epoch: 2))
+        #expect(try group.refused(finish) == .placementUnfinished)
+        let all = [UInt8](repeating: .max, count: 512)
+        try group.done(.confirmPartitions(ConfirmPartitions(epoch: 2, node: 1, partitions: all)))
+        try group.done(finish)
+    }
+
     @Test func `a split plans to move the upper half of the remaining slots`() throws {
         var group = try Self.planned()
         let answer = try group.done(.splitShard(SplitShard(shard: 1, to: 2)))
@@ -164,7 +213,7 @@ import Testing
 
     @Test func `members need the metadata role, and at least one is a voter`() throws {
         var group = try ControlGroup()
-        let node = try group.node("n2", key: 2)
+        let node = _ = try group.node("n2", key: 2)
         func set(_ members: (UInt64, MemberRole)...) -> ControlCommandBody {
             .setShardMembers(
                 SetShardMembers(
@@ -190,7 +239,7 @@ import Testing
         let early = try group.placing(after: 0)
         #expect(try group.done(early).epoch == 1)
         #expect(try group.refused(group.placing(after: 1)) == .placementSame)
-        let second = try group.node("n2", key: 2)
+        let second = _ = try group.node("n2", key: 2)
         #expect(try group.refused(early) == .changed)
         #expect(try group.done(group.placing(after: 1)).epoch == 2)
         let both = try #require(try group.placement())
@@ -223,10 +272,10 @@ import Testing
     @Test func `a newer plan replaces an unfinished one`() throws {
         var group = try ControlGroup()
         try group.done(group.placing(after: 0))
-        let second = try group.node("n2", key: 2)
+        let second = _ = try group.node("n2", key: 2)
         try group.done(group.placing(after: 1))
         try group.done(.state(second, .draining))
-        _ = try group.node("n3", key: 3)
+        _ = _ = try group.node("n3", key: 3)
         #expect(try group.done(group.placing(after: 2)).epoch == 3)
         let placement = try #require(try group.placement())
         #expect(placement.epoch == 1 && placement.epochNext == 3)
@@ -260,7 +309,7 @@ import Testing
         try group.advance(1, to: .begun, .frozen, .copied, .switched)
         _ = try group.token(9)
         try group.done(.putZone(PutZone(name: "west", notes: "")))
-        _ = try group.node("n2", key: 2, zone: "west")
+        _ = _ = try group.node("n2", key: 2, zone: "west")
         try group.done(group.placing(after: 0))
         try group.done(.state(2, .draining))
         try group.done(group.placing(after: 1))
@@ -310,5 +359,17 @@ import Testing
         #expect(try group.problems() == [])
         try group.done(place([]))
         #expect(try group.shards().last?.row.homes.map(\.node) == [])
+    }
+}
+
+extension ControlGroup {
+    /// Raises the format version to 3.
+    fileprivate mutating func upgrade() throws {
+        for node in 1..<(try cluster()?.nodeNext ?? 1) {
+            try done(
+                .reportNode(ReportNode(node: node, incarnation: node, versionMin: 1, versionMax: 3))
+            )
+        }
+        try done(.raiseVersion(RaiseVersion(version: 3)))
     }
 }

@@ -93,6 +93,9 @@ internal import World
         }
         token = String(made[start.lowerBound...].prefix { $0 != "\"" })
         try await self.start(nodes[0])
+        // Faults hit any minority of the nodes, and each shard has to survive that.
+        let voterCount = min(7, max(3, (nodes.count - 1) / 2 * 2 + 1))
+        _ = try await tool(["admin", "settings", "set", "shard.replicas", "\(voterCount)"])
         for number in 1..<count { try await join(nodes[number]) }
         let callers = try RegisterWorkload(
             nodes.map { Endpoint(host: $0.host, port: 7402) }, token: AccessToken(parsing: token),

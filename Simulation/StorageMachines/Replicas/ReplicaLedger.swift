@@ -52,7 +52,7 @@ final class ReplicaLedger: @unchecked Sendable {
     struct Chunk {
         var replicas: [UInt64: Replica] = [:]
         /// Whether the chunk may lack replicas through no fault of the nodes, until all owners have
-        /// it again. A disk has lost it, or a placement has fewer replicas than the previous one.
+        /// it again. A disk has lost it, or it was deleted after the number of replicas had fallen.
         var isExcused: Bool
         /// When the shards were last asked, and then called the chunk unreferenced.
         fileprivate var unreferencedAt: Instant?
@@ -150,9 +150,7 @@ final class ReplicaLedger: @unchecked Sendable {
     func notePlacement() {
         let table = machines.view.current
         if tables.last.map({ table.copyCount < $0.table.copyCount }) == true {
-            // The remaining owners confirm nothing, although they may have missed writes.
             hasShrunk = true
-            for id in chunks.keys { self[id].isExcused = true }
         }
         tables.append((table, now))
         for id in chunks.keys.sorted() {

@@ -53,6 +53,15 @@ package struct PlacementView: Sendable {
         next?.includes(node, in: partition) == true && !current.includes(node, in: partition)
     }
 
+    /// Whether the node has to fetch and confirm the partition before the change can finish. If
+    /// there will be fewer replicas, the owners that stay may lack chunks too.
+    func mustConfirm(_ node: UInt64, _ partition: Int) -> Bool {
+        guard let next, next.copyCount < current.copyCount else {
+            return isGaining(node, partition)
+        }
+        return next.includes(node, in: partition)
+    }
+
     /// The node that collects the partition's garbage: the first owner that still owns it in the
     /// next placement, if any does.
     func collector(of partition: Int) -> UInt64? {

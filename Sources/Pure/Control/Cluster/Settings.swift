@@ -16,8 +16,20 @@ package struct Setting: Sendable {
     package let kind: Kind
     /// One sentence that explains the setting to operators.
     package let summary: String
+    /// The first format version that has the setting.
+    package let version: UInt32
+    /// The default before `shardsVersion`, if it was another.
+    private let formerDefault: UInt64?
 
-    init(_ name: String, _ kind: Kind, _ summary: String) {
+    /// The format version from which shards follow the nodes.
+    package static let shardsVersion: UInt32 = 3
+
+    init(
+        _ name: String, _ kind: Kind, since version: UInt32 = 0, formerDefault: UInt64? = nil,
+        _ summary: String
+    ) {
+        self.version = version
+        self.formerDefault = formerDefault
         self.name = name
         self.kind = kind
         self.summary = summary
@@ -32,6 +44,12 @@ package struct Setting: Sendable {
         case .flag(let value): SettingValue(flag: value)
         case .text(_, let value): SettingValue(text: value)
         }
+    }
+
+    /// The default in a cluster at this format version.
+    package func defaultValue(at version: UInt32) -> SettingValue {
+        guard let formerDefault, version < Self.shardsVersion else { return defaultValue }
+        return SettingValue(number: formerDefault)
     }
 
     /// Whether the value is valid for this setting.
@@ -57,8 +75,8 @@ package struct Setting: Sendable {
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
         auditTime, clusterTitle, trustedProxies, clusterURL, garbageCollectionInterval,
         linksAllowed, nodeLostTime, repairRate,
-        repairRateBusy, requestsOfAccount, requestsOfAddress, scrubTime, replicaCount,
-        concurrentMovesMax,
+        repairRateBusy, requestsOfAccount, requestsOfAddress, scrubTime, automaticShards,
+        replicaCount, replicaCountPerNode, shardSettleTime, concurrentMovesMax,
         manualUpgrades,
     ]
 
@@ -121,14 +139,23 @@ package struct Setting: Sendable {
     package static let scrubTime = Setting(
         "scrub.interval", .duration(hour...365 * day, default: 30 * day),
         "The time in which the background scrub reads every chunk once.")
-    /// Seven replicas survive the loss of three nodes, as the control group does. More replicas
-    /// would only slow each write.
+    package static let automaticShards = Setting(
+        "shard.auto", .flag(default: true), since: shardsVersion,
+        "Whether shards are added, filled and removed automatically as nodes join and leave.")
+    /// Every voter applies every write, so each further one costs a third more CPU.
     package static let replicaCount = Setting(
-        "shard.replicas", .count(1...7, default: 7),
-        "The target number of voters in each shard, if there are enough nodes.")
-    static let concurrentMovesMax = Setting(
-        "slot.max-concurrent-moves", .count(1...64, default: 4),
-        "The maximum number of slots that move between shards at the same time.")
+        "shard.replicas", .count(1...7, default: 3), formerDefault: 7,
+        "The number of voters in each shard: 3 tolerate one failure, 5 two, and 7 three.")
+    package static let replicaCountPerNode = Setting(
+        "shard.replicas-per-node", .count(1...16, default: 2), since: shardsVersion,
+        "Shards are added until each node has about this many replicas of them.")
+    package static let shardSettleTime = Setting(
+        "shard.settle-time", .duration(second...day, default: 60 * second), since: shardsVersion,
+        "How long the nodes must be unchanged before shards are added; removal waits ten times "
+            + "as long.")
+    package static let concurrentMovesMax = Setting(
+        "slot.max-concurrent-moves", .count(1...64, default: 64), formerDefault: 4,
+        "The maximum number of slots that move at the same time. Large slots move four at a time.")
     package static let manualUpgrades = Setting(
         "upgrade.manual", .flag(default: false),
         "Whether the format version is raised only by `cairn admin upgrade finish`, instead of "

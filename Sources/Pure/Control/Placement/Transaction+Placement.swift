@@ -33,7 +33,7 @@ extension Transaction {
             if let next = cluster.placementNext { remove(ControlKeys.placement(next)) }
             cluster.placementNext = epoch
             let current = try placementTable(cluster.placementEpoch)
-            try put(Self.change(from: current, to: table), at: ControlKeys.placementChange)
+            try put(change(from: current, to: table), at: ControlKeys.placementChange)
         }
         try put(
             PlacementRow(members: members, created: time, table: begin.table),
@@ -55,13 +55,15 @@ extension Transaction {
         return rest.isEmpty
     }
 
-    /// Creates the row that tracks a placement change. A node that already owns a partition has its
-    /// chunks, so it needn't confirm that it has fetched them.
-    private static func change(
+    /// Creates the row that tracks a placement change. A node that already owns a partition needn't
+    /// confirm it, unless there will be fewer replicas. Then the owners that leave may be the only
+    /// ones with a chunk. Nodes confirm such partitions from format version 3.
+    private func change(
         from current: PlacementTable, to next: PlacementTable
     ) -> PlacementChangeRow {
         var change = PlacementChangeRow(
-            places: [UInt8](repeating: 0, count: placeCount / 8), placeCount: 0)
+            places: [UInt8](repeating: 0, count: Self.placeCount / 8), placeCount: 0)
+        if next.copyCount < current.copyCount, cluster.formatVersion >= 3 { return change }
         for partition in 0..<PlacementTable.partitionCount {
             let former = current.owners(of: partition)
             for (copy, owner) in next.owners(of: partition).enumerated()

@@ -7,11 +7,10 @@ extension Transaction {
 
     func settings() throws(Failure) -> SettingsAnswer {
         var items: [SettingInfo] = []
-        for setting in Setting.all {
+        for setting in Setting.all where setting.version <= cluster.formatVersion {
             let row = try row(SettingRow.self, at: ControlKeys.setting(setting.name))
-            items.append(
-                SettingInfo(
-                    name: setting.name, value: row?.value ?? setting.defaultValue, row: row))
+            let value = row?.value ?? setting.defaultValue(at: cluster.formatVersion)
+            items.append(SettingInfo(name: setting.name, value: value, row: row))
         }
         return SettingsAnswer(settings: items)
     }

@@ -15,6 +15,8 @@ internal import Schema
 // 2. A step that a move has passed, or that belongs to a finished move, changes nothing. No step is
 //    left out, and none goes back after the switch.
 // 3. The settings limit how many moves are in progress at once.
+// 4. From format version 3, the audit trail has only the plan and aborts. The steps of thousands of
+//    moves would displace all other records.
 extension Transaction {
     func planMoves(_ plan: PlanMoves) throws(Failure) -> ControlAnswer {
         try requireServing(plan.to)
@@ -161,20 +163,27 @@ extension Transaction {
         replace(index(of: move, number), with: [])
         remove(ControlKeys.move(number))
         if move.state != .planned { cluster.moveActiveCount -= 1 }
-        var answer = try record(.moveAdvanced, number, value: UInt64(state.rawValue))
-        answer.moveState = state
-        return answer
+        return try recordStep(number, state)
     }
 
     private func put(
         _ number: UInt64, _ move: SlotMoveRow, epoch: UInt64? = nil
     ) throws(Failure) -> ControlAnswer {
         var move = move
-        move.revision = revision
+        var answer = try recordStep(number, move.state)
+        move.revision = answer.revision ?? move.revision
         try put(move, at: ControlKeys.move(number))
-        var answer = try record(.moveAdvanced, number, value: UInt64(move.state.rawValue))
-        answer.moveState = move.state
         answer.epoch = epoch
+        return answer
+    }
+
+    /// Records a step in the audit trail, if it belongs there (invariant 4).
+    private func recordStep(_ number: UInt64, _ state: MoveState) throws(Failure) -> ControlAnswer {
+        var answer = ControlAnswer(number: number)
+        if !state.isOnTheWay || cluster.formatVersion < Setting.shardsVersion {
+            answer = try record(.moveAdvanced, number, value: UInt64(state.rawValue))
+        }
+        answer.moveState = state
         return answer
     }
 

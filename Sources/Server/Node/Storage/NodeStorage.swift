@@ -262,6 +262,25 @@ package final class NodeStorage: Sendable {
             Int(change.placeCount) == table.copyCount * PlacementTable.partitionCount
         {
             try await control.command(.finishPlacement(FinishPlacement(epoch: next)))
+        } else if let next = placement.epochNext, let current = placement.current {
+            try await waiveConfirmations(from: current.members, to: members, next, lost: lost)
+        }
+    }
+
+    /// Confirms all partitions in the name of the nodes that stay, if the others are lost and
+    /// nobody replaces them. The nodes that stay might wait for them forever.
+    private func waiveConfirmations(
+        from before: [Schema.PlacementMember], to after: [Schema.PlacementMember],
+        _ epoch: UInt64, lost: Set<UInt64>
+    ) async throws {
+        let (before, after) = (Set(before.map(\.node)), Set(after.map(\.node)))
+        guard before.count <= PlacementTable.copyCountMax, after.isStrictSubset(of: before),
+            before.subtracting(after).isSubset(of: lost)
+        else { return }
+        let all = [UInt8](repeating: .max, count: PlacementTable.partitionCount / 8)
+        for node in after.sorted() {
+            try await control.command(
+                .confirmPartitions(ConfirmPartitions(epoch: epoch, node: node, partitions: all)))
         }
     }
 

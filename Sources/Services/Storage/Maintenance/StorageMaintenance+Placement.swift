@@ -23,7 +23,7 @@ extension StorageMaintenance {
         if epoch != view.epoch { (epoch, confirmed) = (view.epoch, []) }
         let own = client.own
         var missing = (0..<PlacementTable.partitionCount).filter { partition in
-            view.isGaining(own, partition) && !confirmed.contains(partition)
+            view.mustConfirm(own, partition) && !confirmed.contains(partition)
         }
         statistics.awaitedCount = UInt32(missing.count)
         let former = view.current.owners(ofAny: missing)
