@@ -188,7 +188,7 @@ final class SimulatedCluster: @unchecked Sendable {
         }
         if plan.hasMoves { groups[StateMachineFactory.control] = founders }
         if plan.isSelfManaged { groups[StateMachineFactory.map] = founders }
-        if plan.isSelfManaged { memberships = MembershipChecker(self) }
+        if plan.isSelfManaged { memberships = MembershipChecker(self, plan) }
         let founding = groups.mapValues { membership(of: $0) }
         if plan.hasSharing { sharing = SharingGateways(plan, simulator) }
         if plan.hasAccounts { credentials = CredentialLedger() }
@@ -395,8 +395,8 @@ final class SimulatedCluster: @unchecked Sendable {
             ClusterBackgroundTasks.begin(on: $0, slots: slots, watch: notifier)
         }
         node.tasks = tasks
-        if memberships != nil {
-            tasks.assumeIsolated { $0.beginReconciling(MembershipChecker.settings) }
+        if let settings = memberships?.settings {
+            tasks.assumeIsolated { $0.beginReconciling(settings) }
         }
     }
 
@@ -475,6 +475,7 @@ final class SimulatedCluster: @unchecked Sendable {
         settings.entryByteCountMax = 24 << 10
         settings.removedCountMax = 3
         settings.balanceTicks = 40
+        settings.idleGroups = [StateMachineFactory.map]
         settings.diskProbationTicks = 100...400
         settings.flushTicks = 10
         settings.requestTicks = 40

@@ -139,6 +139,48 @@ import Testing
         #expect(mover.isUnfinished && !mover.hasFailed)
     }
 
+    /// Runs one round with 300 planned moves, and returns how many have begun, and the most that had
+    /// a request in progress at once. A small slot is done at once, and a large one never.
+    private func counts(limit: Int, areLarge: Bool) -> (begun: Int, peak: Int) {
+        var mover = SlotMover()
+        mover.countMax = limit
+        let moves = (1...300).map { SlotMoveInfo(move: $0, row: Self.item(.planned).row) }
+        var inputs: [SlotMover.Input] = [
+            .begin, .looked(MovesAnswer(hasMore: false)),
+            .looked(MovesAnswer(moves: moves, hasMore: false)),
+        ]
+        var (begun, peak) = (0, 0)
+        while !inputs.isEmpty {
+            var effects = SlotMover.Effects()
+            mover.step(inputs.removeFirst(), into: &effects)
+            for ask in effects.asks {
+                var reply = Self.slot(.importing, move: ask.move, position: Self.start)
+                switch ask.question {
+                case .advance:
+                    begun += 1
+                    reply = .state(areLarge ? .begun : .done)
+                case .step(let step) where step.step == .leave:
+                    reply = Self.slot(.leaving, move: ask.move)
+                case .export:
+                    let slot = SlotRow(state: .leaving, move: ask.move, noteFirst: 1, noteNext: 1)
+                    let to = SlotPosition(key: [1], hasAllKeys: false, note: 0)
+                    reply = .exported(ExportAnswer(slot: slot, to: to, noteCountLeft: 0))
+                case .step, .copy: break
+                }
+                inputs.append(.answered(ask.move, reply))
+                peak = max(peak, inputs.count)
+            }
+        }
+        #expect(!mover.isUnderWay)
+        return (begun, peak)
+    }
+
+    @Test func `small slots move many at a time, and large ones four at a time`() {
+        #expect(counts(limit: 64, areLarge: false) == (300, 64))
+        #expect(counts(limit: 2, areLarge: false) == (300, 2))
+        #expect(counts(limit: 64, areLarge: true) == (4, 4))
+    }
+
     @Test func `a failed request postpones the move to the next round`() {
         let (words, mover) = Self.asked(.switched, [.failed])
         #expect(words == ["serve at 2"])

@@ -404,6 +404,7 @@ Deno.test("the cluster is called healthy only on evidence, and the worst problem
         const status = {
             healthy: false,
             failure_tolerance: 1,
+            file_data_failure_tolerance: 1,
             nodes: [node, node, lastNode],
             storage,
             ...changes,

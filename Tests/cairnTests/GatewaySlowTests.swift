@@ -35,7 +35,7 @@ import Testing
             func ask(_ request: String) throws -> String {
                 try outside.answer(to: request, token: anna.token)
             }
-            #expect(try cluster.cairn("admin", "settings", "set", "shard.replicas", "3").code == 0)
+            #expect(try cluster.cairn("admin", "settings", "set", "shard.auto", "false").code == 0)
             #expect(try cluster.cairn("admin", "shard", "place", "1", "--on", "1,2,3").code == 0)
             try #require(
                 try eventually {

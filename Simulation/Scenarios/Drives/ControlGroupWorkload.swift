@@ -53,15 +53,18 @@ final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
                 .setShardState(SetShardState(shard: shard, state: .serving)),
             ]
         }
-        let care: [ControlCommandBody] =
+        var care: [ControlCommandBody] =
             plan.isSelfManaged
             ? [.set(Setting.replicaCount.name, UInt64(MembershipChecker.voterCountMax))] : []
+        if plan.hasAutomaticShards {
+            care.append(.set(Setting.shardSettleTime.name, InitialClusterState.second))
+        }
         var initial = InitialClusterState.initial
-        if plan.isSelfManaged {
+        if let memberships = cluster.memberships {
             // Register the node with its real incarnation and version. Otherwise the node would
             // report them before the cluster has an administrator.
             initial.node.incarnation = cluster.nodes[0].incarnation.rawValue
-            initial.node.versionMax = MembershipChecker.versions.upperBound
+            initial.node.versionMax = memberships.versions.upperBound
         }
         script = ([.initCluster(initial), InitialClusterState.administrator] + care + added)
             .reversed()
@@ -134,7 +137,7 @@ final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
             // Don't lower the limit on concurrent slot moves: moves would wait until the end of the
             // run.
             case .putSetting(let put) where put.name == "slot.max-concurrent-moves": continue
-            case .putSetting(let put) where put.name == Setting.replicaCount.name: continue
+            case .putSetting(let put) where put.name.hasPrefix("shard."): continue
             case .resetSetting where cluster.memberships != nil: continue
             // Skip commands that change nodes, because `MembershipChecker` sends those.
             case .registerNode, .updateNode, .reportNode, .setNodeState, .forgetNode,

@@ -34,11 +34,14 @@ final class MembershipChecker: @unchecked Sendable {
     var counts: [String: Int] {
         ownCounts.merging(["certificate renewed": certificates.renewalCount]) { $1 }
             .merging(newcomer.counts, uniquingKeysWith: +).merging(
-                member.counts, uniquingKeysWith: +)
+                member.counts, uniquingKeysWith: +
+            )
+            .merging(model?.automaticShardCounts ?? [:], uniquingKeysWith: +)
     }
 
     static let voterCountMax = 3
-    static let versions: ClosedRange<UInt32> = 1...2
+    /// The nodes' format versions. Shards follow the nodes from version 3.
+    let versions: ClosedRange<UInt32>
     private static let shardCountMax = 4
     /// The time within which all nodes learn of a change to the node table.
     private static let newsDuration: Duration = .seconds(5)
@@ -47,7 +50,8 @@ final class MembershipChecker: @unchecked Sendable {
     private var simulator: Simulator { cluster.simulator }
     private var model: Model? { cluster.record.control.model }
 
-    init(_ cluster: SimulatedCluster) {
+    init(_ cluster: SimulatedCluster, _ plan: Plan) {
+        versions = 1...(plan.hasAutomaticShards ? Setting.shardsVersion : 2)
         self.cluster = cluster
         random = cluster.simulator.draws(for: "memberships")
         certificates = CertificateChecker(cluster)
@@ -56,15 +60,17 @@ final class MembershipChecker: @unchecked Sendable {
     }
 
     /// The reconciler settings of the nodes in a cluster that manages its own memberships.
-    static var settings: GroupReconciler.Settings {
+    var settings: GroupReconciler.Settings {
         var settings = GroupReconciler.Settings(versions: versions)
         settings.unlisted = [StateMachineFactory.map]
-        settings.voterCountMax = voterCountMax
+        settings.voterCountMax = Self.voterCountMax
         settings.awayTime = .seconds(1)
         settings.lostTime = .seconds(5)
         settings.leftTime = .seconds(1)
         settings.leaveTime = .seconds(3)
         settings.safeTime = .seconds(3)
+        settings.shards.startTime = .seconds(6)
+        settings.shards.slotCount = Int(ShardChecker.slotCount)
         return settings
     }
 
@@ -288,7 +294,7 @@ final class MembershipChecker: @unchecked Sendable {
         var identity = InitialClusterState.identity(
             "machine-\(number)", key: number,
             zone: zones.isEmpty ? nil : zones[number % zones.count], expires: .max)
-        identity.versionMax = Self.versions.upperBound
+        identity.versionMax = versions.upperBound
         identity.incarnation = cluster.nodes[number - 1].incarnation.rawValue
         identity.certificate = nil
         newcomer.begin(.join(RegisterNode(tokenHash: hash, node: identity), number: UInt64(number)))
@@ -385,7 +391,12 @@ final class MembershipChecker: @unchecked Sendable {
                 }
             }
         }
-        return nil
+        let isAutomatic = versions.contains(Setting.shardsVersion)
+        // Shards wait for an active node that is dead, and for a script that was cut short.
+        guard isAutomatic, alive.count == active.count,
+            model.settings[Setting.shardSettleTime.name] != nil
+        else { return nil }
+        return model.unsettledShards(slotCount: Int(ShardChecker.slotCount))
     }
 
     /// A voter that should be replaced, so that fewer voters share a zone.

@@ -11,6 +11,7 @@ internal import World
 ///     drives true                     groups are shards with drives
 ///     moves true                      and slots move between them
 ///     self-managed true               and the nodes manage their groups themselves
+///     automatic-shards true           and shards follow the nodes
 ///     files true                      callers work on files, with storage nodes
 ///     sync true                       and they are three devices that sync a folder
 ///     accounts true                   users log in, and credentials are revoked
@@ -45,6 +46,7 @@ extension Plan {
         add("drives", \.hasDrives)
         add("moves", \.hasMoves)
         add("self-managed", \.isSelfManaged)
+        add("automatic-shards", \.hasAutomaticShards)
         add("files", \.hasFiles)
         add("stories", \.hasStories)
         add("sync", \.hasSync)
@@ -119,6 +121,7 @@ extension Plan {
         case "drives": hasDrives = try argument { Bool($0) }
         case "moves": hasMoves = try argument { Bool($0) }
         case "self-managed": isSelfManaged = try argument { Bool($0) }
+        case "automatic-shards": hasAutomaticShards = try argument { Bool($0) }
         case "sync": hasSync = try argument { Bool($0) }
         case "sharing": hasSharing = try argument { Bool($0) }
         case "accounts": hasAccounts = try argument { Bool($0) }

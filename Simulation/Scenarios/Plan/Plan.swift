@@ -24,6 +24,8 @@ package struct Plan: Equatable, Sendable {
     /// Whether the first node creates the cluster alone, and the nodes manage group memberships
     /// themselves. Requires `hasMoves`.
     package var isSelfManaged = false
+    /// Whether shards are added and removed automatically. Requires `isSelfManaged`.
+    package var hasAutomaticShards = false
     /// Callers upload and read files, and there are storage nodes with their own faults.
     package var hasFiles = false
     /// Whether `StoryUser`s replace all but two of the people. Requires `hasFiles`.
@@ -100,7 +102,7 @@ package struct Plan: Equatable, Sendable {
         if isSelfManaged {
             plan.healAt = .seconds(8)
             plan.stopAt = .seconds(10)
-            plan.endAt = .seconds(30)
+            plan.endAt = .seconds(hasAutomaticShards ? 50 : 30)
         }
         return plan
     }

@@ -188,7 +188,9 @@ package enum Scenario: String, CaseIterable, Sendable {
             // Lengthen the run, because each change to a node takes a few seconds.
             plan.healAt = .seconds(24)
             plan.stopAt = .seconds(34)
-            plan.endAt = .seconds(60)
+            plan.hasAutomaticShards = plan.seed % 7 < 3
+            // Shards are removed only some time after the last node has left.
+            plan.endAt = .seconds(plan.hasAutomaticShards ? 75 : 60)
         }
         // Don't create groups in runs with drives, because a new group would hold a key-value map
         // instead of a shard.

@@ -229,6 +229,7 @@ package final class NodeServer: Sendable {
             var look = NodeMetricsSnapshot(node: node, obstacle: readiness.obstacle)
             look.host = await replicas.look { $0.statistics }
             look.tasks = await replicas.tasks.statistics
+            look.loads = await replicas.look { replicas.client.loads(on: $0) }
             look.store = replicas.storeStatistics
             look.process = ProcessStatistics()
             look.room = DiskSpace(of: folder.path)

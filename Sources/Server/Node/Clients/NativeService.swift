@@ -226,7 +226,7 @@ package final class NativeService: Sendable {
         }
         return NodeReport(
             status: await replicas.look { self.status($0) }, problems: Array(problems),
-            metrics: metrics, storage: await storage?.report())
+            metrics: metrics, storage: await storage?.report(), loads: look.loads)
     }
 
     private static let metricsByteCountMax = 3 << 20

@@ -141,7 +141,10 @@ package actor NodeMaintenance {
         (obstacle, committed, watched, links, isKnown) = await replicas.look { host in
             var watched: [QuorumMonitor.Group] = []
             let reconciler = tasks.assumeIsolated { $0.reconciler }
-            let home = reconciler?.home ?? [:]
+            // A shard that is starting has no drives, so no request has to wait for it.
+            let home = (reconciler?.home ?? [:]).filter {
+                reconciler?.map?.shards[$0.key]?.state != .starting
+            }
             let statuses = home.keys.compactMap { host.status(of: $0) }
             let obstacle = Readiness.obstacle(statuses, in: home, through: before)
             let committed = Dictionary(uniqueKeysWithValues: statuses.map { ($0.group, $0.commit) })

@@ -1,5 +1,6 @@
 internal import Cluster
 package import JSON
+internal import Placement
 internal import Raft
 internal import Replication
 internal import Schema
@@ -25,9 +26,12 @@ extension NodeServer {
             let areNodesWell = nodes.allSatisfy {
                 $0.row.state == .drained || problems[$0.node]?.sentences == []
             }
+            let view = await storage.client.view
+            let placements = [view?.current, view?.next].compactMap { $0?.members.map(\.node) }
             return object([
                 ("healthy", .boolean(areNodesWell && !nodes.isEmpty && summary.state == .healthy)),
                 ("failure_tolerance", number(max(-1, spareCounts.min() ?? 0))),
+                ("file_data_failure_tolerance", number(summary.failureTolerance(of: placements))),
                 ("nodes", array(nodes.map { Self.json(of: $0, problems[$0.node]) })),
                 ("storage", Self.json(of: summary).content),
             ])

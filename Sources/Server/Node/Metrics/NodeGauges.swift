@@ -14,6 +14,7 @@ package struct NodeMetricsSnapshot: Sendable {
     package var obstacle: String?
     package var host = HostStatistics()
     package var tasks = ClusterBackgroundTasks.Statistics()
+    package var loads: [ShardLoad] = []
     /// The store's statistics, under RocksDB's names.
     package var store: [String: Double] = [:]
     package var process: ProcessStatistics?
@@ -45,6 +46,7 @@ final class NodeGauges: Sendable {
         list.addNode()
         list.addJournal()
         list.addGroups()
+        list.addLoads()
         list.addState()
         list.addStorage()
         list.addLinks()
@@ -219,6 +221,28 @@ struct GaugeList {
     ) {
         gauges(name, help, by: "group") { look in
             look.host.groups.prefix(NodeMetrics.groupCountMax).map { ("\($0.group)", value($0)) }
+        }
+    }
+
+    mutating func addLoads() {
+        gauges(
+            "cairn_shard_request_rate", "Requests per second from this gateway to the shard.",
+            by: "shard"
+        ) { $0.loads.prefix(NodeMetrics.groupCountMax).map { ("\($0.shard)", Int($0.rate)) } }
+        let drives = registry.gauge(
+            "cairn_hot_drive_request_rate",
+            "Requests per second for a drive that gets most of this gateway's requests to a shard.",
+            labels: ["shard", "drive"])
+        set.append { look in
+            // Each name of a drive is a new time series, so quiet drives are left out.
+            let hot = look.loads.filter { $0.driveRate > max(20, $0.rate / 2) }
+            drives.show(
+                hot.prefix(NodeMetrics.groupCountMax).map { load in
+                    (
+                        values: ["\(load.shard)", "\(load.drive)"],
+                        set: { $0.set(Int(load.driveRate)) }
+                    )
+                })
         }
     }
 

@@ -61,6 +61,7 @@ package final class Replicas: Sendable {
         setup.nodeLast = record.nodeLast
         // Raise the member limit, because the control group has a member on each node.
         setup.settings.raft.memberCountMax = 64
+        setup.settings.idleGroups = [StateMachineFactory.map]
         setup.settings.queryLaneCount = min(max(2, EventLoop.coreCount / 2), 8)
         let cluster = record.cluster
         setup.peerName = { ClusterCertificateAuthority.peerName(of: $0, in: cluster) }

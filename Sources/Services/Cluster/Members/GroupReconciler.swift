@@ -9,7 +9,8 @@ package struct ClusterMap: Equatable, Sendable {
     package var nodes: [ClusterNodeInfo] = []
     package var shards: [UInt64: ShardRow] = [:]
     package var lostTime: Duration = .seconds(15 * 60)
-    package var replicaCount = MembershipPlanner.voterCountMax
+    package var policy = ShardPolicy()
+    package var moveCountMax = SlotMover.largeCountMax
 
     package init() {}
 
@@ -60,6 +61,7 @@ package struct GroupReconciler: Sendable {
         package var versions: ClosedRange<UInt32>
         /// This node's addresses. If empty, the control group keeps the addresses that it has.
         package var addresses: [NodeAddress] = []
+        package var shards = ShardBalancer.Settings()
 
         package init(versions: ClosedRange<UInt32>) {
             self.versions = versions
@@ -302,7 +304,7 @@ package struct GroupReconciler: Sendable {
         cluster.membershipIndexes = map.shards.mapValues(\.membershipIndexNow)
         cluster.homes = map.shards.mapValues { NodeSet($0.homes.map { NodeID($0.node) }) }
         cluster.voterCountMax = settings.voterCountMax
-        cluster.shardVoterCountMax = min(settings.voterCountMax, map.replicaCount)
+        cluster.shardVoterCountMax = min(settings.voterCountMax, map.policy.replicaCount)
         return cluster
     }
 
@@ -409,7 +411,8 @@ extension ClusterMap {
             return (value ?? setting.defaultValue).number ?? 0
         }
         lostTime = .nanoseconds(Int64(clamping: number(.nodeLostTime)))
-        replicaCount = max(1, Int(clamping: number(.replicaCount)))
+        policy = ShardPolicy(answer)
+        moveCountMax = max(1, Int(clamping: number(.concurrentMovesMax)))
     }
 }
 

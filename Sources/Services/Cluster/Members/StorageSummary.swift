@@ -85,6 +85,16 @@ package struct StorageSummary {
         return searched == nil ? .unknown : .healthy
     }
 
+    /// How many more storage nodes may fail, whichever they are, while every chunk can be read and
+    /// written. A write needs two of the three owners. `placements` has each table's members.
+    package func failureTolerance(of placements: [[UInt64]]) -> Int {
+        let isWhole = placements.allSatisfy { members in
+            members.count >= PlacementTable.copyCountMax
+                && !members.contains { silentNodes.contains($0) || failedDisks.contains($0) }
+        }
+        return isWhole && !placements.isEmpty && belowTargetCount == 0 && lost.isEmpty ? 1 : 0
+    }
+
     /// Whether all replicas are verified, and no chunk is moving.
     package var isWell: Bool { state == .healthy && awaitedCount == 0 && missingCount == 0 }
 

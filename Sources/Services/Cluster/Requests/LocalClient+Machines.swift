@@ -9,6 +9,7 @@ extension LocalClient {
         drive: UInt64, _ body: DriveCommandBody, until deadline: Instant, id: UInt128? = nil,
         trace: RequestTrace? = nil
     ) async throws(Failure) -> DriveAnswer {
+        countRequest(for: drive)
         let command = GroupClient.Question.command(
             try bytes(of: DriveCommand(body: body)), trace: trace)
         return try message(
@@ -31,6 +32,7 @@ extension LocalClient {
             let query = DriveQuery(drive: drive, actor: actor, time: time, question: question)
             return (try? ShardQuery(question: .drive(query)).encoded()) ?? []
         }
+        countRequest(for: drive)
         var point = point
         if point == nil, barriers.mayServe(drive) {
             point = await barriers.pass(includingControl: false, drive: drive, for: self).shard

@@ -15,6 +15,7 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
     package let host: ReplicaHost
     let barriers: ReadBarriers
     private let lane: any Lane
+    private let load = Mutex(DriveLoad())
     private let callerLast = Atomic<UInt64>(0)
     private var requests: GroupClient
     private var effects = GroupClient.Effects()
@@ -37,6 +38,19 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
 
     deinit {
         lane.run { [timer] in withExtendedLifetime(timer) {} }
+    }
+
+    // MARK: Load
+
+    func countRequest(for drive: UInt64) {
+        let now = lane.clock.now()
+        load.withLock { $0.count(drive, at: now) }
+    }
+
+    /// This client's recent requests to each shard.
+    package func loads(on host: isolated ReplicaHost) -> [ShardLoad] {
+        let (slots, now) = (requests.slots, lane.clock.now())
+        return load.withLock { $0.loads(in: slots, at: now) }
     }
 
     // MARK: Async interface

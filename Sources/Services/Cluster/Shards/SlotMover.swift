@@ -10,7 +10,10 @@ package import Schema
 /// 1. The control group decides whether a move continues. It records a step after the shards have
 ///    done it, with two exceptions: it records the beginning and the switch before the shards know
 ///    of them.
-/// 2. Each move has one request in progress, and at most `moveCountMax` moves are in progress.
+/// 2. Each move has one request in progress, and a window limits the moves in progress. The window
+///    grows with each slot that fits into one piece, so that the steps of many small slots share
+///    their log writes. It falls back to `largeCountMax` at a large slot or a failure. Pieces shrink
+///    as the window grows, so the bytes in flight don't grow.
 /// 3. After a failure a move waits for the next round. So does a copy after `pieceCountMax` pieces,
 ///    so that an abort is noticed.
 ///
@@ -42,6 +45,8 @@ package struct SlotMover {
         package let move: UInt64
         package let shard: UInt64
         package let question: Question
+        /// An exported piece may have this fraction of the usual size (invariant 2).
+        package var pieceDivisor = 1
     }
 
     package struct Effects: Equatable, Sendable {
@@ -60,6 +65,7 @@ package struct SlotMover {
         var position: SlotPosition?
         var asked: SlotMoveStepRequest.Question?
         var pieceCount = 0
+        var isLarge = false
 
         var row: SlotMoveRow { item.row }
     }
@@ -68,9 +74,14 @@ package struct SlotMover {
     /// copy. They fit into one or two requests.
     static let frozenNoteCountMax: UInt64 = 100
     static let pieceCountMax = 100
-    static let moveCountMax = 4
-    static let pageCountMax: UInt32 = 100
+    static let largeCountMax = 4
+    static let pageCountMax: UInt32 = 256
 
+    /// The control group's limit for moves in progress.
+    package var countMax = largeCountMax
+    private var window = largeCountMax
+    /// The moves that have begun, and that this round has left for the next one.
+    private var postponedCount = 0
     package private(set) var isUnderWay = false
     package private(set) var hasFailed = false
     /// Whether a slot's copy is unfinished, and has to continue in the next pass over the moves.
@@ -94,6 +105,7 @@ package struct SlotMover {
             hasFailed = false
             isUnfinished = false
             isFirstPass = true
+            postponedCount = 0
             look(into: &effects)
         case .looked(nil):
             hasFailed = true
@@ -118,12 +130,14 @@ package struct SlotMover {
     }
 
     private mutating func beginMore(into effects: inout Effects) {
-        while works.count < Self.moveCountMax, let item = waiting.popLast() {
+        // Postponed moves count against new ones, but must not keep other begun moves waiting.
+        let freeCount = isFirstPass ? window : min(window, countMax) - postponedCount
+        while works.count < freeCount, let item = waiting.popLast() {
             works[item.move] = MoveProgress(item: item, state: item.row.state)
             proceed(item.move, into: &effects)
         }
         guard works.isEmpty else { return }
-        if hasMore {
+        if hasMore, waiting.isEmpty {
             look(after: lastSeen, into: &effects)
         } else if isFirstPass {
             isFirstPass = false
@@ -136,8 +150,15 @@ package struct SlotMover {
 
     private mutating func end(_ move: UInt64, hasFailed: Bool) {
         let work = works.removeValue(forKey: move)
+        if work?.state == .done, work?.isLarge == false, !works.values.contains(where: \.isLarge) {
+            window = max(Self.largeCountMax, min(countMax, window + 1))
+        }
+        if let state = work?.state, ![.planned, .done, .aborted].contains(state) {
+            postponedCount += 1
+        }
         guard hasFailed else { return }
         self.hasFailed = true
+        window = Self.largeCountMax
         // The control group allows no further move at the moment.
         if work?.state == .planned {
             waiting = []
@@ -152,7 +173,10 @@ package struct SlotMover {
         into effects: inout Effects
     ) {
         works[move]?.asked = question
-        effects.asks.append(SlotMoveStepRequest(move: move, shard: shard, question: question))
+        let divisor = (max(window, works.count) + Self.largeCountMax - 1) / Self.largeCountMax
+        effects.asks.append(
+            SlotMoveStepRequest(
+                move: move, shard: shard, question: question, pieceDivisor: divisor))
     }
 
     private mutating func advance(
@@ -302,6 +326,10 @@ package struct SlotMover {
         }
         let isFrozen = answer.slot.state == .frozen
         guard isFrozen || answer.slot.state == .leaving else { return end(move, hasFailed: true) }
+        if !answer.to.hasAllKeys {
+            works[move]?.isLarge = true
+            window = Self.largeCountMax
+        }
         let isNearlyHere =
             position.hasAllKeys && answer.noteCountLeft <= Self.frozenNoteCountMax
         if !isFrozen, isNearlyHere {

@@ -69,6 +69,7 @@ extension ClusterBackgroundTasks: ReplicaHostHooks, ResponseReceiver {
         if known.outbox.isUnderWay || known.mover.isUnderWay {
             led[group]?.isStale = true
         } else if group == StateMachineFactory.control {
+            led[group]?.mover.countMax = reconciler?.map?.moveCountMax ?? SlotMover.largeCountMax
             step(group, mover: .begin)
         } else {
             step(group, outbox: .begin)
@@ -87,7 +88,7 @@ extension ClusterBackgroundTasks: ReplicaHostHooks, ResponseReceiver {
                 group: StateMachineFactory.control, leadership: 0, question: .reconciler(question)))
     }
 
-    private func ask(_ asked: PendingRequest) {
+    func ask(_ asked: PendingRequest) {
         let (slots, ticket) = (slots, nextNumber())
         self.asked[ticket] = asked
         host.assumeIsolated { host in
@@ -112,9 +113,10 @@ extension ClusterBackgroundTasks: ReplicaHostHooks, ResponseReceiver {
         var bytes: [UInt8]?
         if case .done(let answer) = answer { bytes = answer }
         if case .reconciler(let question) = question { return reconcilerAnswered(question, bytes) }
+        if case .balancer(let request) = question { return balancerAnswered(request, bytes) }
         guard led[group]?.leadership == leadership else { return }
         switch question {
-        case .reconciler: break
+        case .reconciler, .balancer: break
         case .due, .sweep: swept(group, question, bytes)
         case .deliveries:
             var found: DeliveriesAnswer?

@@ -9,6 +9,7 @@ extension ClusterBackgroundTasks {
         precondition(reconciler == nil, "one reconciler")
         let identity = host.assumeIsolated { $0.identity }
         reconciler = GroupReconciler(identity.node, identity.incarnation, settings)
+        balancer = ShardBalancer(settings.shards)
     }
 
     package nonisolated func voters(wantedIn group: UInt64) -> NodeSet? {
@@ -18,6 +19,7 @@ extension ClusterBackgroundTasks {
     func reconcile() {
         guard reconciler != nil else { return }
         step(.look(host.assumeIsolated { $0.view }))
+        balanceShards()
     }
 
     private func step(_ input: GroupReconciler.Input) {
@@ -41,7 +43,7 @@ extension ClusterBackgroundTasks {
         self.step(.ended(step))
     }
 
-    private func tell(_ step: GroupReconciler.Step) {
+    func tell(_ step: GroupReconciler.Step) {
         var text = "\(step)"
         // Log only the command's name, because the audit log has its fields.
         if case .command(let body) = step { text = String("\(body)".prefix { $0 != "(" }) }

@@ -56,6 +56,7 @@ package actor ClusterBackgroundTasks {
         case move(SlotMover.SlotMoveStepRequest)
         case slots
         case reconciler(ReconcilerRequest)
+        case balancer(ShardBalancer.Request)
     }
 
     struct PendingRequest {
@@ -81,6 +82,7 @@ package actor ClusterBackgroundTasks {
     var slots: SlotMap?
     /// The membership reconciler. Nil if an operator manages memberships by hand.
     package internal(set) var reconciler: GroupReconciler?
+    var balancer = ShardBalancer()
     /// Receives drive changes. Nil if nothing listens for them.
     let watch: DriveChangeNotifier?
     var news = NotificationState()
@@ -227,11 +229,13 @@ extension GroupRequest {
                     .export(
                         ExportQuery(
                             slot: slot, move: ask.move, from: position,
-                            byteCountMax: UInt32(byteCountMax))))
+                            byteCountMax: UInt32(byteCountMax / ask.pieceDivisor))))
             }
         case .slots: self.init(control: .slots(SlotsQuery(after: slots?.epoch)))
-        case .reconciler(.tables(let question)): self.init(control: question)
-        case .reconciler(.command(let body)): self.init(control: body)
+        case .reconciler(.tables(let question)), .balancer(.query(let question)):
+            self.init(control: question)
+        case .reconciler(.command(let body)), .balancer(.command(let body)):
+            self.init(control: body)
         }
     }
 }

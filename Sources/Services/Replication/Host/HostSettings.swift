@@ -61,6 +61,8 @@ package struct HostSettings: Sendable {
     package var diskProbationTicks = 1200...72_000
     /// Ticks between leadership transfers for balancing. 0 turns balancing off.
     package var balanceTicks = 200
+    /// Groups that have next to no requests. Leading one doesn't count as load.
+    package var idleGroups: [UInt64] = []
     /// Ticks that a clean stop may take.
     package var stopTicks = 100
     /// Ticks between two messages that send this node's wall-clock time to its peers.

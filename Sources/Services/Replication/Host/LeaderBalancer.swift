@@ -47,14 +47,17 @@ package enum LeaderBalancer {
 
 extension ReplicaHost {
     func balanceLeaders() {
-        ledCount = groupNumbers.count { groups[$0]?.core.role == .leader }
+        ledCount = groupNumbers.count {
+            groups[$0]?.core.role == .leader && !settings.idleGroups.contains($0)
+        }
         guard settings.balanceTicks > 0, !isStopping,
             balancing.startIfDue(at: tick, every: settings.balanceTicks)
         else { return }
         var counts = [identity.node: ledCount]
         for (node, peer) in peers { counts[node] = peer.ledCount }
         var candidates: [LeaderBalancer.Candidate] = []
-        for group in groupNumbers {
+        for group in groupNumbers
+        where disk.reported != .well || !settings.idleGroups.contains(group) {
             guard let core = groups[group]?.core, core.role == .leader else { continue }
             let wanted = hooks?.voters(wantedIn: group)
             let successors = core.memberStatuses.filter { other in

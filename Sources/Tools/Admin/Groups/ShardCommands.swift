@@ -31,7 +31,8 @@ struct ShardCommands {
                 "add", summary: "Create an empty shard.",
                 discussion: "The shard starts on the node with the fewest replicas, grows to "
                     + "`shard.replicas` voters, and then serves requests. More shards spread the "
-                    + "drives over more nodes and CPU cores.",
+                    + "drives over more nodes and CPU cores. Like every change of shards or slots "
+                    + "by hand, this sets `shard.auto` to false.",
                 sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .shardAdd),
             Command(
                 "remove", summary: "Remove a shard that has no slots.",
@@ -140,7 +141,7 @@ struct ShardCommands {
         }
         let members = [ShardMember(node: first, role: .voter)]
         guard
-            let answer = try await admin.change(
+            let answer = try await change(
                 .addShard(AddShard(members: members)),
                 "create an empty shard on node \(first)")
         else { return }
@@ -154,7 +155,7 @@ struct ShardCommands {
     private func remove() async throws {
         let shard = UInt64(admin.settings[Self.shard])
         let remove = ControlCommandBody.removeShard(RemoveShard(shard: shard))
-        guard try await admin.change(remove, "remove shard \(shard)") != nil else { return }
+        guard try await change(remove, "remove shard \(shard)") != nil else { return }
         admin.say(
             "Removed shard \(shard).",
             object([("shard", number(shard)), ("done", .boolean(true))]))
@@ -188,6 +189,7 @@ struct ShardCommands {
         guard !admin.isDryRun else {
             return admin.plan(["cancel \(moves.count { $0.row.state != .switched }) moves"])
         }
+        if !moves.isEmpty { try await stopAutomation() }
         let count = try await admin.cluster.giveUp(moves)
         let rest = moves.count - count
         admin.say(
@@ -234,6 +236,30 @@ struct ShardCommands {
         }
     }
 
+    /// Makes a change that the automation would undo, and therefore turns that off first.
+    private func change(
+        _ command: ControlCommandBody, _ step: String
+    ) async throws -> ControlAnswer? {
+        if !admin.isDryRun {
+            try await admin.cluster.attempt(command)
+            try await stopAutomation()
+        }
+        return try await admin.change(command, step)
+    }
+
+    private func stopAutomation() async throws {
+        guard
+            case .settings(let settings) = try await admin.cluster.ask(.settings(SettingsQuery())),
+            ShardPolicy(settings).isAutomatic
+        else { return }
+        let off = PutSetting(name: Setting.automaticShards.name, value: SettingValue(flag: false))
+        _ = try await admin.cluster.control(.putSetting(off))
+        guard !admin.settings[Terminal.json] else { return }
+        Terminal.say(
+            "Shards no longer follow the nodes. To undo that: `cairn admin settings reset "
+                + "shard.auto`.\n")
+    }
+
     private func serving(_ to: UInt64) async throws -> [ShardInfo] {
         let shards = try await admin.cluster.shards()
         guard let target = shards.first(where: { $0.shard == to }) else {
@@ -250,7 +276,7 @@ struct ShardCommands {
     private func plan(_ command: ControlCommandBody, _ what: String, _ to: UInt64) async throws {
         let step =
             "move \(what) to shard \(to), a few at a time; writes to each slot pause briefly"
-        guard let answer = try await admin.change(command, step) else { return }
+        guard let answer = try await change(command, step) else { return }
         let count = answer.count ?? 0
         admin.say(
             "Scheduled \(count) moves; `cairn admin shard list` shows their progress.",

@@ -76,6 +76,7 @@ struct ClusterStatus: Sendable {
 
     let nodes: [Node]
     let groups: [Group]
+    let layout: Layout
     /// The connection that provided this status. `caveat` warns if it read only local data.
     let source: ClusterConnection
     let caveat: String?
@@ -122,13 +123,17 @@ struct ClusterStatus: Sendable {
             return nodes.sorted { $0.number < $1.number }
         }
         let shards = try await cluster.shards()
-        let groups = groups(nodes, shards)
+        // Nodes keep the replicas of a removed shard for a while.
+        let listed = Set(shards.map(\.shard) + [StateMachineFactory.map])
+        let groups = groups(nodes, shards).filter { limits != nil || listed.contains($0.number) }
         if caveat != nil,
             groups.contains(where: { $0.number == StateMachineFactory.control && $0.isHalted })
         {
             caveat = "The control group is halted: users cannot log in, and nothing can be changed."
         }
-        return ClusterStatus(nodes: nodes, groups: groups, source: cluster, caveat: caveat)
+        return ClusterStatus(
+            nodes: nodes, groups: groups, layout: try await Layout(cluster, items, shards),
+            source: cluster, caveat: caveat)
     }
 
     static func look(
@@ -277,7 +282,7 @@ struct ClusterStatus: Sendable {
         for group in groups where group.leader != nil && !group.isSettled {
             advice.append("group \(group.name): a membership change is in progress")
         }
-        if (groups.map(\.voters.count).min() ?? 0) < 3 {
+        if (groups.filter { !$0.isStarting }.map(\.voters.count).min() ?? 0) < 3 {
             let count = nodes.count { node in
                 let row = node.node.row
                 return row.roles.metadata && (row.state == .joining || row.state == .active)
@@ -338,7 +343,8 @@ struct ClusterStatus: Sendable {
         let groupLines =
             isWell ? [] : ["", "Raft groups, with the nodes that replicate them:", groupTable]
         let lines =
-            [isWell ? "Healthy" : caveat ?? halt ?? trouble, "", nodeTable] + groupLines
+            [isWell ? "Healthy" : caveat ?? halt ?? trouble, "", nodeTable, ""]
+            + toleranceLines + shardLines + groupLines
             + (advice.isEmpty ? [] : ["", "Next:"] + advice.map { "  " + $0 })
         return lines.joined(separator: "\n")
     }
@@ -348,6 +354,7 @@ struct ClusterStatus: Sendable {
             ("healthy", .boolean(isWell)), ("warning", caveat.map { .string($0) } ?? .null),
             ("nodes", array(nodes.map(\.json))),
             ("groups", array(groups.map(\.json))), ("storage", storage.json.content),
+            ("failure_tolerance", toleranceJSON.content), ("shards", shardsJSON.content),
             ("next", array(advice.map { JSONValue(.string($0)) })),
         ])
     }

@@ -27,10 +27,14 @@ export function overallHealth(status) {
 }
 
 function faultToleranceText(status) {
-    const { failure_tolerance: mayFail } = status;
+    const { failure_tolerance: mayFail, file_data_failure_tolerance: mayFailForData } = status;
     const nodes = nodesInService(status);
     if (mayFail < 0) return "Some files are unavailable until more nodes are back.";
-    if (mayFail > 0) return `The cluster tolerates the failure of ${countText(mayFail, "node")}.`;
+    if (mayFail > 0) {
+        const text = `The cluster tolerates the failure of ${countText(mayFail, "node")}`;
+        if (mayFailForData === mayFail) return `${text}.`;
+        return `${text} for metadata, and of ${countText(mayFailForData, "node")} for file data.`;
+    }
     if (nodes.length === 1) {
         return "Cairn runs on a single server, so keep a backup. Three servers can survive losing one.";
     }

@@ -1,0 +1,144 @@
+internal import Cluster
+internal import Control
+internal import JSON
+internal import Schema
+
+extension ClusterStatus {
+    /// What the control group's tables say about shards and the placement of chunks.
+    struct Layout: Sendable {
+        let policy: ShardPolicy
+        let shardCount: Int
+        let shardCountWanted: Int
+        /// Whether the shards and their slots are as the automation wants them.
+        let isEven: Bool
+        let isMoving: Bool
+        /// The storage nodes of the current placement, and of the next one, if any.
+        let placements: [[UInt64]]
+
+        init(_ cluster: ClusterConnection, _ nodes: [ClusterNodeInfo], _ shards: [ShardInfo])
+            async throws
+        {
+            let firstMove = MovesQuery(after: 0, countMax: 1, isActive: false)
+            guard case .settings(let settings) = try await cluster.ask(.settings(SettingsQuery())),
+                case .slots(let slots) = try await cluster.ask(.slots(SlotsQuery())),
+                case .moves(let moves) = try await cluster.ask(.moves(firstMove)),
+                case .placement(let chunks) = try await cluster.ask(.placement(PlacementQuery()))
+            else { throw ControlError(code: .malformed) }
+            policy = ShardPolicy(settings)
+            shardCount = shards.count { $0.shard != StateMachineFactory.control }
+            shardCountWanted = policy.shardCount(for: nodes)
+            isEven = ShardPlanner(policy, nodes: nodes, shards: shards, slots: slots.runs).isSettled
+            isMoving = !moves.moves.isEmpty
+            placements = [chunks.current, chunks.next].compactMap { $0?.members.map(\.node) }
+        }
+    }
+
+    // MARK: Failure tolerance
+
+    /// How many more nodes may fail, whichever they are, while every group keeps its quorum.
+    private var metadataTolerance: Int {
+        groups.filter { !$0.isStarting }.map(\.spareCount).min() ?? 0
+    }
+
+    private var dataTolerance: Int { storage.failureTolerance(of: layout.placements) }
+
+    var toleranceLines: [String] {
+        func text(_ count: Int) -> String { count == 1 ? "1 node" : "\(count) nodes" }
+        var lines = [
+            "Failure tolerance: \(text(metadataTolerance)) for metadata, "
+                + "\(text(dataTolerance)) for file data."
+        ]
+        let nodeCount = nodes.count(where: \.node.row.takesShards)
+        // The next odd number of voters is the first that tolerates another failure.
+        let voterCount = (layout.policy.replicaCount + 1) | 1
+        if voterCount <= min(nodeCount, MembershipPlanner.voterCountMax) {
+            lines.append(
+                "For metadata to tolerate \(voterCount / 2): `cairn admin settings set "
+                    + "shard.replicas \(voterCount)`.")
+        }
+        if nodeCount > 3, dataTolerance > 0 {
+            lines.append(
+                "File data has 3 replicas. With 2 nodes down it stays readable, but some uploads "
+                    + "fail.")
+        }
+        return lines
+    }
+
+    var toleranceJSON: JSONValue {
+        object([
+            ("metadata", JSON.number(metadataTolerance)), ("file_data", JSON.number(dataTolerance)),
+        ])
+    }
+
+    // MARK: Shards
+
+    /// The control group and the shards. The map group has no load.
+    private var workingGroups: [Group] { groups.filter { $0.number != StateMachineFactory.map } }
+
+    private var areShardsSettled: Bool {
+        let voterCount = min(layout.policy.replicaCount, nodes.count(where: \.node.row.takesShards))
+        return (layout.isEven || !layout.policy.isAutomatic) && !layout.isMoving
+            && workingGroups.allSatisfy { group in
+                group.leader != nil && group.isSettled && !group.isStarting
+                    && (group.number == StateMachineFactory.control
+                        || group.voters.count == voterCount)
+            }
+    }
+
+    /// Whether no node leads two groups more than another voter.
+    private var areLeadersBalanced: Bool {
+        let groups = workingGroups
+        let counts = Set(groups.flatMap(\.voters)).map { node in groups.count { $0.leader == node }
+        }
+        return (counts.max() ?? 0) - (counts.min() ?? 0) < 2
+    }
+
+    private var hotDrives: [HotDrive] { HotDrive.all(in: nodes.flatMap { $0.report?.loads ?? [] }) }
+
+    /// Says what the shards are about to do, and names the hot drives.
+    var shardLines: [String] {
+        var lines: [String] = []
+        let counts = "Shards: \(layout.shardCount), with a target of \(layout.shardCountWanted)."
+        if layout.isMoving {
+            lines.append("Slots are moving between shards; see `cairn admin shard list`.")
+        } else if layout.policy.isAutomatic, !layout.isEven {
+            let isShrinking = layout.shardCount > layout.shardCountWanted
+            let time = isShrinking ? layout.policy.shrinkTime : layout.policy.settleTime
+            lines.append(
+                "\(counts) They are adjusted once all nodes have been reachable and unchanged for "
+                    + "\(time.components.seconds) s.")
+        } else if !layout.policy.isAutomatic, layout.shardCount != layout.shardCountWanted {
+            lines.append("\(counts) They follow the nodes only while `shard.auto` is true.")
+        }
+        return lines
+            + hotDrives.map { hot in
+                let owner = account(of: hot).map { " (account \($0))" } ?? ""
+                return "Hot drive: \(hot.drive)\(owner) gets \(hot.rate) of the \(hot.shardRate) "
+                    + "requests per second of shard \(hot.shard)."
+            }
+    }
+
+    /// The account whose own drive this is. Other drives map to numbers that no account can have.
+    private func account(of hot: HotDrive) -> UInt64? {
+        let account = SharedWithMeDrives.account(ofDrive: hot.drive)
+        return account <= UInt32.max ? account : nil
+    }
+
+    var shardsJSON: JSONValue {
+        let hot = hotDrives.map { hot in
+            object([
+                ("drive", .string("\(hot.drive)")),
+                ("account", account(of: hot).map { JSON.number($0) } ?? .null),
+                ("shard", JSON.number(hot.shard)), ("requests_per_second", JSON.number(hot.rate)),
+                ("shard_requests_per_second", JSON.number(hot.shardRate)),
+            ])
+        }
+        return object([
+            ("count", JSON.number(layout.shardCount)),
+            ("target", JSON.number(layout.shardCountWanted)),
+            ("automatic", .boolean(layout.policy.isAutomatic)),
+            ("settled", .boolean(areShardsSettled)),
+            ("leaders_balanced", .boolean(areLeadersBalanced)), ("hot_drives", array(hot)),
+        ])
+    }
+}
