@@ -213,7 +213,7 @@ import Testing
 
     @Test func `members need the metadata role, and at least one is a voter`() throws {
         var group = try ControlGroup()
-        let node = _ = try group.node("n2", key: 2)
+        let node = try group.node("n2", key: 2)
         func set(_ members: (UInt64, MemberRole)...) -> ControlCommandBody {
             .setShardMembers(
                 SetShardMembers(
@@ -239,7 +239,7 @@ import Testing
         let early = try group.placing(after: 0)
         #expect(try group.done(early).epoch == 1)
         #expect(try group.refused(group.placing(after: 1)) == .placementSame)
-        let second = _ = try group.node("n2", key: 2)
+        let second = try group.node("n2", key: 2)
         #expect(try group.refused(early) == .changed)
         #expect(try group.done(group.placing(after: 1)).epoch == 2)
         let both = try #require(try group.placement())
@@ -272,10 +272,10 @@ import Testing
     @Test func `a newer plan replaces an unfinished one`() throws {
         var group = try ControlGroup()
         try group.done(group.placing(after: 0))
-        let second = _ = try group.node("n2", key: 2)
+        let second = try group.node("n2", key: 2)
         try group.done(group.placing(after: 1))
         try group.done(.state(second, .draining))
-        _ = _ = try group.node("n3", key: 3)
+        _ = try group.node("n3", key: 3)
         #expect(try group.done(group.placing(after: 2)).epoch == 3)
         let placement = try #require(try group.placement())
         #expect(placement.epoch == 1 && placement.epochNext == 3)
@@ -309,7 +309,7 @@ import Testing
         try group.advance(1, to: .begun, .frozen, .copied, .switched)
         _ = try group.token(9)
         try group.done(.putZone(PutZone(name: "west", notes: "")))
-        _ = _ = try group.node("n2", key: 2, zone: "west")
+        _ = try group.node("n2", key: 2, zone: "west")
         try group.done(group.placing(after: 0))
         try group.done(.state(2, .draining))
         try group.done(group.placing(after: 1))
