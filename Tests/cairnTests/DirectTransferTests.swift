@@ -160,6 +160,21 @@ import Testing
         }
     }
 
+    @Test func `get asks the gateway for parts, except as a viewer`() throws {
+        let server = try RunningServer(folder: folder.path)
+        let (anna, bob) = (try TestUser("anna", of: server), try TestUser("bob", of: server))
+        let shell = try ShellFolder(in: folder("files"), variables: ["HOME": anna.home])
+        _ = try shell.output("head -c 9000000 /dev/urandom >a; cairn put a /")
+        let id = try anna.client().item(at: "/a").id
+        let share = #"{"resource_id":"\(id)","share_with":["bob"],"permission":"viewer"}"#
+        #expect(try anna.client().status("POST", "shares", share) < 300)
+        _ = try shell.output("HOME='\(bob.home)' cairn get id:\(id) viewed; cmp a viewed")
+        #expect(try count(of: "downloadFile", 206, at: server) == 0)
+        _ = try shell.output("cairn get /a copy; cmp a copy")
+        #expect(try count(of: "downloadFile", 206, at: server) >= 3)
+        #expect(server.stop() == 0)
+    }
+
     @Test func `get fetches the small files of a tree in batches`() throws {
         let server = try RunningServer(folder: folder.path)
         let anna = try TestUser("anna", of: server)

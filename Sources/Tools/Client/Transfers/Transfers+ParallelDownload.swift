@@ -56,8 +56,12 @@ extension Transfers {
         try await run { client in
             do {
                 let page = try client.call(request)
-                // The link may have a download limit, which each range would count against.
-                return client.isLoggedIn || page.isDirect ? page : nil
+                guard !page.isDirect else { return page }
+                // Each range would count against a link's download limit. And a viewer can't start
+                // to read a version that has been replaced, but one request outlasts that.
+                guard client.isLoggedIn else { return nil }
+                let item = try client.call(API.GetItem { $0.id = request.id })
+                return item.permissions?.contains(.write) == true ? page : nil
             } catch  where !APIClient.affectsAllRequests(error) {
                 return nil
             }
