@@ -62,10 +62,16 @@ import World
     func `only a request's first query relies on the barrier of its admission`(node: Int) throws {
         let caller = try admit(at: node)
         cluster.isolate(node)
-        try rename(at: 2, for: admit(at: 2))
-        // The request began before the rename, so its first query may miss it.
         #expect(name(at: node, for: caller) == "old")
         #expect(name(at: node, for: caller) == nil)
+    }
+
+    @Test func `a slow request can't keep the barrier of its admission`() throws {
+        let caller = try admit(at: 3)
+        cluster.isolate(3)
+        try rename(at: 2, for: admit(at: 2))
+        cluster.rest(for: .milliseconds(200))
+        #expect(name(at: 3, for: caller) == nil)
     }
 
     @Test func `a query after a command passes a new barrier`() throws {

@@ -1,5 +1,6 @@
 import Cluster
 import Drive
+import Glibc
 import Platform
 import Raft
 import Replication
@@ -19,7 +20,7 @@ import World
 
     /// One shard. Each round renames two files to its number, and saves that number in both.
     private final class Shard: Sendable {
-        let reader: StateReader
+        let reader: ReplicaReader
         let lanes: [EventLoop]
         /// The last round that is applied, and its log index.
         let progress = Mutex((round: 0, index: 0 as UInt64))
@@ -30,7 +31,7 @@ import World
             lanes = try ["state", "flush", "queries-0", "queries-1"].map {
                 try EventLoop(name: $0, mayBlock: true)
             }
-            reader = StateReader(node: NodeID(1), lanes: Array(lanes[2...]), workMax: 1_000)
+            reader = ReplicaReader(node: NodeID(1), lanes: Array(lanes[2...]), workMax: 1_000)
             applier = Applier(
                 store: try RocksStore(in: folder + "/state"), machine: StateMachineFactory(),
                 files: try OSFileSystem(root: folder), folder: "snapshots", digestInterval: 1_000,
@@ -170,6 +171,36 @@ import World
             try await readers.waitForAll()
         }
         for loop in loops { loop.stop() }
+        await shard.stop()
+    }
+
+    @Test(.timeLimit(.minutes(2)), arguments: [false, true])
+    func `a query behind a hung disk ends at its deadline, or when it is cancelled`(
+        isCancelled: Bool
+    ) async throws {
+        let folder = try ScratchFolder()
+        defer { withExtendedLifetime(folder) {} }
+        let shard = try await Shard(in: folder.path)
+        for lane in shard.lanes[2...] {
+            lane.run { while !shard.isOver.load(ordering: .relaxed) { usleep(1_000) } }
+        }
+        let list = ListQuery(
+            folder: WellKnownItem.root, order: .name, isDescending: false, countMax: 9)
+        let query = DriveQuery(drive: Self.drive, actor: Self.actor, time: 1, question: .list(list))
+        let deadline = Instant(nanoseconds: 1)
+        let task = Task {
+            await shard.reader.answer(
+                encoded(ShardQuery(question: .drive(query))), of: Self.group, atLeast: 0,
+                until: deadline)
+        }
+        let stopping = Task {
+            while (try? await Task.sleep(for: .milliseconds(10))) != nil {
+                if isCancelled { task.cancel() } else { shard.reader.expire(at: deadline) }
+            }
+        }
+        #expect(await task.value == nil)
+        stopping.cancel()
+        shard.isOver.store(true, ordering: .relaxed)
         await shard.stop()
     }
 }

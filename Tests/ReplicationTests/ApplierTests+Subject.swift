@@ -23,7 +23,7 @@ extension ApplierTests {
         var isFull = false
         /// Whether nonblocking reads find the store's rows.
         var isCached = true
-        private(set) var reader: StateReader?
+        private(set) var reader: ReplicaReader?
         /// Whether the last `read` had to wait for another lane.
         private(set) var hasHopped = false
         private var loop: VirtualLane?
@@ -62,7 +62,7 @@ extension ApplierTests {
                 let lane = process.makeLane("state", mayBlock: true)
                 self.lane = lane
                 loop = process.makeLane("loop", mayBlock: false)
-                reader = StateReader(node: NodeID(1), lanes: [lane], workMax: 100)
+                reader = ReplicaReader(node: NodeID(1), lanes: [lane], workMax: 100)
                 reader?.serve([ApplierTests.group])
                 applier = Applier(
                     store: MemoryStore(on: device), machine: OrderedMap(), files: machine.disk,
@@ -180,7 +180,7 @@ extension ApplierTests {
             return decoded(MapPairs.self, bytes)
         }
 
-        /// Queries through the `StateReader`, from an event loop.
+        /// Queries through the `ReplicaReader`, from an event loop.
         func read(_ query: MapQuery, atLeast index: UInt64 = 0) -> [MapPut]? {
             guard let loop, let reader else { return nil }
             Task(executorPreference: loop) {

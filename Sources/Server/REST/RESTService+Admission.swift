@@ -67,7 +67,7 @@ extension RESTService {
 
         var caller = try await authenticate(
             credentials, needing: route.requirement,
-            firstRead: firstRead(of: request, parameters, naming: record.item))
+            firstRead: firstRead(of: request, parameters, record))
         record.client = caller.client
         record.user = caller.account == .guest ? nil : caller.name
         try await ticket.confirm(caller.client)
@@ -92,11 +92,13 @@ extension RESTService {
 
     /// A request that reads an item begins with a query of its drive, and so does a large upload.
     private func firstRead(
-        of request: Request, _ parameters: [String: String], naming item: ItemID?
+        of request: Request, _ parameters: [String: String], _ record: RequestRecord
     ) -> FirstRead? {
-        let isLarge = request.byteCountDeclared ?? 0 > files.settings.smallByteCountMax
+        let isLarge =
+            record.kind == .upload
+            && request.byteCountDeclared ?? 0 > files.settings.smallByteCountMax
         guard request.method == "GET" || request.method == "HEAD" || isLarge else { return nil }
-        if let item { return .drive(item.drive) }
+        if let item = record.item { return .drive(item.drive) }
         return parameters["file_id"] ?? parameters["folder_id"] == "root" ? .ownDrive : nil
     }
 

@@ -33,11 +33,11 @@ extension LocalClient {
             return (try? ShardQuery(question: .drive(query)).encoded()) ?? []
         }
         countRequest(for: drive)
-        var point = point
+        var point = point.flatMap { barriers.isRecent($0) ? $0 : nil }
         if point == nil, barriers.mayServe(drive) {
             point = await barriers.pass(includingControl: false, drive: drive, for: self).shard
         }
-        if let point, let bytes = await read(query(at: point.time), after: point),
+        if let point, let bytes = await read(query(at: point.time), after: point, until: deadline),
             case .drive(let found) = decoded(ShardQueryAnswer.self, bytes)?.answer,
             !found.answer.isForAnotherShard
         {
@@ -57,8 +57,11 @@ extension LocalClient {
     }
 
     /// Queries the local replica. Returns nil if it can't answer.
-    private func read(_ query: [UInt8], after point: ReadPoint) async -> [UInt8]? {
-        await host.stateReader.answer(query, of: point.group, atLeast: point.version.index)
+    private func read(_ query: [UInt8], after point: ReadPoint, until deadline: Instant) async
+        -> [UInt8]?
+    {
+        await host.replicaReader.answer(
+            query, of: point.group, atLeast: point.version.index, until: deadline)
     }
 
     /// The date on which the nodes agree, in nanoseconds since 1970. It may be a tenth of a second
@@ -94,7 +97,7 @@ extension LocalClient {
         until deadline: Instant
     ) async throws(Failure) -> ControlQueryAnswerAnswer {
         let query = try bytes(of: ControlQuery(actor: account, question: question))
-        if let point, let bytes = await read(query, after: point) {
+        if let point, let bytes = await read(query, after: point, until: deadline) {
             return try message(bytes, ControlQueryAnswer.self).answer
         }
         let bytes = try await self.query(group: StateMachineFactory.control, query, until: deadline)

@@ -78,6 +78,12 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
         shared.withLock { $0.isServedHere[Int(HashSlots.slot(of: drive))] }
     }
 
+    /// Whether a point may still be used. A slow client must not keep an old one for later, when
+    /// its grant has expired.
+    func isRecent(_ point: ReadPoint) -> Bool {
+        lane.clock.now() - point.passedAt < Self.patience
+    }
+
     /// The cluster's date at the last barrier, if that was a moment ago.
     var recentTime: UInt64? {
         guard let last = shared.withLock({ $0.lastTime }),
@@ -151,7 +157,7 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
         let (version, time) = host.assumeIsolated { ($0.stateVersion(of: group), $0.timeAgreed) }
         let now = lane.clock.now()
         shared.withLock { $0.lastTime = (time, now) }
-        return version.map { ReadPoint(group: group, version: $0, time: time) }
+        return version.map { ReadPoint(group: group, version: $0, time: time, passedAt: now) }
     }
 
     private func finish(_ batch: Batch) {

@@ -1,4 +1,5 @@
 package import Replication
+internal import World
 
 /// The proof that a local replica has passed a read barrier. A query of that replica reflects every
 /// write that was acknowledged before the barrier began.
@@ -10,6 +11,7 @@ package struct ReadPoint: Sendable {
     package let version: StateVersion
     /// The cluster's date at that moment, in nanoseconds since 1970.
     let time: UInt64
+    let passedAt: Instant
 }
 
 /// The result of waiting for two groups at once. A point is nil if this node couldn't provide it.

@@ -80,14 +80,14 @@ package enum Node {
         for number in 0..<setup.settings.queryLaneCount {
             queryLanes.append(try world.makeLane("queries-\(number)", true))
         }
-        let reader = StateReader(
+        let reader = ReplicaReader(
             node: setup.identity.node, lanes: queryLanes, workMax: setup.settings.loopReadCountMax)
         let host = ReplicaHost(
             identity: setup.identity, versions: setup.versions,
             clusterVersion: setup.clusterVersion, peers: setup.peers, nodeLast: setup.nodeLast,
             peerName: setup.peerName, settings: setup.settings, world: world, lane: eventLane,
             logLane: logLane, stateLane: stateLane, flushLane: flushLane,
-            snapshotLane: snapshotLane, stateReader: reader, whenFailed: whenFailed,
+            snapshotLane: snapshotLane, replicaReader: reader, whenFailed: whenFailed,
             whenNoticed: whenNoticed)
         let stateFolder = StateFolder(files: world.files, openStore: openStore)
         let snapshots = SnapshotManager(

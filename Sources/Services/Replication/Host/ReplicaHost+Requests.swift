@@ -133,7 +133,7 @@ extension ReplicaHost {
     }
 
     /// Answers with no bytes once this node's replica has applied all entries that were committed
-    /// before the call. A query through `stateReader` is then linearizable.
+    /// before the call. A query through `replicaReader` is then linearizable.
     package func readBarrier(_ group: UInt64, ticket: UInt64, client: any ResponseReceiver) {
         add(PendingRead(group: group, query: [], isBarrier: true, waiter: waiter(ticket, client)))
     }

@@ -39,6 +39,7 @@ extension ReplicaHost {
         }
         if !isStopping { expireRelay() }
         expireForwarding()
+        replicaReader.expire(at: world.clock.now())
         hooks?.ticked()
         continueStopping()
         tickConnections()

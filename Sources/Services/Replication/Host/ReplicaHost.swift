@@ -20,7 +20,7 @@ package import World
 ///    its disk.
 package actor ReplicaHost {
     package let lane: any Lane
-    package nonisolated let stateReader: StateReader
+    package nonisolated let replicaReader: ReplicaReader
     let world: World
     package let identity: NodeIdentity
     let versions: FormatVersions
@@ -176,7 +176,7 @@ package actor ReplicaHost {
         peerName: (@Sendable (NodeID) -> PeerName)?, settings: HostSettings,
         world: World, lane: any Lane, logLane: any Lane, stateLane: any Lane,
         flushLane: any Lane,
-        snapshotLane: any Lane, stateReader: StateReader,
+        snapshotLane: any Lane, replicaReader: ReplicaReader,
         whenFailed: @escaping @Sendable (NodeFailure) -> Void,
         whenNoticed: @escaping @Sendable (NodeEvent) -> Void
     ) {
@@ -190,7 +190,7 @@ package actor ReplicaHost {
         self.stateLane = stateLane
         self.flushLane = flushLane
         self.snapshotLane = snapshotLane
-        self.stateReader = stateReader
+        self.replicaReader = replicaReader
         self.whenFailed = whenFailed
         self.whenNoticed = whenNoticed
         disk = DiskMonitor(probationTicks: settings.diskProbationTicks)
@@ -242,7 +242,7 @@ package actor ReplicaHost {
 
     func groupsChanged() {
         groupNumbers = groups.keys.sorted()
-        stateReader.serve(groupNumbers)
+        replicaReader.serve(groupNumbers)
     }
 
     func fail(_ kind: NodeFailure.Kind, _ reason: String) {
@@ -254,7 +254,7 @@ package actor ReplicaHost {
     /// Stops the host: no new work starts, and no Raft core gets any more input.
     func endAll() {
         hasFailed = true
-        stateReader.close()
+        replicaReader.close()
         endExports()
         ticker.disarm()
         commitTimer.disarm()

@@ -1,9 +1,9 @@
 internal import Raft
 
-/// Publishes each group's state to the `StateReader`.
+/// Publishes each group's state to the `ReplicaReader`.
 extension Applier {
     /// Lets `reader` answer queries from the groups that are open, and from later ones.
-    package func share(with reader: StateReader) {
+    package func share(with reader: ReplicaReader) {
         self.reader = reader
         for number in groups.keys.sorted() { publish(number) }
     }

@@ -134,7 +134,7 @@ package actor Applier {
     var installing: [UInt64: SnapshotInstallation] = [:]
     /// Queries that wait for a changed answer.
     var waiting: [UInt64: [WaitingQuery]] = [:]
-    var reader: StateReader?
+    var reader: ReplicaReader?
     /// The groups whose state `reader` may query.
     var shared: [UInt64: SharedGroupState] = [:]
     var outcome = Outcome()
