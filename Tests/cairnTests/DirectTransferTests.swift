@@ -166,7 +166,7 @@ import Testing
         let shell = try ShellFolder(in: folder("files"), variables: ["HOME": anna.home])
         _ = try shell.output("head -c 9000000 /dev/urandom >a; cairn put a /")
         let id = try anna.client().item(at: "/a").id
-        let share = #"{"resource_id":"\(id)","share_with":["bob"],"permission":"viewer"}"#
+        let share = #"{"resource_id":"\#(id)","share_with":["bob"],"permission":"viewer"}"#
         #expect(try anna.client().status("POST", "shares", share) < 300)
         _ = try shell.output("HOME='\(bob.home)' cairn get id:\(id) viewed; cmp a viewed")
         #expect(try count(of: "downloadFile", 206, at: server) == 0)
