@@ -160,7 +160,7 @@ import Testing
         }
     }
 
-    @Test func `get asks the gateway for parts, except as a viewer`() throws {
+    @Test func `without storage nodes, a large file travels in one request`() throws {
         let server = try RunningServer(folder: folder.path)
         let (anna, bob) = (try TestUser("anna", of: server), try TestUser("bob", of: server))
         let shell = try ShellFolder(in: folder("files"), variables: ["HOME": anna.home])
@@ -169,9 +169,36 @@ import Testing
         let share = #"{"resource_id":"\#(id)","share_with":["bob"],"permission":"viewer"}"#
         #expect(try anna.client().status("POST", "shares", share) < 300)
         _ = try shell.output("HOME='\(bob.home)' cairn get id:\(id) viewed; cmp a viewed")
-        #expect(try count(of: "downloadFile", 206, at: server) == 0)
         _ = try shell.output("cairn get /a copy; cmp a copy")
-        #expect(try count(of: "downloadFile", 206, at: server) >= 3)
+        #expect(try count(of: "downloadFile", at: server) == 2)
+        #expect(try count(of: "downloadFile", 206, at: server) == 0)
+        #expect(server.stop() == 0)
+    }
+
+    @Test func `a viewer gets the new version if a save interrupts a direct download`() throws {
+        // The node fails, so that the gateway gets the first chunk's request after the save.
+        let save = Mutex<(@Sendable () throws -> Void)?>(nil)
+        let node = try FakeGateway { _, _ in
+            try? save.withLock { $0.take() }?()
+            return FakeGateway.Answer(status: 403, body: "")
+        }
+        defer { node.stop() }
+        let server = try RunningServer(["--public-url", node.url], folder: folder.path)
+        let (anna, bob) = (try TestUser("anna", of: server), try TestUser("bob", of: server))
+        try waitForURL(on: node.url, anna.client())
+        let shell = try ShellFolder(in: folder("files"), variables: ["HOME": anna.home])
+        _ = try shell.output("head -c 9000000 /dev/urandom >a; cairn put a /")
+        let id = try anna.client().item(at: "/a").id
+        let share = #"{"resource_id":"\#(id)","share_with":["bob"],"permission":"viewer"}"#
+        #expect(try anna.client().status("POST", "shares", share) < 300)
+        save.withLock {
+            $0 = {
+                try anna.client().call(
+                    API.UploadVersion { $0.file = id }, body: .bytes(Array("new".utf8)))
+            }
+        }
+        let get = "HOME='\(bob.home)' cairn get --connections 1 id:\(id) out/ >/dev/null"
+        #expect(try shell.output("\(get); ls -A out; cat out/a") == "a\nnew")
         #expect(server.stop() == 0)
     }
 

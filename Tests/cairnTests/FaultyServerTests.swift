@@ -100,6 +100,41 @@ import Testing
         }
     }
 
+    @Test func `a read-only partial file is taken over, unless another run holds it`() throws {
+        try withGateway(answering: { request, _ in
+            Answer(body: request.target.hasPrefix("files/root") ? Self.file("a") : Self.content)
+        }) { shell, _ in
+            let partial = ".cairn-partial-$(printf a | sha256sum | head -c 32)"
+            _ = try shell.output(": >\(partial); chmod 444 \(partial)")
+            let busy = try shell.run("flock \(partial) cairn get /a")
+            #expect(busy.talk.contains("another program is downloading"), "\(busy)")
+            #expect(try shell.output("stat -c %a \(partial)") == "444\n")
+            // Root could open it anyway, but the permissions show that anybody could.
+            #expect(try shell.output("cairn get /a >/dev/null; ls -A; stat -c %a a") == "a\n644\n")
+        }
+    }
+
+    @Test func `the version that replaces a refused one needs its own permission to overwrite`()
+        throws
+    {
+        try withGateway(answering: { request, _ in
+            switch request.target.prefix(while: { $0 != "?" }) {
+            case "files/root": Answer(body: Self.file("a", hasChecksum: false))
+            case "files/good":
+                Answer(body: Self.file("a").replacing(#""version":1"#, with: #""version":2"#))
+            default:
+                request.target.contains("version=1")
+                    ? Answer(status: 403, body: #"{"error":{"code":"forbidden"}}"#)
+                    : Answer(body: Self.content)
+            }
+        }) { shell, _ in
+            let get = try shell.run("printf 9876543210 >a; cairn get /a")
+            #expect(get.code == 1 && get.talk.contains("--overwrite"), "\(get)")
+            #expect(try shell.output("cat a") == "9876543210")
+            #expect(try shell.output("cairn get --overwrite /a >/dev/null; cat a") == Self.content)
+        }
+    }
+
     @Test func `wrong bytes never get the file's name`() throws {
         let items = [
             Self.file("wrong", id: "wrong"), Self.file("long", id: "long", hasChecksum: false),

@@ -11,6 +11,8 @@ internal import World
 /// 2. Its name depends only on the destination, so a later run resumes or overwrites it.
 /// 3. It is locked, and has no other hard link. A link or another user's file in its place is
 ///    removed.
+/// 4. It gets its final permissions before it is synced, so an interrupted run may leave it
+///    read-only. The next run makes it writable again.
 ///
 /// `@unchecked Sendable`: it has one user at a time.
 final class PartialFile: @unchecked Sendable {
@@ -40,9 +42,16 @@ final class PartialFile: @unchecked Sendable {
             let code = unsafe fstatat(folder, name, &status, AT_SYMLINK_NOFOLLOW)
             return code == 0 ? FileStatus(status) : nil
         }
-        if let old = status(), old.kind != .file || old.linkCount != 1 || old.owner != geteuid() {
-            guard unsafe unlinkat(folder, name, 0) == 0 else {
-                throw TransferError(cannot: "remove the partial download")
+        var restricted: mode_t?
+        if let old = status() {
+            if old.kind != .file || old.linkCount != 1 || old.owner != geteuid() {
+                guard unsafe unlinkat(folder, name, 0) == 0 else {
+                    throw TransferError(cannot: "remove the partial download")
+                }
+            } else if old.permissions & 0o600 != 0o600 {
+                // It isn't removed, because another run may be about to rename it.
+                restricted = old.permissions
+                _ = unsafe fchmodat(folder, name, old.permissions | 0o600, AT_SYMLINK_NOFOLLOW)
             }
         }
         let flags = O_RDWR | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC
@@ -51,6 +60,7 @@ final class PartialFile: @unchecked Sendable {
         // File systems without locks return other errors. There, the checksum still detects a
         // concurrent writer.
         let isBusy = file.use { flock($0, LOCK_EX | LOCK_NB) } != 0 && errno == EWOULDBLOCK
+        if isBusy, let restricted { _ = file.use { fchmod($0, restricted) } }
         let opened = try file.status()
         guard !isBusy, opened.kind == .file, opened.linkCount == 1,
             opened.identity == status()?.identity

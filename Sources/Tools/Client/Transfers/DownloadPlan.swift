@@ -1,3 +1,4 @@
+internal import APIModel
 internal import Crypto
 internal import World
 
@@ -13,6 +14,16 @@ package struct DownloadPlan: Sendable {
         /// The number of downloaded folders that contain the file.
         let depth: Int
         let mode: UInt32?
+
+        /// The same download, of the version that the file has now.
+        func current(_ client: APIClient) throws -> File {
+            let item = RemoteItem(try client.call(API.GetItem { $0.id = self.remote.id }))
+            let remote = try RemoteFile(item.json)
+            return File(
+                source: source, remote: remote, destination: destination, existing: existing,
+                isLink: item.isSymbolicLink(byteCount: remote.byteCount), depth: depth,
+                mode: item.mode)
+        }
     }
 
     struct Folder: Sendable {
@@ -223,7 +234,7 @@ extension Transfers {
 
     /// Whether the file has to be downloaded. Reports it if it is unchanged, and throws if the
     /// local file differs and must not be replaced.
-    private func isNeeded(_ file: DownloadPlan.File) async throws -> Bool {
+    func isNeeded(_ file: DownloadPlan.File) async throws -> Bool {
         guard let existing = file.existing else { return true }
         if existing.byteCount == file.remote.byteCount {
             var isEqual = !options.comparesContent && file.remote.isEvidentOriginal(of: existing)

@@ -8,6 +8,8 @@ internal import Synchronization
 //    disk.
 // 2. An interrupted download resumes if a checksum can verify the bytes of the earlier run.
 // 3. Symbolic links are created with any target, and `LocalPath` never follows them.
+// 4. Viewers can start to read only a file's current version. If a save replaces the planned
+//    version, they get the new one, in one request, which outlasts further saves.
 extension Transfers {
     package func preview(_ plan: DownloadPlan) {
         for folder in plan.missingFolders { report(.folderPlanned(folder.path.text)) }
@@ -41,7 +43,7 @@ extension Transfers {
         let written = await inParallel(left) { [failedFolders] file -> LocalPath? in
             do {
                 guard !failedFolders.contains(file.destination.parent) else { throw Self.noFolder }
-                try await self.download(file)
+                try await self.downloadFollowingSave(file)
                 return file.destination.parent
             } catch {
                 self.report(.failed(file.destination.text, error))
@@ -74,18 +76,37 @@ extension Transfers {
         return partial
     }
 
-    private func download(_ file: DownloadPlan.File) async throws {
+    private static func isForbidden(_ error: any Error) -> Bool {
+        (error as? APIClient.Refused)?.code == "forbidden"
+    }
+
+    private func downloadFollowingSave(_ file: DownloadPlan.File) async throws {
+        do {
+            try await download(file, mayUseParts: true)
+        } catch  where Self.isForbidden(error) {
+            guard let current = try? await run({ try file.current($0) }),
+                current.remote.version != file.remote.version, current.isLink == file.isLink
+            else { throw error }
+            plannedByteCount.wrappingAdd(current.remote.byteCount, ordering: .relaxed)
+            // The permission to replace a local file depends on the version too.
+            if try await isNeeded(current) { try await download(current, mayUseParts: false) }
+        }
+    }
+
+    private func download(_ file: DownloadPlan.File, mayUseParts: Bool) async throws {
         guard !file.isLink else { return try await run { try self.downloadLink(file, $0) } }
         let partial = try await run { _ in try Self.partialFile(for: file) }
         let checksum: Digest
         do {
-            try await run { try self.reuseLocalBytes(for: file, in: partial, $0) }
-            if file.remote.byteCount - partial.byteCount >= Self.parallelByteCountMin {
-                try await downloadInParallel(file.remote, into: partial)
+            if mayUseParts {
+                try await run { try self.reuseLocalBytes(for: file, in: partial, $0) }
+                try await downloadDirectly(file.remote, into: partial)
+            } else {
+                try await run { _ in try partial.restart() }
             }
             checksum = try await run { try Self.complete(partial, with: file.remote, $0) }
         } catch {
-            if partial.byteCount == 0 || file.remote.checksum == nil {
+            if partial.byteCount == 0 || file.remote.checksum == nil || Self.isForbidden(error) {
                 try await pool.run { _ in partial.discard() }
             }
             throw error
