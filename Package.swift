@@ -412,7 +412,7 @@ let package = Package(
                 "Chunks", "Crypto", "KeyValue", "Schema", "StorageMachines", "VirtualWorld",
                 "World",
             ]),
-        tests(of: "SyncDisk", uses: ["Reconcile", "Sync", "World"]),
+        tests(of: "SyncDisk", uses: ["CLinuxFiles", "Reconcile", "Sync", "World"]),
         tests(of: "Sync", uses: ["Chunking", "Reconcile", "SyncDevices", "VirtualWorld", "World"]),
         tests(of: "Telemetry", uses: ["World"]),
         tests(of: "TextMerge"),

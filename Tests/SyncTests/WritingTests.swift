@@ -171,6 +171,22 @@ import World
         story.converge(to: files)
     }
 
+    @Test(arguments: [true, false])
+    func aLargeBatchIsSyncedAtOnceOnlyIfThatReportsErrors(isReliable: Bool) {
+        let (story, files) = (Story(), StopTests.files(40))
+        story.b.disk.traits.hasReliableSyncAll = isReliable
+        story.a.user.makeFolder("d")
+        story.sync(story.a, story.b)
+        for (path, text) in files.sorted(by: <) { story.a.user.write(path, text) }
+        story.sync(story.a)
+        var separateCount = 0
+        story.b.beforeCall = { if $0.hasPrefix("sync .cairn/") { separateCount += 1 } }
+        story.sync(story.b)
+        story.b.beforeCall = nil
+        story.expect(separateCount >= files.count, !isReliable)
+        story.converge(to: files)
+    }
+
     @Test func aFullDiskIsNoDeletion() {
         let story = Story(["f": "old"])
         story.a.user.write("f", "new")

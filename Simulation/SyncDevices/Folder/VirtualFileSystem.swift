@@ -14,6 +14,7 @@ package final class VirtualFileSystem {
         package var canExchange = true
         package var foldsCase = false
         package var detectsWriters = true
+        package var hasReliableSyncAll = true
         /// If set, all items have this mode, and modification times are rounded as on FAT.
         package var fixedMode: UInt16?
         /// The step of the clock that stamps inodes.

@@ -140,6 +140,8 @@ final class VirtualFolder: SyncFolder, @unchecked Sendable {
         disk.sync(try find(path))
     }
 
+    var hasReliableSyncAll: Bool { disk.traits.hasReliableSyncAll }
+
     func syncAll() throws(FolderError) {
         try enter("syncAll")
         disk.syncAll()

@@ -6,6 +6,7 @@
 #include <linux/stat.h>
 #include <sys/statfs.h>
 #include <sys/syscall.h>
+#include <sys/utsname.h>
 #include <sys/xattr.h>
 
 enum { open_path_only = __O_PATH, rename_no_replace = 1, rename_exchange = 2 };
@@ -51,9 +52,18 @@ static inline void start_writeback(int file, long offset, long count) {
 
 static inline int set_lease(int file, int type) { return fcntl(file, 1024 /* F_SETLEASE */, type); }
 
-// Whether syncing the file system makes its files durable. That is certain for ext4, XFS, Btrfs and
-// F2FS, but not for FUSE or the network.
+// Whether `syncfs` reports failed writes on a kernel of this release, which it does since Linux 5.8.
+static inline int reports_sync_errors(const char *release) {
+    char *rest;
+    long major = strtol(release, &rest, 10);
+    return major > 5 || (major == 5 && *rest == '.' && strtol(rest + 1, 0, 10) >= 8);
+}
+
+// Whether a successful sync of the file system proves that its files are durable. That is certain
+// for ext4, XFS, Btrfs and F2FS, but not for FUSE or the network.
 static inline int has_reliable_sync(int file) {
+    struct utsname kernel;
+    if (uname(&kernel) != 0 || !reports_sync_errors(kernel.release)) return 0;
     struct statfs system;
     if (fstatfs(file, &system) != 0) return 0;
     unsigned type = system.f_type;

@@ -95,6 +95,8 @@ package final class MountFolder: OnDemandFolder {
         try run { try store.sync(inode(at: path)) }
     }
 
+    package var hasReliableSyncAll: Bool { true }
+
     package func syncAll() throws(FolderError) {
         try run {
             try store.syncAllData()

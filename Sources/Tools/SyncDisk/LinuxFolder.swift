@@ -247,6 +247,10 @@ package final class LinuxFolder: SyncFolder {
         }
     }
 
+    package var hasReliableSyncAll: Bool {
+        (try? root.openFolder(.top).folder.use { has_reliable_sync($0) }) == 1
+    }
+
     package func syncAll() throws(FolderError) {
         try root.openFolder(.top, isReadable: true).folder.call { sync_file_system($0) }
     }

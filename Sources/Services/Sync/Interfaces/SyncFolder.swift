@@ -43,6 +43,8 @@ package protocol SyncFolder: AnyObject, Sendable {
     func sync(_ path: FolderPath) throws(FolderError)
     /// Makes every change to the file system durable.
     func syncAll() throws(FolderError)
+    /// Whether `syncAll` fails after a failed write, so that it can replace many calls of `sync`.
+    var hasReliableSyncAll: Bool { get }
 
     /// Reports changes among a folder's entries from now on, even after the folder has moved.
     /// Watching a folder twice has no effect. Past the system's limit it fails with

@@ -65,7 +65,7 @@ extension SyncEngine {
         let staged = intents.filter { $0.staged != nil }
         guard !staged.isEmpty else { return intents }
         do {
-            if staged.count > Self.flushCountMax {
+            if staged.count > Self.flushCountMax, folder.hasReliableSyncAll {
                 try folder.syncAll()
                 return intents
             }
@@ -87,7 +87,7 @@ extension SyncEngine {
     func flush(_ ids: [SyncID], includingPrivateFolder: Bool = false) throws {
         let ids = Set(ids).sorted().filter { identity(of: $0) != nil }
         let isFlushed =
-            ids.count <= Self.flushCountMax
+            (ids.count <= Self.flushCountMax || !folder.hasReliableSyncAll)
             && ids.allSatisfy { id in
                 guard let path = path(of: id), (try? folder.sync(path)) != nil else { return false }
                 return (try? folder.status(of: path))?.identity == identity(of: id)

@@ -45,7 +45,7 @@ final class CacheFolder: Sendable {
     /// Makes the content and the names of files durable. Missing files are skipped.
     func sync(_ numbers: [Int64]) throws {
         guard !numbers.isEmpty else { return }
-        guard numbers.count <= Self.separateSyncCountMax else {
+        if numbers.count > Self.separateSyncCountMax, folder.use({ has_reliable_sync($0) }) != 0 {
             try folder.call { sync_file_system($0) }
             return
         }
