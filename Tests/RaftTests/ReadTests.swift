@@ -32,6 +32,8 @@ import Testing
             group.persist(1) || group.persist(2) || group.deliver()
         {}
         group.step(1, .read(7))
+        let request = group.message(from: 2, to: 1, term: 1, .readRequest(attempt: 1))
+        #expect(group.step(1, .receive(request)).messages.isEmpty)
         // Heartbeats are answered, appends are not persisted.
         for _ in 0..<5 {
             group.tick(1)
