@@ -215,7 +215,7 @@ let package = Package(
         module("Descriptors", in: "System"),
         module("HTTP", in: "System", uses: ["CMicroHTTPD", "CWslay", "Platform", "World"]),
         module("Platform", in: "System", uses: ["CEvent", "CLinux", "COpenSSL", "World"]),
-        module("RocksDB", in: "System", uses: ["CRocksDB", "KeyValue"]),
+        module("RocksDB", in: "System", uses: ["CRocksDB", "CRocksDBFailures", "KeyValue"]),
         module("SQLite", in: "System", uses: ["CSQLite"]),
         module("Telemetry", in: "System", uses: ["World"]),
 
@@ -230,6 +230,7 @@ let package = Package(
         library("COpenSSL"),
         library("CProtobufC"),
         library("CRocksDB"),
+        .target(name: "CRocksDBFailures", path: "Sources/CLibraries/CRocksDBFailures"),
         library("CSQLite"),
         library("CWslay"),
         library("CZstd"),

@@ -36,12 +36,16 @@ import Testing
                 #expect(throws: StoreError.wouldBlock) { try store.nonblocking.read(key) }
                 #expect(try store.read(key) == key)
                 #expect(try store.nonblocking.read(key) == key)
+                guard key != keys.last else { break }
                 // A scan must not end quietly at a file that isn't cached.
                 #expect(throws: StoreError.wouldBlock) { try store.nonblocking.pairs() }
                 #expect(throws: StoreError.wouldBlock) {
                     try store.nonblocking.pairs(descending: true)
                 }
             }
+            #expect(try store.pairs().count == keys.count)
+            #expect(try store.nonblocking.pairs().count == keys.count)
+            #expect(try store.nonblocking.pairs(descending: true).count == keys.count)
         }
     }
 
@@ -77,6 +81,16 @@ import Testing
                 }
             }
             #expect(counts.answered > 0 && counts.blocked > 0)
+        }
+    }
+
+    @Test func `a scan that passes many deleted rows would block`() throws {
+        try withFolder { folder in
+            let store = try RocksStore(in: folder)
+            var batch = WriteBatch()
+            for number in 0..<2_000 as Range<UInt64> { batch.remove([UInt8](fixed: number)) }
+            try store.write(batch)
+            #expect(throws: StoreError.wouldBlock) { try store.nonblocking.pairs() }
         }
     }
 

@@ -10,7 +10,7 @@ internal import KeyValue
     private let options: OpaquePointer
 
     /// RocksDB's `kBlockCacheTier`.
-    private static let blockCacheTier: Int32 = 1
+    static let blockCacheTier: Int32 = 1
 
     init(_ database: Database, _ family: ColumnFamily) {
         self.database = database
@@ -38,11 +38,18 @@ internal import KeyValue
         return found
     }
 
-    /// Always throws. When an iterator of RocksDB 7.8 moves on to a file that isn't cached, it
-    /// skips the rest of that level without an error.
     func scan(
         _ range: KeyRange, descending: Bool, _ body: (RawSpan, RawSpan) -> Bool
     ) throws(StoreError) {
-        throw .wouldBlock
+        guard !range.isEmpty else { return }
+        let upper = range.upper ?? []
+        var iterator = unsafe Iterator(
+            database, family, range.lower.span.bytes, upper.span.bytes, ScanOptions(), pin: nil)
+        do throws(StoreError) {
+            try walk(&iterator, descending: descending, body)
+        } catch {
+            // The blocking scan reports the failure, if there is one.
+            throw .wouldBlock
+        }
     }
 }

@@ -114,7 +114,7 @@ package import KeyValue
         in family: ColumnFamily, from lower: RawSpan = RawSpan(), to upper: RawSpan = RawSpan(),
         options: ScanOptions = ScanOptions()
     ) -> Iterator {
-        unsafe Iterator(self, family, lower, upper, options, snapshot: nil)
+        Iterator(self, family, lower, upper, options, pin: Snapshot.Pin(self))
     }
 
     /// Takes a snapshot of the current state.

@@ -275,7 +275,7 @@ private final class RocksLoader: StoreLoader {
     }
 }
 
-private func walk(
+func walk(
     _ iterator: inout Iterator, descending: Bool, _ body: (RawSpan, RawSpan) -> Bool
 ) throws(StoreError) {
     var isAtEntry = try descending ? iterator.seekToLast() : iterator.seekToFirst()
