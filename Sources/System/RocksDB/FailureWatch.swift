@@ -15,13 +15,13 @@ enum FailureWatch {
         return cairn_rocksdb_failure_count() == count && isCounting
     }
 
-    /// Whether failures are counted, which depends on how RocksDB was linked. A provoked failure
-    /// shows it.
+    /// Whether failures are counted, which depends on how RocksDB was linked. An invalid number
+    /// provokes a failure whose status is copied.
     private static let isCounting: Bool = {
         let (base, parsed) = unsafe (rocksdb_options_create(), rocksdb_options_create())
         let count = cairn_rocksdb_failure_count()
         var message: UnsafeMutablePointer<CChar>?
-        unsafe rocksdb_get_options_from_string(base, "no_such_option=1", parsed, &message)
+        unsafe rocksdb_get_options_from_string(base, "write_buffer_size=x", parsed, &message)
         unsafe rocksdb_free(message)
         unsafe rocksdb_options_destroy(parsed)
         unsafe rocksdb_options_destroy(base)
