@@ -130,6 +130,27 @@ import Testing
         #expect(try pair.shards[1].apply(.importRows(piece)).refused?.code == .malformed)
     }
 
+    @Test func `a backup finds the chunks of imported versions and manifest pages`() throws {
+        var pair = try ShardPair()
+        let begin = BeginUpload(byteCount: 60_000, item: .item(WellKnownItem.root))
+        let upload = try #require(try pair.shards[0].done(.beginUpload(begin)).upload)
+        _ = try pair.shards[0].done(
+            .addChunks(AddChunks(upload: upload, page: 0, chunks: ContentTests.chunk(1))))
+        let content = ContentTests.content(ContentTests.chunk(2))
+        _ = try pair.shards[0].done(ContentTests.make("a", content))
+        _ = try pair.shards[0].step(.leave, 1, on: Self.slot, other: 2)
+        var position = try pair.begin(1)
+        var listed: [UInt8] = []
+        while !position.hasAllKeys {
+            let batch = try pair.piece(1, from: position)
+            let rows = ImportRows(
+                slot: Self.slot, move: 1, from: position, to: batch.to, rows: batch.rows)
+            listed += Drive.chunks(in: try DriveCommand(body: .importRows(rows)).encoded()[...])
+            position = batch.to
+        }
+        #expect(listed.sorted() == (ContentTests.id(1) + ContentTests.id(2)).sorted())
+    }
+
     @Test func `chunk references are cleared in batches too`() throws {
         var shard = try Shard(limits: Self.limits)
         let begin = BeginUpload(byteCount: 60_000, item: .item(WellKnownItem.root))

@@ -97,11 +97,28 @@ extension Drive {
     package static let referencePrefix = [DriveKeys.referenceSpace]
 
     /// The concatenated 32-byte ids of the chunks that a command lists. The command may have been
-    /// refused.
+    /// refused. Any other reference that a command adds is a copy of one that the shard has.
     package static func chunks(in operation: ArraySlice<UInt8>) -> [UInt8] {
-        guard let command = decoded(DriveCommand.self, operation),
-            case .transaction(let transaction) = command.body
-        else { return [] }
+        switch decoded(DriveCommand.self, operation)?.body {
+        case .transaction(let transaction): ids(in: transaction)
+        case .importRows(let piece): piece.rows.flatMap { ids(in: $0) }
+        case .createDrive, .sweep, .setQuota, .deliver, .clear, .deleteDrive, .openSlots, .stepSlot,
+            nil:
+            []
+        }
+    }
+
+    /// A backup captures shards at different moments, so neither state may have a moved row.
+    private static func ids(in row: SlotPair) -> [UInt8] {
+        guard let value = row.value else { return [] }
+        switch DriveKeys.RowLocation(row.key)?.table {
+        case .version: return ids(in: decoded(VersionRow.self, value)?.chunks ?? [])
+        case .page: return ids(in: decoded(ManifestPage.self, value)?.chunks ?? [])
+        default: return []
+        }
+    }
+
+    private static func ids(in transaction: DriveTransaction) -> [UInt8] {
         let inCommit = (transaction.commit?.changes ?? []).flatMap { ids(of: $0.content) }
         let inOperations = transaction.operations.flatMap { operation in
             switch operation.action {
