@@ -26,7 +26,9 @@ import World
 
         /// Creates a backup of one group, with an empty state as of `index` and a log of these
         /// entries.
-        func make(_ time: UInt64, log entries: [[UInt8]], from index: UInt64 = 0) throws -> String {
+        func make(
+            _ time: UInt64, log entries: [[UInt8]], from index: UInt64 = 0, isFallback: Bool = false
+        ) throws -> String {
             var state = BackupArchiveTests.state
             state.start.index = index
             let log = BackupLog(
@@ -45,7 +47,7 @@ import World
                                     sum: FixedBytes { sum[$0] }, byteCount: UInt64(bytes.count))
                             ],
                             through: index + UInt64(entries.count), throughTerm: 1)
-                    ]))
+                    ]), isFallback: isFallback)
         }
 
         func crash() {
@@ -157,6 +159,18 @@ import World
         for name in [4, 7, 8, 11] { #expect(try vault.archive.verify(names[name]).findings == []) }
         // This time lies between two backups that were both removed.
         #expect(try vault.archive.backup(for: 202).name == names[7])
+    }
+
+    @Test func `full backups in place of log-only ones don't push older backups out`() throws {
+        let vault = BackupFixture()
+        let names = try (0..<7 as Range<UInt64>).map {
+            try vault.make(100 + $0, log: [[1]], from: 50 * $0, isFallback: $0 != 0 && $0 != 3)
+        }
+        #expect(try vault.archive.newest().name == names[6])
+        #expect(try vault.archive.keep(3) == [])
+        #expect(try vault.archive.keep(2) == [])
+        #expect(try vault.archive.keep(1) == Array(names[..<3]))
+        #expect(try vault.archive.verify(names[6]).findings == [])
     }
 
     @Test func `a damaged manifest is listed as damaged, and then nothing is swept`() throws {

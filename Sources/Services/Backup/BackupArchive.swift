@@ -22,6 +22,8 @@ package struct BackupArchive: Sendable {
     static let blobs = "blobs"
     static let backups = "backups"
     private static let aside = ".damaged"
+    /// Ends the name of a full backup that was made in place of a log-only one.
+    private static let fallback = "-fallback"
     static let version: UInt32 = 1
 
     let store: any BackupStore
@@ -75,9 +77,12 @@ package struct BackupArchive: Sendable {
     }
 
     /// Writes the manifest after its blobs are durable (invariant 1). Returns the backup's name.
-    package func publish(_ manifest: BackupManifest) throws(BackupError) -> String {
+    /// `isFallback` marks a full backup that was made in place of a log-only one.
+    package func publish(
+        _ manifest: BackupManifest, isFallback: Bool = false
+    ) throws(BackupError) -> String {
         let content = encoded(manifest)
-        let name = BackupTime.name(of: manifest.time)
+        let name = BackupTime.name(of: manifest.time) + (isFallback ? Self.fallback : "")
         try stored { () throws(FileError) in
             try store.sync()
             try store.write("\(Self.backups)/\(name)", sum(of: content) + content)
@@ -112,6 +117,9 @@ package struct BackupArchive: Sendable {
     /// Prunes old backups, keeping the newest `stateCount` full backups. Of each full backup and
     /// the log-only backups that continue it, the first and the last are kept; the last one's log
     /// covers all moments between. Returns the names of the removed backups.
+    ///
+    /// A fallback doesn't count, and is kept as long as the full backup before it. So the operator's
+    /// schedule alone decides how far back the history reaches.
     package func keep(_ stateCount: Int) throws(BackupError) -> [String] {
         var chains: [[Entry]] = []
         for entry in try list().backups {
@@ -121,9 +129,12 @@ package struct BackupArchive: Sendable {
                 chains.append([entry])
             }
         }
+        let counted = chains.indices.filter { !chains[$0][0].name.hasSuffix(Self.fallback) }
+        let start =
+            counted.count < stateCount ? 0 : counted.suffix(stateCount).first ?? chains.count
         let names =
-            (chains.dropLast(stateCount).joined()
-            + chains.suffix(stateCount).flatMap { $0.dropFirst().dropLast() }).map(\.name)
+            (chains[..<start].joined()
+            + chains[start...].flatMap { $0.dropFirst().dropLast() }).map(\.name)
         for name in names { try remove(name) }
         return names
     }

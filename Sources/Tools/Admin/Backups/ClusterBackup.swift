@@ -37,14 +37,15 @@ struct ClusterBackup {
     }
 
     func make(isLogOnly: Bool) async throws -> CreatedBackup {
-        var (attempt, isLogOnly) = (1, isLogOnly)
+        var (attempt, isFallback) = (1, false)
         let deadline = ContinuousClock.now + Self.shardsPatience
         while true {
             do {
-                return try await makeOnce(isLogOnly: isLogOnly, attempt: attempt)
+                return try await makeOnce(
+                    isLogOnly: isLogOnly && !isFallback, isFallback: isFallback, attempt: attempt)
             } catch BackupRun.Failure.otherShards {
                 Terminal.say("The shards have changed, so this is a full backup.\n")
-                isLogOnly = false
+                isFallback = true
                 continue
             } catch BackupRun.Failure.groupsChanged where ContinuousClock.now < deadline {
                 try await Task.sleep(for: .seconds(2))
@@ -66,7 +67,9 @@ struct ClusterBackup {
         }
     }
 
-    private func makeOnce(isLogOnly: Bool, attempt: Int) async throws -> CreatedBackup {
+    private func makeOnce(
+        isLogOnly: Bool, isFallback: Bool, attempt: Int
+    ) async throws -> CreatedBackup {
         let members = BackupReplicaPreference(try await candidates(), attempt: attempt - 1)
         guard let id = await cluster.client.cluster else {
             throw ClientError.refused(.notDone(.notNow, "no node has reported its cluster ID"))
@@ -75,11 +78,11 @@ struct ClusterBackup {
         let run = try archive.next(
             of: id, try await groups(), groupNext: groupNext, isLogOnly: isLogOnly,
             made: UInt64(max(0, SystemClock.shared.wallTime().nanosecondsSince1970)))
-        return try await carryOut(run, members)
+        return try await carryOut(run, members, isFallback: isFallback)
     }
 
     private func carryOut(
-        _ run: BackupRun, _ members: BackupReplicaPreference<Endpoint>
+        _ run: BackupRun, _ members: BackupReplicaPreference<Endpoint>, isFallback: Bool
     ) async throws -> CreatedBackup {
         try await withThrowingTaskGroup {
             (asking: inout ThrowingTaskGroup<CompletedRequest, any Error>) in
@@ -98,7 +101,7 @@ struct ClusterBackup {
                 if let failure = effects.failure { throw failure }
                 if var manifest = effects.manifest {
                     let chunks = try await copyChunks(for: &manifest)
-                    let name = try publish(manifest, written)
+                    let name = try publish(manifest, written, isFallback: isFallback)
                     return CreatedBackup(
                         name: name, manifest: manifest, byteCountNew: byteCountNew, chunks: chunks)
                 }
@@ -142,9 +145,11 @@ struct ClusterBackup {
         let answer: BackupRun.Answer
     }
 
-    private func publish(_ manifest: BackupManifest, _ written: [[UInt8]]) throws -> String {
+    private func publish(
+        _ manifest: BackupManifest, _ written: [[UInt8]], isFallback: Bool
+    ) throws -> String {
         for sum in written where isVerified { try archive.readBack(sum) }
-        let name = try archive.publish(manifest)
+        let name = try archive.publish(manifest, isFallback: isFallback)
         if isVerified { _ = try archive.manifest(name) }
         return name
     }
