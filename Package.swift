@@ -404,8 +404,9 @@ let package = Package(
         tests(
             of: "Node",
             uses: [
-                "Cluster", "Drive", "Journal", "KeyValue", "NativeClient", "Platform", "Raft",
-                "Replication", "RocksDB", "Schema", "Telemetry", "TestCertificates", "World",
+                "Cluster", "Control", "Drive", "Journal", "KeyValue", "NativeClient", "Platform",
+                "Raft", "Replication", "RocksDB", "Schema", "Telemetry", "TestCertificates",
+                "World",
             ]),
         tests(
             of: "Storage",

@@ -69,10 +69,13 @@ package struct ClusterRestore {
                     applier, cluster, identity, secret: secret, authority: authority, request)
                 let membership = try Membership(
                     voters: [Member(NodeID(founder.number), incarnation: incarnation)])
-                for group in manifest.groups { try applier.found(group.group, membership) }
                 var chunks = try RestoredChunkWriter(archive, to: disk)
                 try chunks.restore(manifest, in: store)
-                let drives = try RestoredUserDriveReader.all(at: time, in: applier)
+                // Opening the drives aborts slot moves, so it is done only to search for lost files.
+                let drives =
+                    try chunks.missing.isEmpty
+                    ? [] : RestoredUserDriveReader.all(at: time, in: applier)
+                for group in manifest.groups { try applier.found(group.group, membership) }
                 return (founder, try LostFiles(lacking: chunks.missing, in: drives, applier))
             }
         }

@@ -13,9 +13,11 @@ struct RestoredUserDriveReader {
     private let time: UInt64
 
     /// The drives of all accounts. A drive that was never used refuses queries with `noDrive`.
+    /// This changes the restored state if slots were moving.
     static func all(at time: UInt64, in applier: isolated Applier) throws
         -> [RestoredUserDriveReader]
     {
+        try thawSlots(applier)
         var slots = SlotMap { _ in StateMachineFactory.firstShard }
         if case .slots(let answer) = try control(.slots(SlotsQuery()), applier) {
             slots.take(answer)
@@ -34,6 +36,41 @@ struct RestoredUserDriveReader {
             }
             guard answer.hasMore else { return drives }
         }
+    }
+
+    /// Makes the shard that the slot table names serve each moving slot. While a slot is frozen, no
+    /// shard does. These are steps that `SlotMover` takes too, so a restored cluster can continue.
+    private static func thawSlots(_ applier: isolated Applier) throws {
+        var after: UInt64 = 0
+        while true {
+            let query = MovesQuery(after: after, countMax: 256, isActive: true)
+            guard case .moves(let answer) = try control(.moves(query), applier) else {
+                throw RestoreError.refused("its slot moves can't be read")
+            }
+            for item in answer.moves { try thaw(item, applier) }
+            guard answer.hasMore, let last = answer.moves.last else { return }
+            after = last.move
+        }
+    }
+
+    /// Lets the destination serve a switched slot, and aborts any other move.
+    private static func thaw(_ item: SlotMoveInfo, _ applier: isolated Applier) throws {
+        let (row, isSwitched) = (item.row, item.row.state == .switched)
+        if !isSwitched {
+            let abort = ControlCommand(
+                actor: 0, origin: "restored from a backup",
+                body: .abortMove(AbortMove(move: item.move)))
+            let bytes = try applier.perform(StateMachineFactory.control, encoded(abort))
+            if let refused = try ControlAnswer(decoding: bytes).refused {
+                throw RestoreError.refused("\(refused)")
+            }
+        }
+        let step = StepSlot(
+            slot: row.slot, move: item.move, step: isSwitched ? .serve : .keep,
+            other: isSwitched ? row.from : row.to)
+        // If the shard refuses, queries report that for each of the slot's drives.
+        _ = try applier.perform(
+            isSwitched ? row.to : row.from, encoded(DriveCommand(body: .stepSlot(step))))
     }
 
     private static func control(
