@@ -10,6 +10,7 @@ import World
         var map = ClusterMap()
         var slots = [UInt64](repeating: 1, count: 4096)
         var down: Set<UInt64> = []
+        var unfit: NodeSet = []
         var leads = true
         var isMoving = false
         var shardsStart = true
@@ -53,7 +54,7 @@ import World
                 let reached = map.nodes.map(\.node).filter { !down.contains($0) }
                 let view = ShardBalancer.View(
                     now: now, map: map, reached: NodeSet(reached.map { NodeID($0) }),
-                    leadsControl: leads, voters: voters)
+                    unfit: unfit, leadsControl: leads, voters: voters)
                 var request = balancer.step(.look(view))
                 while let asked = request {
                     let answer = answer(asked)
@@ -142,7 +143,7 @@ import World
         #expect(bench.commands == commands)
     }
 
-    @Test(arguments: 0..<8) func `nothing is planned while the cluster isn't steady`(reason: Int) {
+    @Test(arguments: 0..<9) func `nothing is planned while the cluster isn't steady`(reason: Int) {
         var bench = Bench(nodeCount: 6)
         switch reason {
         case 0: bench.down = [5]
@@ -152,6 +153,7 @@ import World
         case 4: bench.leads = false
         case 5: bench.isMoving = true
         case 6: bench.voters[1] = [NodeID(1), NodeID(2)]
+        case 8: bench.unfit = [NodeID(3)]
         default: break
         }
         for _ in 0..<5 {
@@ -200,8 +202,33 @@ import World
         bench.run(seconds: 100)
         #expect(bench.commands.count == 1)
         bench.shardsStart = true
-        bench.run(seconds: 40)
+        bench.run(seconds: 160)
         #expect(bench.map.shards.keys.sorted() == [0, 1, 3])
         #expect(bench.counts == [2048, 2048])
+    }
+
+    @Test func `attempts to start a shard become rare, until the nodes change`() {
+        var bench = Bench(nodeCount: 4)
+        bench.shardsStart = false
+        bench.run(seconds: 3600)
+        // The pauses last 2, 4, 8, 16 and 32 minutes.
+        #expect(bench.commands.count == 2 * 5)
+        bench.shardsStart = true
+        bench.join()
+        bench.run(seconds: 70)
+        #expect(bench.counts.sorted() == [1365, 1365, 1366])
+    }
+
+    @Test func `the statuses of the nodes show what the shards wait for`() {
+        let nodes = Bench(nodeCount: 2).map.nodes
+        func obstacle(_ disks: Schema.DiskState...) -> ShardObstacle? {
+            let statuses = zip(nodes, disks).map {
+                NodeStatus(node: $0.node, software: "", isReady: true, disk: $1)
+            }
+            return ShardObstacle(among: nodes, statuses: statuses)
+        }
+        #expect(obstacle(.well, .well) == nil)
+        #expect(obstacle(.well) == .unreachable(node: 2))
+        #expect(obstacle(.well, .full) == .badDisk(node: 2))
     }
 }

@@ -70,6 +70,7 @@ final class MembershipChecker: @unchecked Sendable {
         settings.leaveTime = .seconds(3)
         settings.safeTime = .seconds(3)
         settings.shards.startTime = .seconds(6)
+        settings.shards.pauseTimes = .seconds(1) ... .seconds(3)
         settings.shards.slotCount = Int(ShardChecker.slotCount)
         return settings
     }

@@ -219,13 +219,14 @@ package final class NativeService: Sendable {
             registry.write(to: &bytes)
             metrics = bytes.count <= Self.metricsByteCountMax ? bytes : nil
         }
-        let problems = Health(look).problems.prefix(256).map { problem in
+        var problems = Health(look).problems.prefix(255).map { problem in
             HealthProblem(
                 part: problem.part, severity: problem.severity.wire,
                 message: String(problem.message.prefix(1000)))
         }
+        if let pause = await replicas.tasks.shardPause { problems.append(pause) }
         return NodeReport(
-            status: await replicas.look { self.status($0) }, problems: Array(problems),
+            status: await replicas.look { self.status($0) }, problems: problems,
             metrics: metrics, storage: await storage?.report(), loads: look.loads)
     }
 

@@ -14,9 +14,11 @@ extension NodeServer {
             let map = await replicas.tasks.reconciler?.map ?? ClusterMap()
             let nodes = map.nodes.filter { $0.row.state != .removed }
             let problems = await storage.client.problems(of: Set(nodes.map(\.node)))
-            let spareCounts = map.shards.values.filter { $0.state != .starting }.map { shard in
-                let voters = shard.members.filter { $0.role == .voter }
-                return voters.count { problems[$0.node] != nil } - voters.count / 2 - 1
+            let unfit = await replicas.look { $0.unfitNodes }
+            let spareCounts = map.shards.filter { $0.value.state != .starting }.map { shard, row in
+                Self.spareCount(
+                    of: shard, voters: row.members.filter { $0.role == .voter }.map(\.node),
+                    problems, unfit: unfit)
             }
             let summary = StorageSummary(
                 nodes.map { item in
@@ -30,12 +32,26 @@ extension NodeServer {
             let placements = [view?.current, view?.next].compactMap { $0?.members.map(\.node) }
             return object([
                 ("healthy", .boolean(areNodesWell && !nodes.isEmpty && summary.state == .healthy)),
-                ("failure_tolerance", number(max(-1, spareCounts.min() ?? 0))),
+                ("failure_tolerance", number(spareCounts.min() ?? 0)),
                 ("file_data_failure_tolerance", number(summary.failureTolerance(of: placements))),
                 ("nodes", array(nodes.map { Self.json(of: $0, problems[$0.node]) })),
                 ("storage", Self.json(of: summary).content),
             ])
         }
+    }
+
+    /// How many more of a group's voters may fail. Negative if too few of them are reachable.
+    static func spareCount(
+        of group: UInt64, voters: [UInt64], _ problems: [UInt64: NodeProblems], unfit: NodeSet
+    ) -> Int {
+        let quorum = voters.count / 2 + 1
+        guard voters.count(where: { problems[$0] != nil }) >= quorum else { return -1 }
+        let halt = Health.haltPrefix(of: group)
+        let reliableCount = voters.count { node in
+            !unfit.contains(NodeID(node))
+                && problems[node]?.sentences.contains { $0.hasPrefix(halt) } == false
+        }
+        return max(0, reliableCount - quorum)
     }
 
     /// One node's entry in the status. `report` is nil if the node doesn't answer.

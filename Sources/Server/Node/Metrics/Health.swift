@@ -84,6 +84,9 @@ package struct Health: Sendable {
         }
     }
 
+    /// The start of the message about a halted replica. Other nodes recognise a halt by it.
+    static func haltPrefix(of group: UInt64) -> String { "group \(group) is halted" }
+
     private mutating func checkGroups(_ look: NodeMetricsSnapshot) {
         if !look.host.fenced.isEmpty {
             add(
@@ -96,7 +99,7 @@ package struct Health: Sendable {
             guard let index = status.haltedAt else { continue }
             add(
                 "replicas", .high,
-                "group \(status.group) is halted, because entry \(index) crashes this node")
+                "\(Self.haltPrefix(of: status.group)), because entry \(index) crashes this node")
         }
         let leaderless = look.host.groups.filter(\.isLeaderless)
         if !leaderless.isEmpty {

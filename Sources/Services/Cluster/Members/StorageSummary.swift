@@ -19,6 +19,8 @@ package struct StorageSummary {
     package let reports: [StorageReport]
     package let silentNodes: [UInt64]
     package let failedDisks: [UInt64]
+    /// The nodes that answer, and have a working disk with space for another chunk.
+    private let writableNodes: [UInt64]
     /// The number of replicas that each chunk can have, given the nodes that answer.
     private let replicaCount: Int
     /// The IDs of lost chunks. Any node may have found them, even one that stores no chunks.
@@ -29,6 +31,7 @@ package struct StorageSummary {
         reports = nodes.compactMap { $0.storage }
         silentNodes = nodes.filter { $0.storage == nil }.map(\.node.node)
         failedDisks = nodes.filter { $0.storage?.diskFailure != nil }.map(\.node.node)
+        writableNodes = nodes.filter { $0.storage?.takesChunks == true }.map(\.node.node)
         let answering = nodes.filter(\.isReached).map(\.node)
         replicaCount = min(answering.placementMembers.count, PlacementTable.copyCountMax)
         lost = Set(all.flatMap { $0.storage?.lost ?? [] }).sorted()
@@ -86,13 +89,15 @@ package struct StorageSummary {
     }
 
     /// How many more storage nodes may fail, whichever they are, while every chunk can be read and
-    /// written. A write needs two of the three owners. `placements` has each table's members.
+    /// written. A write needs two of the three owners. `placements` has each table's members. The
+    /// result is 0 until the replicas have been counted.
     package func failureTolerance(of placements: [[UInt64]]) -> Int {
         let isWhole = placements.allSatisfy { members in
             members.count >= PlacementTable.copyCountMax
-                && !members.contains { silentNodes.contains($0) || failedDisks.contains($0) }
+                && members.allSatisfy(writableNodes.contains)
         }
-        return isWhole && !placements.isEmpty && belowTargetCount == 0 && lost.isEmpty ? 1 : 0
+        let isReplicated = isCounted && belowTargetCount == 0 && lost.isEmpty
+        return isWhole && !placements.isEmpty && isReplicated ? 1 : 0
     }
 
     /// Whether all replicas are verified, and no chunk is moving.
@@ -106,7 +111,7 @@ package struct StorageSummary {
     /// Whether a node lacks replicas, and has no space for a chunk of the largest size.
     package var isOutOfSpace: Bool {
         reports.contains {
-            $0.byteCountFree < 16 << 20 && ($0.awaitedCount > 0 || $0.missingCount ?? 0 > 0)
+            !$0.hasSpaceForChunk && ($0.awaitedCount > 0 || $0.missingCount ?? 0 > 0)
         }
     }
 
@@ -115,4 +120,10 @@ package struct StorageSummary {
     package var fullCount: Int {
         reports.count(where: \.isNearlyFull)
     }
+}
+
+extension StorageReport {
+    /// Whether a chunk of the largest size fits.
+    fileprivate var hasSpaceForChunk: Bool { byteCountFree >= 16 << 20 }
+    fileprivate var takesChunks: Bool { diskFailure == nil && hasSpaceForChunk }
 }

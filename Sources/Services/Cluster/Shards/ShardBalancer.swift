@@ -7,13 +7,14 @@ package import World
 ///
 ///     check → moves → shards → slots → command
 ///
-/// 1. The cluster is steady while the same nodes are in the same states, all that take shards are
-///    reachable and run the same format versions, and none is draining. Nothing is planned before
-///    it has been steady for `ShardPolicy.settleTime`. So nodes that join in a row count as one
-///    change.
+/// 1. The cluster is steady while the same nodes are in the same states, and there is no
+///    `ShardObstacle`. Nothing is planned before it has been steady for `ShardPolicy.settleTime`.
+///    So nodes that join in a row count as one change.
 /// 2. An unreachable node still counts. So an outage or a restart only postpones changes.
 /// 3. Nothing is planned while a slot is moving, or while a shard's voters are changing.
 /// 4. A shard that doesn't start is removed. It has no slots, and its first node may be gone.
+///    Planning then pauses, twice as long after each failure in a row. A change of the nodes' states
+///    or of the policy ends the pause.
 ///
 /// Nothing depends on a single leader. A late or repeated command is refused, or at worst leaves an
 /// empty shard or uneven slots, which the next plan corrects.
@@ -21,6 +22,8 @@ package struct ShardBalancer: Sendable {
     package struct Settings: Sendable {
         /// How long a new shard may take until it serves (invariant 4).
         package var startTime = Duration.seconds(60)
+        /// The first and the longest pause after a shard has failed to start.
+        package var pauseTimes = Duration.seconds(120)...Duration.seconds(4 * 3600)
         /// The number of slots, from the first one, that are spread over the shards.
         package var slotCount = Int(HashSlots.count)
 
@@ -32,17 +35,20 @@ package struct ShardBalancer: Sendable {
         package var map: ClusterMap
         /// The nodes that this node is connected to, and itself.
         package var reached: NodeSet
+        /// The nodes that report a bad metadata disk.
+        package var unfit: NodeSet
         package var leadsControl: Bool
         /// The voters that each shard should have.
         package var voters: [UInt64: NodeSet]
 
         package init(
-            now: Instant, map: ClusterMap, reached: NodeSet, leadsControl: Bool,
+            now: Instant, map: ClusterMap, reached: NodeSet, unfit: NodeSet, leadsControl: Bool,
             voters: [UInt64: NodeSet]
         ) {
             self.now = now
             self.map = map
             self.reached = reached
+            self.unfit = unfit
             self.leadsControl = leadsControl
             self.voters = voters
         }
@@ -66,9 +72,12 @@ package struct ShardBalancer: Sendable {
     }
 
     private let settings: Settings
+    private var policy = ShardPolicy()
     private var states: [UInt64: NodeState] = [:]
     private var steadySince: Instant?
     private var startingSince: [UInt64: Instant] = [:]
+    /// The last pause after a failed start.
+    private var pause: (length: Duration, end: Instant)?
     private var isWaiting = false
     /// The basis of the plan in progress, and the shards that were read for it.
     private var basis: Basis?
@@ -94,36 +103,45 @@ package struct ShardBalancer: Sendable {
         return request
     }
 
+    /// The rest of the pause after a shard has failed to start (invariant 4).
+    package func pauseLeft(at now: Instant) -> Duration? {
+        guard let pause, now < pause.end else { return nil }
+        return pause.end - now
+    }
+
     /// Tracks since when the cluster has been steady (invariant 1), and each new shard starting.
     private mutating func watch(_ view: View) {
         let present = view.map.nodes.filter {
             $0.row.roles.metadata && $0.row.state != .drained && $0.row.state != .removed
         }
-        let active = present.filter(\.row.takesShards)
         let before = states
         states = Dictionary(uniqueKeysWithValues: present.map { ($0.node, $0.row.state) })
-        let isSteady =
-            states == before && !present.contains { $0.row.state == .draining }
-            && active.allSatisfy {
-                view.reached.contains(NodeID($0.node))
-                    && $0.row.versionMax == active[0].row.versionMax
-            }
-        steadySince = isSteady ? steadySince ?? view.now : nil
+        let obstacle = ShardObstacle(among: present, reached: view.reached, unfit: view.unfit)
+        steadySince = states == before && obstacle == nil ? steadySince ?? view.now : nil
         let known = startingSince
         startingSince = [:]
         for (shard, row) in view.map.shards where row.state == .starting {
             startingSince[shard] = known[shard] ?? view.now
         }
+        let ended = known.keys.filter { startingSince[$0] == nil }
+        if ended.contains(where: { view.map.shards[$0] == nil }) {
+            let times = settings.pauseTimes
+            let length = pause.map { min($0.length * 2, times.upperBound) } ?? times.lowerBound
+            pause = (length, view.now + length)
+        } else if !ended.isEmpty || states != before || view.map.policy != policy {
+            pause = nil
+        }
+        policy = view.map.policy
     }
 
     private mutating func begin(_ view: View) -> Request? {
-        let policy = view.map.policy
         guard view.leadsControl, policy.isAutomatic else { return nil }
         let stuck = startingSince.filter { view.now - $0.value >= settings.startTime }.keys.min()
         if let stuck {
             let remove = RemoveShard(shard: stuck, revision: view.map.shards[stuck]?.revision)
             return .command(.removeShard(remove))
         }
+        guard pauseLeft(at: view.now) == nil else { return nil }
         guard let steadySince, view.now - steadySince >= policy.settleTime else { return nil }
         basis = Basis(map: view.map, mayShrink: view.now - steadySince >= policy.shrinkTime)
         guard basis != settled else { return nil }

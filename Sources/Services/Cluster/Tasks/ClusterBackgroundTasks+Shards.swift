@@ -1,6 +1,6 @@
 internal import Raft
 internal import Replication
-internal import Schema
+package import Schema
 internal import World
 
 extension ClusterBackgroundTasks {
@@ -11,9 +11,21 @@ extension ClusterBackgroundTasks {
         let view = host.assumeIsolated { host in
             ShardBalancer.View(
                 now: host.now, map: map, reached: host.connectedPeers.union([own]),
-                leadsControl: host.leads(StateMachineFactory.control), voters: voters)
+                unfit: host.unfitNodes, leadsControl: host.leads(StateMachineFactory.control),
+                voters: voters)
         }
         step(balancer: .look(view))
+    }
+
+    /// Tells `cairn admin status` about the pause after a shard has failed to start. Only the
+    /// leader of the control group reports it.
+    package var shardPause: HealthProblem? {
+        let (now, leads) = host.assumeIsolated { ($0.now, $0.leads(StateMachineFactory.control)) }
+        guard leads, let left = balancer.pauseLeft(at: now) else { return nil }
+        return HealthProblem(
+            part: ShardObstacle.healthPart, severity: .info,
+            message: "a new shard didn't start; the next attempt is in \(left.components.seconds) s"
+        )
     }
 
     func balancerAnswered(_ request: ShardBalancer.Request, _ bytes: [UInt8]?) {

@@ -1,4 +1,4 @@
-internal import Raft
+package import Raft
 internal import Schema
 
 /// The current and recent health of a node's disk. It is reported to peers, which avoid the node
@@ -108,5 +108,10 @@ extension ReplicaHost {
     /// Peers that report a bad disk.
     var unfitPeers: NodeSet {
         NodeSet(peers.filter { $0.value.disk != .well }.keys)
+    }
+
+    /// The nodes that report a bad disk, including this one.
+    package var unfitNodes: NodeSet {
+        disk.reported == .well ? unfitPeers : unfitPeers.union([identity.node])
     }
 }

@@ -75,9 +75,8 @@ extension ReplicaHost {
                 LeaderBalancer.Candidate(group: group, successors: successors.map(\.id)))
         }
         let handover = LeaderBalancer.handover(
-            of: identity.node, counts: counts,
-            unfit: disk.reported == .well ? unfitPeers : unfitPeers.union([identity.node]),
-            candidates: candidates, draw: world.random.next())
+            of: identity.node, counts: counts, unfit: unfitNodes, candidates: candidates,
+            draw: world.random.next())
         guard let (group, target) = handover else { return }
         observer?.balanced(group, to: target)
         step(group, .transferLeadership(to: target))

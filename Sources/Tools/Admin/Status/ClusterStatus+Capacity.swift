@@ -95,6 +95,14 @@ extension ClusterStatus {
 
     private var hotDrives: [HotDrive] { HotDrive.all(in: nodes.flatMap { $0.report?.loads ?? [] }) }
 
+    /// Why the shards can't follow the nodes at the moment.
+    private var shardObstacle: String? {
+        guard layout.policy.isAutomatic, !layout.isEven else { return nil }
+        let obstacle = ShardObstacle(among: nodes.map(\.node), statuses: nodes.compactMap(\.status))
+        return obstacle?.description
+            ?? nodes.flatMap(\.problems).first { $0.part == ShardObstacle.healthPart }?.message
+    }
+
     /// Says what the shards are about to do, and names the hot drives.
     var shardLines: [String] {
         var lines: [String] = []
@@ -105,8 +113,9 @@ extension ClusterStatus {
             let isShrinking = layout.shardCount > layout.shardCountWanted
             let time = isShrinking ? layout.policy.shrinkTime : layout.policy.settleTime
             lines.append(
-                "\(counts) They are adjusted once all nodes have been reachable and unchanged for "
+                "\(counts) They are adjusted once all nodes have been healthy and unchanged for "
                     + "\(time.components.seconds) s.")
+            if let shardObstacle { lines.append("The adjustment is postponed: \(shardObstacle).") }
         } else if !layout.policy.isAutomatic, layout.shardCount != layout.shardCountWanted {
             lines.append("\(counts) They follow the nodes only while `shard.auto` is true.")
         }
@@ -139,6 +148,7 @@ extension ClusterStatus {
             ("automatic", .boolean(layout.policy.isAutomatic)),
             ("settled", .boolean(areShardsSettled)),
             ("leaders_balanced", .boolean(areLeadersBalanced)), ("hot_drives", array(hot)),
+            ("postponed", shardObstacle.map { .string($0) } ?? .null),
         ])
     }
 }

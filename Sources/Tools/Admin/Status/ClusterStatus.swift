@@ -55,6 +55,8 @@ struct ClusterStatus: Sendable {
         var isStarting = false
         /// The reachable voters.
         var answering: [UInt64] = []
+        /// The reachable nodes whose replica is halted, or on a bad disk.
+        var unreliable: [UInt64] = []
         /// Maps the index of a log entry that crashes the state machine to the members that are
         /// halted at it.
         var halted: [UInt64: [UInt64]] = [:]
@@ -62,7 +64,7 @@ struct ClusterStatus: Sendable {
         var isHalted: Bool { !halted.isEmpty }
         var quorum: Int { voters.count / 2 + 1 }
         /// How many more voters may fail.
-        var spareCount: Int { max(0, answering.count - quorum) }
+        var spareCount: Int { max(0, answering.count { !unreliable.contains($0) } - quorum) }
         var isElecting: Bool { leader == nil && answering.count >= quorum }
 
         var name: String {
@@ -190,6 +192,11 @@ struct ClusterStatus: Sendable {
         for (node, status) in all {
             guard let index = status.haltedAt else { continue }
             groups[status.group]?.halted[index, default: []].append(node)
+        }
+        for status in nodes.compactMap(\.status) {
+            for replica in status.groups where !status.isReliable(in: replica.group) {
+                groups[replica.group]?.unreliable.append(status.node)
+            }
         }
         for item in shards where item.row.state == .starting {
             guard var group = groups[item.shard] else { continue }

@@ -39,7 +39,7 @@ function faultToleranceText(status) {
         return "Cairn runs on a single server, so keep a backup. Three servers can survive losing one.";
     }
     return nodes.every((node) => node.reachable)
-        ? "The cluster can't tolerate a node failure. That takes at least three nodes."
+        ? "The cluster can't tolerate a node failure. That takes at least three healthy nodes."
         : "The cluster can't tolerate another node failure. Bring the unreachable nodes back.";
 }
 
