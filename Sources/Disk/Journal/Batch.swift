@@ -238,11 +238,21 @@ package final class Batch: @unchecked Sendable {
         var offset = 0
         while offset < bytes.byteCount {
             if byteCountFreeInSector == 0 { openSector() }
-            let piece = min(byteCountFreeInSector, bytes.byteCount - offset)
-            let taken = buffers[bufferCount - 1].append(bytes.extracting(offset..<offset + piece))
-            precondition(taken == piece, "buffers hold whole sectors")
-            offset += piece
-            byteCountFreeInSector -= piece
+            // Fetching the buffer costs as much as copying a sector, so its sectors share one fetch.
+            let buffer = buffers[bufferCount - 1]
+            var free = byteCountFreeInSector
+            repeat {
+                if free == 0 {
+                    buffer.appendZeros(byteCount: SectorHeader.byteCount)
+                    free = Sector.payloadByteCount
+                }
+                let piece = min(free, bytes.byteCount - offset)
+                let taken = buffer.append(bytes.extracting(offset..<offset + piece))
+                precondition(taken == piece, "buffers hold whole sectors")
+                offset += piece
+                free -= piece
+            } while offset < bytes.byteCount && buffer.byteCountFree > 0
+            byteCountFreeInSector = free
         }
     }
 
