@@ -215,7 +215,8 @@ let package = Package(
         module("Descriptors", in: "System"),
         module("HTTP", in: "System", uses: ["CMicroHTTPD", "CWslay", "Platform", "World"]),
         module("Platform", in: "System", uses: ["CEvent", "CLinux", "COpenSSL", "World"]),
-        module("RocksDB", in: "System", uses: ["CRocksDB", "CRocksDBFailures", "KeyValue"]),
+        module(
+            "RocksDB", in: "System", uses: ["Coding", "CRocksDB", "CRocksDBFailures", "KeyValue"]),
         module("SQLite", in: "System", uses: ["CSQLite"]),
         module("Telemetry", in: "System", uses: ["World"]),
 
