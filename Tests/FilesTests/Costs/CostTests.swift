@@ -10,6 +10,7 @@ import World
 ///
 /// A request runs from the check of its token to the result of its use case, without HTTP. A file has
 /// 10 KB, and a list has 50 files. The allocations include those of the virtual network and disk.
+/// Most reads of a put are assertions that an inserted row is new, which a release build leaves out.
 @Suite struct CostTests {
     private static let pinned = CostTable(
         """
