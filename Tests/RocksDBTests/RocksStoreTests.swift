@@ -27,6 +27,22 @@ import Testing
         }
     }
 
+    @Test func `a store that is flushed after writes keeps no filter of unflushed changes`() throws
+    {
+        var byteCounts: [Double] = []
+        for isFlushed in [false, true] {
+            try withFolder { folder in
+                var settings = RocksStore.Settings()
+                settings.isFlushedAfterWrites = isFlushed
+                let store = try RocksStore(in: folder + "/store", settings)
+                try Self.put(1, in: store)
+                #expect(try store.read([1]) == [1] && store.read([2]) == nil)
+                byteCounts.append(store.figures()["rocksdb.cur-size-all-mem-tables"] ?? 0)
+            }
+        }
+        #expect(byteCounts[0] - byteCounts[1] > 1_000_000)
+    }
+
     @Test func `a bulk load survives a crash, and so do all earlier writes`()
         throws
     {

@@ -122,8 +122,8 @@ internal import KeyValue
         unsafe rocksdb_options_set_blob_file_size(handle, 64 << 20)
         unsafe rocksdb_options_set_blob_gc_age_cutoff(handle, 0.05)
         unsafe rocksdb_options_set_blob_gc_force_threshold(handle, 0.5)
-        // Memory tables get Bloom filters too, with this fraction of their size: misses are as
-        // common there as in files.
+        guard family.filtersMemtables else { return }
+        // A memory table's Bloom filter has this fraction of the table's size limit.
         unsafe rocksdb_options_set_memtable_prefix_bloom_size_ratio(handle, 0.02)
         unsafe rocksdb_options_set_memtable_whole_key_filtering(handle, 1)
     }

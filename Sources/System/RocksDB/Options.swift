@@ -65,6 +65,8 @@ package struct ColumnFamilyOptions: Sendable {
     /// The size of the Bloom filter. With 10 bits, one in a hundred lookups of a missing key reads
     /// a block. 0 disables the filter.
     package var bloomBitsPerKey: Double = 10
+    /// Whether memory tables have Bloom filters too. Misses are as common there as in files.
+    package var filtersMemtables = true
     package var compression: Compression = .lz4
     /// The compression of the last level, which holds nine tenths of the data.
     package var bottomCompression: Compression = .zstd

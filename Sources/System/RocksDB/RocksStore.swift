@@ -18,6 +18,9 @@ package final class RocksStore: Store {
         package var backgroundJobCount = 2
         /// Collects RocksDB's internal statistics for metrics, which costs a few percent of speed.
         package var collectsStatistics = false
+        /// Whether a flush follows most writes at once. A Bloom filter of unflushed changes is then
+        /// hardly ever read, so the store builds none.
+        package var isFlushedAfterWrites = false
 
         package init() {}
     }
@@ -44,6 +47,7 @@ package final class RocksStore: Store {
         options.collectsStatistics = settings.collectsStatistics
         var familyOptions = ColumnFamilyOptions()
         familyOptions.prefix = .capped(byteCount: Self.prefixByteCount)
+        familyOptions.filtersMemtables = !settings.isFlushedAfterWrites
         self.familyOptions = familyOptions
         database = try Self.open(folder, options, familyOptions)
         family = database.family()

@@ -73,6 +73,7 @@ package final class Replicas: Sendable {
         // RocksDB blocks. A cached row takes a tenth of the memory of the blocks that contain it.
         let rowByteCount = cacheByteCount / 2
         settings.byteCountCached = cacheByteCount - rowByteCount
+        settings.isFlushedAfterWrites = true
         let started = Mutex<CheckedContinuation<(LocalClient, ClusterBackgroundTasks), any Error>?>(
             nil)
         let running = Mutex<LocalClient?>(nil)
