@@ -140,9 +140,9 @@ import Testing
         let make = "head -c 9000000 /dev/urandom >"
         _ = try shell.output("\(make)a; cairn put a /")
         _ = try shell.output("mkdir up; \(make)up/b; cairn sync --once up --remote /s")
-        let uploadCount = liar.requests.count
         _ = try shell.output("cairn get --connections 1 /a copy; cmp a copy")
-        #expect(uploadCount > 0 && liar.requests.count == uploadCount + 1)
+        #expect(liar.requests.contains { $0.target.hasPrefix("files/upload/") })
+        #expect(liar.requests.count { !$0.target.hasPrefix("files/upload/") } == 1)
         _ = try shell.output("mkdir down; cairn sync --once down --remote /s; cmp up/b down/b")
         #expect(liar.requests.allSatisfy { $0.headers["authorization"] == nil })
         #expect(server.stop() == 0)

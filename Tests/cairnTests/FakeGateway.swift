@@ -66,7 +66,8 @@ final class FakeGateway: Sendable {
             let parts = line.split(separator: ": ", maxSplits: 1)
             if parts.count == 2 { headers[parts[0].lowercased()] = String(parts[1]) }
         }
-        for _ in 0..<(headers["content-length"].flatMap { Int($0) } ?? 0) { _ = readByte() }
+        var body = [UInt8](repeating: 0, count: headers["content-length"].flatMap { Int($0) } ?? 0)
+        if !body.isEmpty { _ = unsafe recv(connection, &body, body.count, Int32(MSG_WAITALL)) }
         let target = String(lines[0].split(separator: " ")[1].dropFirst("/api/v1/".count))
         let request = Request(target: target, headers: headers)
         let reply = answer(request, requests.count { $0.target == target })
