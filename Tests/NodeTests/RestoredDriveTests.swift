@@ -54,7 +54,8 @@ extension Applier {
     private func createDrive() throws -> UInt64 {
         let node = Schema.NodeIdentity(
             name: "one", roles: .all, addresses: [NodeAddress(Endpoint(host: "one", port: 1))],
-            weight: 100, incarnation: 1, versionMin: 1, versionMax: 1, key: FixedBytes { _ in 1 })
+            weight: 100, incarnation: 1, versionMin: 1, versionMax: 1, key: FixedBytes { _ in 1 },
+            certificate: NodeCertificate(fingerprint: FixedBytes { _ in 2 }, expires: 1 << 62))
         try control(.initCluster(InitCluster(cluster: FixedBytes { _ in 1 }, node: node)))
         try control(.addShard(AddShard(members: [ShardMember(node: 1, role: .voter)])))
         try control(.setShardState(SetShardState(shard: 2, state: .serving)))
