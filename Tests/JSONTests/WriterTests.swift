@@ -14,6 +14,22 @@ import Testing
         #expect(bytes == Array(JSONValue(.string(text)).text.utf8))
     }
 
+    /// The writer checks eight bytes at a time.
+    @Test(arguments: [7, 8, 9, 16, 19])
+    func `a single character is escaped at every position`(count: Int) {
+        for scalar in (0...0xff as ClosedRange<UInt8>).map({ Unicode.Scalar($0) }) {
+            for position in 0..<count {
+                var scalars = [Unicode.Scalar](repeating: "x", count: count)
+                scalars[position] = scalar
+                let text = String(String.UnicodeScalarView(scalars))
+                var writer = JSONWriter()
+                writer.write(text)
+                let bytes = writer.bytes
+                #expect(bytes == Array(JSONValue(.string(text)).text.utf8))
+            }
+        }
+    }
+
     @Test(arguments: [0, 9, 10, 99, 100, -1, -10, Int.max, Int.min])
     func `an integer is written in decimal`(number: Int) {
         var writer = JSONWriter()

@@ -45,9 +45,22 @@
         append(name.bytes.span)
     }
 
+    /// Requires a name that needs no escaping.
+    package mutating func beginMember(literal name: StaticString) {
+        separate(unlessAfter: "{")
+        let byteCount = name.utf8CodeUnitCount
+        let start = unsafe reserve(byteCount + 3)
+        unsafe start[0] = UInt8(ascii: "\"")
+        unsafe (start + 1).initialize(from: name.utf8Start, count: byteCount)
+        unsafe start[byteCount + 1] = UInt8(ascii: "\"")
+        unsafe start[byteCount + 2] = UInt8(ascii: ":")
+        count += byteCount + 3
+    }
+
     package mutating func beginElement() { separate(unlessAfter: "[") }
 
     /// No value ends in an opening bracket, so the last byte tells whether a comma is due.
+    @inline(__always)
     private mutating func separate(unlessAfter bracket: Unicode.Scalar) {
         if count > 0, unsafe buffer[count - 1] != UInt8(ascii: bracket) { append(ascii: ",") }
     }
@@ -83,7 +96,7 @@
     /// Writes a string, given as valid UTF-8.
     package mutating func write(utf8 bytes: Span<UInt8>) {
         append(ascii: "\"")
-        var (start, index) = (0, 0)
+        var (start, index) = (0, Self.plainPrefixCount(of: bytes))
         while index < bytes.count {
             let byte = bytes[index]
             if byte < 0x20 || byte == 0x7f || byte == UInt8(ascii: "\"")
@@ -136,6 +149,29 @@
         }
     }
 
+    /// A number of leading bytes that need no escaping. It checks eight bytes at a time, so it may
+    /// stop before the first byte that does.
+    private static func plainPrefixCount(of bytes: Span<UInt8>) -> Int {
+        let ones: UInt64 = 0x0101_0101_0101_0101
+        // The result has a byte with its top bit set exactly if the word has a byte below the limit.
+        func below(_ limit: UInt64, in word: UInt64) -> UInt64 { (word &- ones &* limit) & ~word }
+        guard bytes.count >= 8 else { return 0 }
+        return unsafe bytes.withUnsafeBytes { bytes in
+            var count = 0
+            while count < bytes.count {
+                // The last word overlaps the one before it.
+                let start = min(count, bytes.count - 8)
+                let word = unsafe bytes.loadUnaligned(fromByteOffset: start, as: UInt64.self)
+                let control = below(0x20, in: word) | below(1, in: word ^ (ones &* 0x7f))
+                let quote = below(1, in: word ^ (ones &* 0x22))
+                let backslash = below(1, in: word ^ (ones &* 0x5c))
+                guard (control | quote | backslash) & (ones &* 0x80) == 0 else { break }
+                count = start + 8
+            }
+            return count
+        }
+    }
+
     @inline(never) private mutating func escape(_ byte: UInt8) {
         append(ascii: "\\")
         switch byte {
@@ -156,10 +192,12 @@
 
     // MARK: The buffer
 
+    @inline(__always)
     private mutating func append(ascii character: Unicode.Scalar) {
         append(UInt8(ascii: character))
     }
 
+    @inline(__always)
     private mutating func append(_ byte: UInt8) {
         unsafe reserve(1).pointee = byte
         count += 1
@@ -181,6 +219,7 @@
     }
 
     /// Returns the address after the output, which has space for `byteCount` bytes.
+    @inline(__always)
     private mutating func reserve(_ byteCount: Int) -> UnsafeMutablePointer<UInt8> {
         if capacity - count < byteCount { grow(toFit: count + byteCount) }
         return unsafe buffer + count
