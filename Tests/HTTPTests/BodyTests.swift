@@ -204,7 +204,7 @@ import World
 
     // MARK: Responses
 
-    @Test(arguments: [0, 100, 5_000_000])
+    @Test(arguments: [0, 100, 16_385, 65_536, 65_537, 5_000_000])
     func `response bodies arrive intact, buffered or streamed, long or short`(_ count: Int)
         async throws
     {

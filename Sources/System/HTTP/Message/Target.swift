@@ -68,6 +68,9 @@ package struct Target: Equatable, Sendable {
     }
 
     private func decoded(_ text: Substring, plusIsSpace: Bool = false) throws(HTTPError) -> String {
+        // The target is printable ASCII.
+        guard text.utf8.contains(where: { $0 == UInt8(ascii: "%") || $0 == UInt8(ascii: "+") })
+        else { return String(text) }
         var bytes: [UInt8] = []
         var rest = text.utf8[...]
         while let byte = rest.popFirst() {

@@ -66,10 +66,13 @@ internal import World
     }
 
     func field(_ name: String) -> String? {
-        guard let value = unsafe MHD_lookup_connection_value(handle, .HEADER_KIND, name) else {
-            return nil
+        // Passing a string to C directly would copy it to the heap.
+        unsafe name.withCString { name in
+            guard let value = unsafe MHD_lookup_connection_value(handle, .HEADER_KIND, name) else {
+                return nil
+            }
+            return unsafe String(cString: value)
         }
-        return unsafe String(cString: value)
     }
 
     /// The number of header fields with that name, ignoring case.
@@ -249,9 +252,10 @@ internal import World
         guard let native = unsafe makeResponse(answer, request) else { return false }
         defer { unsafe MHD_destroy_response(native) }
         for field in answer.headers {
-            guard unsafe MHD_add_response_header(native, field.name, field.value) == .YES else {
-                return false
+            let result = unsafe field.name.withCString { name in
+                unsafe field.value.withCString { unsafe MHD_add_response_header(native, name, $0) }
             }
+            guard result == .YES else { return false }
         }
         if server.requiresHTTPS(for: request) {
             unsafe MHD_add_response_header(native, "Strict-Transport-Security", "max-age=15552000")
@@ -263,17 +267,19 @@ internal import World
         return unsafe MHD_queue_response(handle, UInt32(answer.status), native) == .YES
     }
 
-    /// A body up to this size is copied into the response. A larger one is streamed as the client
-    /// reads.
-    static let byteCountCopiedMax = 16 << 10
+    /// A body up to this size can be sent without waiting for the client to read.
+    static let byteCountSmallMax = 16 << 10
+    /// A body up to this size is copied into the response. A larger one is streamed in blocks of
+    /// this size as the client reads.
     private static let byteCountBlock = 64 << 10
 
     private func makeResponse(_ answer: Response, _ request: Request) -> OpaquePointer? {
         switch answer.body {
         case .none:
             return unsafe MHD_create_response_from_buffer(0, nil, .RESPMEM_PERSISTENT)
-        case .bytes(let bytes) where bytes.count <= Self.byteCountCopiedMax:
+        case .bytes(let bytes) where bytes.count <= Self.byteCountBlock:
             if request.method != "HEAD" { request.byteCountSent = bytes.count }
+            if !answer.isSmall { extendDownloadDeadline(byteCount: bytes.count) }
             return unsafe bytes.withUnsafeBytes { bytes in
                 unsafe MHD_create_response_from_buffer(
                     bytes.count, UnsafeMutableRawPointer(mutating: bytes.baseAddress),
@@ -354,7 +360,7 @@ internal import World
         var answer = answer
         switch answer.body {
         case .none: break
-        case .bytes(let bytes) where bytes.count <= Self.byteCountCopiedMax: body = bytes
+        case .bytes(let bytes) where bytes.count <= Self.byteCountSmallMax: body = bytes
         case .bytes, .stream, .webSocket:
             // The body is too large to send without waiting for the client to read.
             answer = HTTPError.internalError.response
@@ -501,7 +507,7 @@ extension Response {
     fileprivate var isSmall: Bool {
         switch body {
         case .none: true
-        case .bytes(let bytes): bytes.count <= Connection.byteCountCopiedMax
+        case .bytes(let bytes): bytes.count <= Connection.byteCountSmallMax
         case .stream: false
         case .webSocket: true
         }

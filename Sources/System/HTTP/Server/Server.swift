@@ -186,9 +186,10 @@ package import World
     func runSoon() {
         guard !isRoundDue else { return }
         isRoundDue = true
-        loop.run { [weak self] in
-            self?.isRoundDue = false
-            self?.runDaemon()
+        // A weak reference would put every later retain of the server on the runtime's slow path.
+        loop.run { [self] in
+            isRoundDue = false
+            runDaemon()
         }
     }
 
