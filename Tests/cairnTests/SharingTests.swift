@@ -45,6 +45,35 @@ import Testing
         }
     }
 
+    @Test func `a listing names the last editor of each item`() throws {
+        try withFolder { folder in
+            let server = try RunningServer(folder: folder)
+            let owner = try TestUser("owner", of: server).client()
+            let editor = try TestUser("editor", of: server).client()
+            let shared = try owner.ask("POST", "folders", Self.body(#"{"name":"shared"}"#))
+            let id = try #require(shared["id"]?.string)
+            _ = try owner.ask(
+                "POST", "shares",
+                Self.body(#"{"resource_id":"\#(id)","share_with":["editor"],"permission":"write"}"#)
+            )
+            let files = try [owner, editor, editor, owner].enumerated().map {
+                try Self.save("file-\($0)", in: id, $1)
+            }
+            let items = try #require(try owner.ask("GET", "folders/\(id)/contents")["items"]?.items)
+            #expect(Set(items.map { $0["modified_by_name"]?.string }).count == 2)
+            for (file, item) in zip(files, items) {
+                let alone = try owner.ask("GET", "files/\(file)")
+                for name in [
+                    "id", "parent_folder_id", "owner_id", "owner_name", "modified_by",
+                    "modified_by_name", "digest",
+                ] {
+                    #expect(try #require(item[name]?.string) == alone[name]?.string)
+                }
+            }
+            #expect(server.stop() == 0)
+        }
+    }
+
     @Test func `an upload-only link shows no names, and ends with its creator's rights`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)

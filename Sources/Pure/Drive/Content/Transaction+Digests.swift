@@ -65,7 +65,9 @@ extension Transaction {
     }
 
     private func addDigests(to items: inout [ItemInfo]) throws(Failure) {
-        for index in items.indices {
+        // The array is shared with the answer, so the first assignment copies it.
+        for index in items.indices
+        where items[index].entry.kind == .file && items[index].entry.digest == nil {
             items[index].entry.digest = try digest(of: items[index].entry)
         }
     }

@@ -38,7 +38,9 @@ struct NameKey: Hashable {
     /// the key is malformed.
     var name: String? {
         guard let end = bytes.firstIndex(of: 0) else { return nil }
-        let own = bytes[(end + 1)...]
-        return String(validating: own.isEmpty ? bytes[..<end] : own, as: UTF8.self)
+        let range = end + 1 == bytes.count ? 0..<end : end + 1..<bytes.count
+        let all = bytes.span
+        guard let text = try? UTF8Span(validating: all.extracting(range)) else { return nil }
+        return String(copying: text)
     }
 }

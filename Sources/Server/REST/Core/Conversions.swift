@@ -4,17 +4,41 @@ internal import Identity
 
 // Conversions between the use cases' types and the API's, as far as several handlers need them.
 
+/// Formats a value only if it differs from the previous one.
+private struct RepeatedText<Value: Equatable & CustomStringConvertible> {
+    private var value: Value?
+    private var text = ""
+
+    mutating func text(of value: Value) -> String {
+        if value != self.value { (self.value, text) = (value, value.description) }
+        return text
+    }
+}
+
+/// The IDs that the neighbours in a listing usually have in common.
+private struct RepeatedIDs {
+    var parent = RepeatedText<ItemID>()
+    var owner = RepeatedText<AccountID>()
+    var editor = RepeatedText<AccountID>()
+}
+
 extension API.Item {
     init(_ item: Item) {
         self.init()
+        var ids = RepeatedIDs()
+        fill(from: item, &ids)
+    }
+
+    /// Requires that all properties have their initial values.
+    fileprivate mutating func fill(from item: Item, _ ids: inout RepeatedIDs) {
         kind = item.isFolder ? .folder : .file
         id = item.id.description
         name = item.name
-        parent = item.parent?.description
-        owner = item.id.drive.owner.description
+        if let folder = item.parent { parent = ids.parent.text(of: folder) }
+        owner = ids.owner.text(of: item.id.drive.owner)
         created = item.created
         modified = item.modified
-        modifiedBy = item.modifiedBy.description
+        modifiedBy = ids.editor.text(of: item.modifiedBy)
         revision = Int(clamping: item.revision)
         if let file = item.file {
             size = Int(clamping: file.byteCount)
@@ -79,17 +103,11 @@ extension RESTService {
 
     /// Converts a page in the same way, and looks up each name only once.
     func describe(_ page: ResultPage<Item>, _ call: APICall) async -> API.ResultPage<API.Item> {
-        var names: [AccountID: String?] = [:]
+        var names: [(account: AccountID, name: String?)] = []
         for account in page.accounts {
-            names.updateValue(
-                await directory.name(of: account, shownTo: call.caller), forKey: account)
+            names.append((account, await directory.name(of: account, shownTo: call.caller)))
         }
-        let items = page.elements.map { item in
-            var described = API.Item(item)
-            described.modifiedByName = names[item.modifiedBy] ?? nil
-            described.ownerName = names[item.id.drive.owner] ?? nil
-            return described
-        }
+        let items = page.described(with: names)
         return API.ResultPage(items, cursor: page.cursor, total: page.total)
     }
 }
@@ -104,6 +122,26 @@ extension ResultPage<Item> {
             if !accounts.contains(owner) { accounts.append(owner) }
         }
         return accounts
+    }
+
+    /// Converts the items in place, because both types are large and costly to copy.
+    fileprivate func described(with names: [(account: AccountID, name: String?)]) -> [API.Item] {
+        func name(of account: AccountID) -> String? {
+            for index in names.indices where names[index].account == account {
+                return names[index].name
+            }
+            return nil
+        }
+        var items: [API.Item] = []
+        items.reserveCapacity(elements.count)
+        var ids = RepeatedIDs()
+        for index in elements.indices {
+            items.append(API.Item())
+            items[index].fill(from: elements[index], &ids)
+            items[index].modifiedByName = name(of: elements[index].modifiedBy)
+            items[index].ownerName = name(of: elements[index].id.drive.owner)
+        }
+        return items
     }
 }
 
