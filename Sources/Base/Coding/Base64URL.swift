@@ -4,9 +4,13 @@ package enum Base64URL {
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
 
     package static func encode(_ bytes: [UInt8]) -> String {
+        String(decoding: ascii(of: bytes), as: UTF8.self)
+    }
+
+    fileprivate static func ascii(of bytes: [UInt8]) -> [UInt8] {
         let letters = letters
         var text: [UInt8] = []
-        text.reserveCapacity((bytes.count * 4 + 2) / 3)
+        text.reserveCapacity((bytes.count + 2) / 3 * 4)
         var (bits, bitCount) = (0, 0)
         for byte in bytes {
             bits = bits << 8 | Int(byte)
@@ -18,7 +22,7 @@ package enum Base64URL {
             bits &= 1 << bitCount - 1
         }
         if bitCount > 0 { text.append(letters[bits << (6 - bitCount) & 63]) }
-        return String(decoding: text, as: UTF8.self)
+        return text
     }
 
     /// Returns nil if the text has invalid characters or non-canonical trailing bits.
@@ -54,8 +58,13 @@ package enum Base64URL {
 package enum Base64 {
     /// Encodes bytes as standard Base64, with padding.
     package static func encode(_ bytes: [UInt8]) -> String {
-        let letters = Base64URL.encode(bytes).map { $0 == "-" ? "+" : $0 == "_" ? "/" : $0 }
-        return String(letters) + String(repeating: "=", count: (4 - letters.count % 4) % 4)
+        var text = Base64URL.ascii(of: bytes)
+        for index in text.indices {
+            if text[index] == UInt8(ascii: "-") { text[index] = UInt8(ascii: "+") }
+            if text[index] == UInt8(ascii: "_") { text[index] = UInt8(ascii: "/") }
+        }
+        while text.count % 4 != 0 { text.append(UInt8(ascii: "=")) }
+        return String(decoding: text, as: UTF8.self)
     }
 
     package static func decode(_ text: some StringProtocol) -> [UInt8]? {

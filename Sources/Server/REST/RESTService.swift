@@ -10,7 +10,7 @@ package import Thumbnails
 /// results into responses. It has no rules of its own.
 ///
 /// Its methods run on the loop of the HTTP server that calls them.
-package struct RESTService: Sendable {
+package final class RESTService: Sendable {
     /// What the service needs to know about its node and cluster.
     package final class Node: Sendable {
         /// Returns the addresses of all gateways, so that clients can fail over.

@@ -27,10 +27,11 @@ final class Route: Sendable {
             }
             return
         }
+        let usualStatus = Operation.status
         self.init(responding: { service in
             { (input: Operation, call) in
                 let output = try await handler(service)(input, call)
-                let status = call.status ?? Operation.status
+                let status = call.status ?? usualStatus
                 return status == 204
                     ? Response(status: status, headers: call.responseHeaders)
                     : .json(output, status: status, call.responseHeaders)

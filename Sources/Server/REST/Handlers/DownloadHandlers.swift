@@ -92,7 +92,7 @@ extension RESTService {
             defer { call.ticket.endWork() }
             return try await files.content(at: index, of: tree, for: caller)
         }
-        return .stream(headers: headers + [Self.privateCaching]) { writer in
+        return .stream(headers: headers + [Self.privateCaching]) { [self] writer in
             var archive = ZipArchive()
             for (index, entry) in tree.entries.enumerated() {
                 let header = try ZipArchive.Header(tree, index)
@@ -185,12 +185,14 @@ extension RESTService {
     /// Shared caches must not store the response, and a browser asks again before it reuses it.
     private static let privateCaching = HeaderField("Cache-Control", "private, no-cache")
 
+    private static let activeTypeWords = ["script", "text/css", "wasm"].map { Array($0.utf8) }
+
     /// Uploaded content must never run as a page, a script or a style sheet of this server.
     private static func attachment(_ name: String, type: String) -> [HeaderField] {
         // Search the whole `Content-Type` value, because a browser uses the last of several types.
         let lowered = Array(type.lowercased().utf8)
-        let isActive = ["script", "text/css", "wasm"].contains { word in
-            lowered.indices.contains { lowered[$0...].starts(with: word.utf8) }
+        let isActive = activeTypeWords.contains { word in
+            lowered.indices.contains { lowered[$0] == word[0] && lowered[$0...].starts(with: word) }
         }
         let isPostScript = type == "application/postscript"
         return [

@@ -101,13 +101,13 @@ extension Authenticator {
         _ credentials: Credentials, accepting accepted: AuthRequirement.Accepted,
         firstRead: FirstRead? = nil
     ) async throws -> Caller {
-        var caller = Caller(guestFrom: credentials.address)
         guard let (text, key) = credentials.link else {
             guard let user = try await user(with: credentials, firstRead: firstRead) else {
                 throw Self.unauthorized
             }
             return user
         }
+        var caller = Caller(guestFrom: credentials.address)
         guard accepted.contains(.link) else {
             throw ServiceError(.forbidden, "forbidden", "a link gives access to its files only")
         }

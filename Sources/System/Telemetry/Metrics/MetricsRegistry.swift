@@ -159,7 +159,10 @@ package final class MetricFamily<M: Metric>: AnyMetricFamily {
     package func child(_ values: String...) -> M {
         precondition(values.count == labels.count, "\(name) has \(labels.count) labels")
         // A Unicode scalar has up to four bytes, so 32 scalars fit into 128.
-        let values = values.map { $0.utf8.count <= 128 ? $0 : String($0.unicodeScalars.prefix(32)) }
+        var values = values
+        for index in values.indices where values[index].utf8.count > 128 {
+            values[index] = String(values[index].unicodeScalars.prefix(32))
+        }
         return children.withLock { children in
             if let known = children.byValues[values] { return known }
             var key = values
