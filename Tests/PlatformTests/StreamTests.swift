@@ -73,6 +73,25 @@ import World
         #expect(isIntact && notes.reason == .closedByPeer)
     }
 
+    @Test func `small TLS records that were read together all arrive, without a further signal`()
+        async throws
+    {
+        let tls = try Kind.encrypted.tls()
+        var settings = StreamSettings.patient
+        settings.keepsBuffers = true
+        let server = try Server(on: loop, tls: tls, settings: settings)
+        let recorder = Recorder()
+        let client = await loop.connect(to: server.listener.endpoint, tls: tls, recorder)
+        let accepted = try await server.next()
+        await recorder.untilOpen()
+        // A large write is sent at once, after a small record with the queued bytes.
+        let pieces = [[1, 2, 3], [UInt8](repeating: 4, count: 40_000)] as [[UInt8]]
+        await loop.perform { for piece in pieces { #expect(client.write(piece) != .refused) } }
+        let notes = await accepted.recorder.until { $0.bytes.count == 40_003 }
+        let isIntact = notes.bytes == Array(pieces.joined())
+        #expect(isIntact && notes.reasons.isEmpty)
+    }
+
     @Test(arguments: Kind.allCases, [1, 2, 3] as [UInt64])
     func `transfers of random sizes both ways are equal on arrival`(
         _ kind: Kind, seed: UInt64

@@ -84,15 +84,20 @@ internal import World
     /// moves several records in each system call. Call this before the handshake.
     func keepBuffers() {
         unsafe SSL_ctrl(session, SSL_CTRL_CLEAR_MODE, Int(SSL_MODE_RELEASE_BUFFERS), nil)
+        // OpenSSL's own read-ahead would move all unread bytes to the front of its buffer for each
+        // record. So records pass through a buffer in front of the socket, in both directions.
+        unsafe SSL_ctrl(session, SSL_CTRL_SET_READ_AHEAD, 0, nil)
         // The buffers have extra space for the records' headers and tags.
         let capacity = Self.byteCountBatch + (16 << 10)
-        unsafe SSL_set_default_read_buffer_len(session, capacity)
         guard let buffer = unsafe BIO_new(BIO_f_buffer()),
-            unsafe BIO_int_ctrl(buffer, BIO_C_SET_BUFF_SIZE, capacity, 1) == 1
+            unsafe BIO_ctrl(buffer, BIO_C_SET_BUFF_SIZE, capacity, nil) == 1
         else { preconditionFailure("OpenSSL is out of memory") }
         let socket = unsafe SSL_get_wbio(session)
         unsafe BIO_up_ref(socket)
+        // The session takes one reference to the chain for each direction.
         unsafe SSL_set0_wbio(session, BIO_push(buffer, socket))
+        unsafe BIO_up_ref(buffer)
+        unsafe SSL_set0_rbio(session, buffer)
         batchesRecords = true
     }
 
@@ -117,7 +122,7 @@ internal import World
                 session, buffer.baseAddress! + filled, buffer.count - filled, &count)
             guard result != 1 else {
                 filled += count
-                if filled < Self.byteCountBurst, unsafe SSL_has_pending(session) == 0 {
+                if filled < Self.byteCountBurst, !hasBufferedInput {
                     isDrained = true
                     break
                 }
@@ -133,6 +138,11 @@ internal import World
             break
         }
         return .moved(filled)
+    }
+
+    private var hasBufferedInput: Bool {
+        unsafe SSL_has_pending(session) != 0
+            || BIO_ctrl(SSL_get_rbio(session), BIO_CTRL_PENDING, 0, nil) > 0
     }
 
     /// Sends a prefix of the parts, of which there is at least one. The next call has to begin with
