@@ -70,6 +70,11 @@ package final class ChunkInventory: Sendable {
         }
     }
 
+    /// Whether the chunk is stored, even if it is marked for deletion.
+    func contains(_ id: Digest) -> Bool {
+        buckets.withLock { $0[PartitionDigests.partition(of: id)].search(id).isFound }
+    }
+
     func put(_ id: Digest, byteCount: UInt32, _ condemnation: DeletionMark? = nil) {
         change(id) { bucket in
             bucket.condemnations[id] = condemnation

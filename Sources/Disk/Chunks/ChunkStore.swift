@@ -109,7 +109,8 @@ package final class ChunkStore {
         var byteCount = 0
         for chunk in chunks {
             if changes.place(of: chunk.id) != nil { continue }
-            let known = try index.entry(of: chunk.id)
+            // After `catchUp`, the inventory has every chunk of the index, and is cheaper to ask.
+            let known = inventory.contains(chunk.id) ? try index.entry(of: chunk.id) : nil
             if let known {
                 let isCondemned = known.condemnation?.isActive(at: time) ?? false
                 if !isCondemned, !areReplaced, !mayHaveStrayRemoval, try isReadable(chunk.id) {
