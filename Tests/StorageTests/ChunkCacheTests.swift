@@ -59,10 +59,10 @@ import World
             await client.follow(view)
             let deadline = host.lane.clock.now() + .seconds(5)
             for _ in 0..<2 {
-                _ = await client.reading(id, 0..<3, fillsCache: true, until: deadline).result
+                _ = try? await client.reading(id, 0..<3, fillsCache: true, until: deadline).bytes()
             }
             try? await disk.drop([id], view.epoch)
-            let read = try? await client.reading(id, 0..<3, until: deadline).value
+            let read = try? await client.reading(id, 0..<3, until: deadline).bytes()
             #expect(read == nil && client.cache.bytes(0..<3, of: id) != nil)
             await client.sleep(StorageClient.Limits().cacheTime + .seconds(1))
             #expect(client.cache.byteCount == 0 && client.downloadPool.byteCountUsed == 0)

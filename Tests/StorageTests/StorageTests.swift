@@ -253,7 +253,7 @@ import World
         cluster.simulator.run(for: .seconds(1))
         cluster.host(2)?.run { host in
             let deadline = host.lane.clock.now() + .seconds(1)
-            _ = await host.client?.reading(id, 0..<3, until: deadline).result
+            _ = try? await host.client?.reading(id, 0..<3, until: deadline).bytes()
         }
         cluster.simulator.run(for: .milliseconds(100))
         // No shard has answered so far, so no search has run.

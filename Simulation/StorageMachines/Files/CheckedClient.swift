@@ -74,7 +74,7 @@ struct CheckedClient {
     func read(_ id: Digest, _ range: Range<Int>) async throws {
         let call = await begin()
         do {
-            let bytes = try await client.reading(id, range, until: deadline).value
+            let bytes = try await client.reading(id, range, until: deadline).bytes()
             let found = bytes.buffer.withBytes { [UInt8](copying: $0.extracting(bytes.range)) }
             if found != Array(pool[id][range]) { ledger.fail("chunk \(id) has other bytes") }
         } catch {

@@ -71,7 +71,7 @@ package final class Download {
     private struct ChunkRead {
         enum Source {
             case cache(ChunkBytes)
-            case storage(Task<ChunkBytes, any Error>)
+            case storage(PendingChunkRead)
         }
 
         let source: Source
@@ -82,7 +82,7 @@ package final class Download {
         func bytes() async throws -> ChunkBytes {
             switch source {
             case .cache(let bytes): bytes
-            case .storage(let task): try await task.value
+            case .storage(let read): try await read.bytes()
             }
         }
     }

@@ -138,7 +138,7 @@ extension Files {
     ) async {
         let deadline = clock.now() + settings.chunkTime
         var waiting = parts[...]
-        var running: [(index: Int, task: Task<ChunkBytes, any Error>, memory: FairShare.Lease?)] =
+        var running: [(index: Int, pending: PendingChunkRead, memory: FairShare.Lease?)] =
             []
         while !waiting.isEmpty || !running.isEmpty {
             while let part = waiting.first, running.count < Self.concurrentReadCountMax {
@@ -149,13 +149,13 @@ extension Files {
                     if memory == nil { break }
                 }
                 waiting.removeFirst()
-                let task = storage.reading(part.chunk.hash, part.range, until: deadline)
-                running.append((part.index, task, memory))
+                let pending = storage.reading(part.chunk.hash, part.range, until: deadline)
+                running.append((part.index, pending, memory))
             }
-            let (index, task, memory) = running.removeFirst()
+            let (index, pending, memory) = running.removeFirst()
             defer { memory?.release() }
             do {
-                let read = try await task.value
+                let read = try await pending.bytes()
                 guard case .success(var bytes) = results[index] else { continue }
                 // Dropping the other reference lets the array grow in place.
                 results[index] = .success([])

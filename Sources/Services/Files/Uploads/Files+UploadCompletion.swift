@@ -186,7 +186,7 @@ extension Files {
                 defer { lease.release() }
                 let reading = storage.reading(
                     chunk.id, 0..<chunk.byteCount, until: clock.now() + settings.chunkTime)
-                await hashing.add(try await reading.value, turn, to: whole)
+                await hashing.add(try await reading.bytes(), turn, to: whole)
             }
         }
         let found = whole.finish()

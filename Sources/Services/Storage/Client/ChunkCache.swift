@@ -48,14 +48,16 @@ package final class ChunkCache: Sendable {
     }
 
     /// Notes that a whole chunk was read and verified, and keeps it unless that was its first read.
-    func offer(_ bytes: ChunkBytes, of id: Digest) {
+    /// Returns whether it has entered an empty cache (invariant 5).
+    @discardableResult func offer(_ bytes: ChunkBytes, of id: Digest) -> Bool {
         let cost = bytes.buffer.capacity
         let slot = Int(id.bytes[2] & 15) << 8 | Int(id.bytes[3])
         let fingerprint = UInt16(id.bytes[4] | 128) << 8 | UInt16(id.bytes[5])
-        state.withLock { state in
+        return state.withLock { state in
             guard exchange(&state.seen[slot], with: fingerprint) == fingerprint,
                 cost <= byteCountMax, state.entries[id] == nil
-            else { return }
+            else { return false }
+            let wasEmpty = state.entries.isEmpty
             while state.byteCount + cost > byteCountMax {
                 let oldest = state.queue.removeFirst()
                 if state.entries[oldest]?.wasHit == true {
@@ -68,6 +70,7 @@ package final class ChunkCache: Sendable {
             state.entries[id] = Entry(bytes: bytes)
             state.queue.append(id)
             state.byteCount += cost
+            return wasEmpty
         }
     }
 

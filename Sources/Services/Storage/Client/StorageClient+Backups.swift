@@ -13,7 +13,7 @@ extension StorageClient {
     {
         let ids = [Digest](splitting: read.chunks) ?? []
         let stored = try? await storedByteCounts(of: ids, until: now + duration)
-        var reading: [(byteCount: Int, bytes: Task<ChunkBytes, any Error>?)] = []
+        var reading: [(byteCount: Int, bytes: PendingChunkRead?)] = []
         var (offset, room) = (Int(read.offset), limits.answeredByteCountMax)
         for (place, id) in ids.enumerated() where room > 0 {
             var known = stored?[place]
@@ -31,8 +31,8 @@ extension StorageClient {
             offset = 0
         }
         var contents = ChunkContents()
-        for (byteCount, task) in reading {
-            let data = (try? await task?.value).map { bytes in
+        for (byteCount, read) in reading {
+            let data = (try? await read?.bytes()).map { bytes in
                 bytes.buffer.withBytes { [UInt8](copying: $0.extracting(bytes.range)) }
             }
             contents.chunks.append(ChunkContent(byteCount: UInt32(byteCount), data: data ?? []))

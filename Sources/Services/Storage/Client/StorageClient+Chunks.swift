@@ -146,27 +146,7 @@ extension StorageClient {
         BufferPool.size(for: ChunkBuffer.capacity(for: byteCount))
     }
 
-    /// Reads a chunk of a file in a task of its own, on the client's executor. The caller limits
-    /// the memory of such reads. If no owner has a good replica, this node reports the chunk as
-    /// lost from then on. With `fillsCache`, the range must be the whole chunk.
-    package nonisolated func reading(
-        _ id: Digest, _ range: Range<Int>, fillsCache: Bool = false, until deadline: Instant
-    ) -> Task<ChunkBytes, any Error> {
-        Task(executorPreference: lane) {
-            let bytes = try await self.readMarkingLoss(id, range, until: deadline)
-            if fillsCache { await self.offerToCache(bytes, of: id) }
-            return bytes
-        }
-    }
-
-    private func offerToCache(_ bytes: ChunkBytes, of id: Digest) {
-        let wasEmpty = cache.byteCount == 0
-        cache.offer(bytes, of: id)
-        guard wasEmpty, cache.byteCount > 0 else { return }
-        ring(at: now + limits.cacheTime) { [cache] in cache.removeAll() }
-    }
-
-    private func readMarkingLoss(
+    func readMarkingLoss(
         _ id: Digest, _ range: Range<Int>, until deadline: Instant
     ) async throws(StorageError) -> ChunkBytes {
         do throws(StorageError) {

@@ -1,6 +1,7 @@
 internal import Chunks
 internal import Crypto
 internal import Schema
+internal import Synchronization
 package import World
 
 /// A client that stores and reads chunks on the cluster's storage nodes.
@@ -33,6 +34,7 @@ package actor StorageClient {
     /// doesn't.
     package nonisolated let downloadPool = BufferPool(byteCountMax: 64 << 20)
     package nonisolated let cache: ChunkCache
+    nonisolated let localReads = Mutex(LocalReads())
     /// Whether this client's requests are background work, which yields to user requests.
     let isForMaintenance: Bool
     private let network: any MessageNetwork

@@ -152,6 +152,27 @@ actor AsyncChunkReader {
             .map { ChunkBytes(buffer: $0.buffer, range: $0.range) }
     }
 
+    /// Reads and verifies a range, and calls `whenDone` on the reader's lane; with nil after any
+    /// failure.
+    nonisolated func start(
+        _ range: Range<Int>, of id: Digest, isWhole: Bool, _ pool: BufferPool,
+        whenDone: @escaping @Sendable (ChunkBytes?) -> Void
+    ) {
+        lane.run {
+            whenDone(
+                self.assumeIsolated {
+                    isWhole ? $0.readWhole(id, pool) : $0.read(range, of: id, pool)
+                })
+        }
+    }
+
+    private func readWhole(_ id: Digest, _ pool: BufferPool) -> ChunkBytes? {
+        let chunk = try? reader.read(id) {
+            pool.buffer(capacity: $0) ?? AlignedBuffer(capacity: $0)
+        }
+        return chunk.map { ChunkBytes(buffer: $0.storage.buffer, range: $0.storage.range) }
+    }
+
     func state(of id: Digest) throws(ChunkError) -> StoredChunk { try reader.state(of: id) }
 
     func list(

@@ -3,6 +3,7 @@ package import Crypto
 package import KeyValue
 internal import Placement
 package import Schema
+internal import Synchronization
 package import World
 
 /// A storage node: keeps chunks on its disk, and serves them to gateways and other storage nodes.
@@ -52,7 +53,7 @@ package actor StorageNode {
     private let disk: AsyncChunkWriter
     package nonisolated let inventory: ChunkInventory
     private let readers: [AsyncChunkReader]
-    private var readerNext = 0
+    private let readerLast = Atomic(0)
     private let maintenanceReader: AsyncChunkReader
     private(set) var epoch: UInt64 = 0
     /// When this node's lease expires, after which other nodes may consider it lost. Nil means no
@@ -201,9 +202,9 @@ package actor StorageNode {
 
     // MARK: Reading
 
-    private var reader: AsyncChunkReader {
-        readerNext = (readerNext + 1) % readers.count
-        return readers[readerNext]
+    /// The reader whose turn it is to serve a user request.
+    nonisolated var reader: AsyncChunkReader {
+        readers[readerLast.add(1, ordering: .relaxed).newValue % readers.count]
     }
 
     /// Reads and verifies a range of a chunk. The result has a checksum if it is the whole chunk.
