@@ -1,5 +1,6 @@
 import Foundation
 import KeyValue
+import RandomDraws
 import RocksDB
 import TestSupport
 import Testing
@@ -50,6 +51,25 @@ import Testing
             let range = KeyRange(from: [], to: [9])
             let error = #expect(throws: StoreError.self) {
                 try store.scan(range, descending: descending) { _, _ in false }
+            }
+            #expect(error?.kind == .corrupt)
+        }
+    }
+
+    @Test func `a bulk load whose first block is damaged throws`() throws {
+        try withFolder { folder in
+            let store = try RocksStore(in: folder)
+            var draws = SeededRandom(seed: 1)
+            let value = (0..<100_000).map { _ in UInt8(draws.below(256)) }
+            let error = #expect(throws: StoreError.self) {
+                try store.load { loader throws(StoreError) in
+                    // These rows exceed the writer's buffer, so the first block is in the file.
+                    for key in (0..<40 as Range<UInt8>).map({ [$0] }) {
+                        try unsafe loader.add(key.span.bytes, value.span.bytes)
+                    }
+                    let file = FileHandle(forWritingAtPath: folder + "/loading.sst")
+                    try? file?.write(contentsOf: Data("XXXX".utf8))
+                }
             }
             #expect(error?.kind == .corrupt)
         }

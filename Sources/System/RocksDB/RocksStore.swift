@@ -173,6 +173,11 @@ package final class RocksStore: Store {
         // Flush first, so that earlier writes don't override the loaded keys.
         try database.flush()
         try database.ingest([file], in: family)
+        // If RocksDB 7.8 can't read the file's first or last block, it may record the wrong range of
+        // keys and report success.
+        guard try read(first) != nil, try read(last) != nil else {
+            throw StoreError(.corrupt, "\(database.path) has lost the rows of a bulk load")
+        }
     }
 
     package func approximateByteCount(of range: KeyRange) throws(StoreError) -> Int {
