@@ -58,28 +58,4 @@ import World
         #expect(try !isSpaceReserved())
         #expect(try isSpaceReserved())
     }
-
-    /// The node has no storage, so an upload that tries to store its chunk doesn't end at once.
-    @Test func `an upload without quota stores a chunk only if it is short and gets credit`() throws
-    {
-        let node = try VirtualFiles()
-        let root = try node.addUser("root")
-        let anna = Caller(account: root.account, name: "root", drive: root.drive, quota: 1)
-        func isRefusedAtOnce(_ byteCount: Int) throws -> Bool {
-            let call = try node.begin { files in
-                var files = files
-                files.settings.uploads.creditByteCount = 4 * 350_000
-                files.settings.chunkTime = .seconds(5)
-                var file = UploadRequest(.name("a", in: .root(of: anna.drive)))
-                file.byteCount = byteCount
-                let source = InMemoryByteSource([UInt8](repeating: 1, count: byteCount))
-                _ = try await files.upload(file, from: source, for: anna)
-            }
-            node.simulator.run(for: .seconds(2))
-            defer { node.simulator.run(for: .seconds(10)) }
-            guard case .failure = call.result else { return false }
-            return true
-        }
-        #expect(try [300_000, 200_000, 200_000].map(isRefusedAtOnce) == [true, false, true])
-    }
 }

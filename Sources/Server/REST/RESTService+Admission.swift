@@ -96,7 +96,7 @@ extension RESTService {
     ) -> FirstRead? {
         let isLarge =
             record.kind == .upload
-            && files.checksFirst(uploadOf: request.byteCountDeclared ?? 0)
+            && request.byteCountDeclared ?? 0 > files.settings.smallByteCountMax
         guard request.method == "GET" || request.method == "HEAD" || isLarge else { return nil }
         if let item = record.item { return .drive(item.drive) }
         return parameters["file_id"] ?? parameters["folder_id"] == "root" ? .ownDrive : nil

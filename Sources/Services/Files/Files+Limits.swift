@@ -34,9 +34,6 @@ extension Files {
         package var heldByteCountMax = 8 << 20
         /// The largest chunk that is hashed on the request's own lane, in about 0.1 ms.
         package var hashedInPlaceByteCountMax = 128 << 10
-        /// The largest file of an account that is read before the shard has checked the upload. So few
-        /// bytes are usually on their way before a refusal could stop them.
-        package var uncheckedByteCountMax = 256 << 10
         /// A gateway's `UploadCredit`, and how often the credit of failed uploads is restored.
         package var creditByteCount = 64 << 20
         package var creditInterval = Duration.seconds(86_400)

@@ -378,6 +378,5 @@ extension Files.Settings {
         uploads.hashedInPlaceByteCountMax = pick(0, 2_000, 1 << 20)
         uploads.creditByteCount = pick(0, 16_000, 1 << 20)
         uploads.creditInterval = pick(.milliseconds(50), .seconds(60))
-        uploads.uncheckedByteCountMax = pick(0, 2_000, 1 << 20)
     }
 }

@@ -8,27 +8,15 @@ internal import World
 // Uploads in one request, and the steps that all kinds of upload share.
 extension Files {
     /// Saves the source's bytes as a file. Rights, conditions and space are checked before the
-    /// first byte is read, unless the file is short (`checksFirst`).
+    /// first byte is read, unless the file is small enough to travel in its command.
     package func upload(
         _ file: UploadRequest, from source: some ByteSource, for caller: Caller
     ) async throws -> SavedFile {
         try file.check(for: caller)
         let stream = try StreamedUpload(
             self, file.beginning, in: file.drive, caller, chargingMemoryTo: caller.client)
-        if checksFirst(uploadOf: file.byteCount ?? .max, throughLink: caller.link != nil) {
-            try await stream.checkMayBegin()
-        } else {
-            stream.mayBorrow = true
-        }
+        if file.byteCount ?? .max > settings.smallByteCountMax { try await stream.checkMayBegin() }
         return try await stream.save(from: source) { file }
-    }
-
-    /// Whether an upload of this size begins with a query of its drive. Otherwise only its commands
-    /// check it, and `UploadCredit` limits what refused uploads leave behind.
-    package func checksFirst(uploadOf byteCount: Int, throughLink: Bool = false) -> Bool {
-        let unchecked =
-            throughLink ? 0 : min(settings.uploads.uncheckedByteCountMax, settings.chunkByteCount)
-        return byteCount > max(settings.smallByteCountMax, unchecked)
     }
 
     /// Saves a file whose name `describe` supplies only after the last byte, as in a multipart

@@ -29,8 +29,8 @@ final class StreamedUpload {
     private let client: ClientID?
     private var upload: UInt64?
     private var (byteCount, chunkCount) = (0, 0)
-    /// Whether the file is short, or the shard has confirmed the caller's rights and quota.
-    var mayBorrow = false
+    /// Whether the shard has confirmed the caller's rights and quota before the first byte.
+    private var isPermitted = false
     private var loan: UploadCredit.Loan?
     private var reservedByteCount = 0
     private var reservedAt: Instant
@@ -64,7 +64,7 @@ final class StreamedUpload {
     func checkMayBegin() async throws {
         do {
             _ = try await files.query(.mayUpload(beginning), in: drive, caller)
-            mayBorrow = true
+            isPermitted = true
         } catch { try await deferRefusal(error) }
     }
 
@@ -140,7 +140,7 @@ final class StreamedUpload {
         byteCount += chunk.byteCount
         guard refusal == nil else { return }
         // A link's limits count every stored byte, so its uploads always reserve.
-        if isOnly, mayBorrow, caller.link == nil, !isSlow {
+        if isOnly, isPermitted, caller.link == nil, !isSlow {
             loan = files.credit.borrow(
                 byteCount, for: caller.account, at: files.clock.now(), limits)
         }

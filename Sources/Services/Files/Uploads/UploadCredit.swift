@@ -8,8 +8,8 @@ internal import World
 /// it would double the commands, although the save follows at once and checks the quota itself. So
 /// such an upload borrows from this credit, and repays it when its file is saved.
 ///
-/// 1. An upload that fails, is refused, or has an unknown outcome repays nothing. So a gateway leaves
-///    at most `creditByteCount` bytes of unaccounted garbage in each `creditInterval`.
+/// 1. An upload that fails, or whose outcome is unknown, repays nothing. So a gateway leaves at most
+///    `creditByteCount` bytes of unaccounted garbage in each `creditInterval`.
 /// 2. One account owes at most a quarter of the credit, so it can't slow down the others.
 /// 3. An upload that gets no credit isn't refused: it reserves its space.
 final class UploadCredit: Sendable {

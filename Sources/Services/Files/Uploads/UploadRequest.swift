@@ -37,8 +37,8 @@ package struct UploadRequest: Sendable {
     package var tags: [String] = []
     /// The SHA-256 of the whole file, as the client declared it.
     package var checksum: Digest?
-    /// The shard checks this precondition when it saves the file, and also before the first byte
-    /// of a large file is read.
+    /// The shard checks this precondition before the first byte is read, and again when it saves
+    /// the file.
     package var precondition = Precondition()
     /// If the precondition fails for an existing file, the bytes become a conflicted copy of it.
     package var copiesOnConflict = false
