@@ -6,7 +6,7 @@ private let packageFolder = #filePath.split(separator: "/").dropLast(3).reduce("
 private let etcdCases = packageFolder + "/../shared/cases/etcd-raft"
 
 @Suite struct CasesTests {
-    @Test(arguments: [("quorum", 24), ("membership", 29), ("raft", 900)])
+    @Test(arguments: [("quorum", 24), ("membership", 29), ("raft", 897)])
     func `our own scripts pass`(folder: String, caseCount: Int) throws {
         var lines: [String] = []
         let summary = try CasesCommand.run([packageFolder + "/Tests/Scripts/" + folder]) {

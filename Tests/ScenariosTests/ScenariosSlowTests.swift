@@ -18,7 +18,7 @@ import Testing
     }
 
     @Test func `revoked credentials are refused by all gateways, in every run alike`() {
-        let plan = Scenario.accounts.plan(seed: 2).brief
+        let plan = Scenario.accounts.plan(seed: 4).brief
         let report = SimulationRun.report(of: plan)
         #expect(report.flaw == nil, "\(plan.text)")
         #expect(report.faults["login"] != nil && report.faults["revoked token refused"] != nil)

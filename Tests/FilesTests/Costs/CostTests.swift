@@ -15,15 +15,15 @@ import World
     private static let pinned = CostTable(
         """
                          barriers entries messages syncs crossings queries reads allocations kilobytes
-        put, leader           1.0     3.0      6.1   3.0      12.3     0.0  27.1        1979       312
-        get, leader           2.0     0.0      2.1   0.0       2.0     1.0   3.0         429        63
-        stat, leader          2.0     0.0      2.0   0.0       2.0     1.0   0.0         387        21
-        list, leader          2.0     0.0      2.1   0.0       2.0     1.0   1.0        1556       166
-        put, follower         1.0     3.0      8.1   3.0      12.3     0.0  28.4        2065       332
-        get, follower         2.0     0.0      2.1   0.0       2.0     1.0   3.0         336        59
-        stat, follower        2.0     0.0      2.0   0.0       2.0     1.0   0.0         293        18
-        list, follower        2.0     0.0      2.1   0.0       2.0     1.0   1.0        1455       161
-        JSON of a list        0.0     0.0      0.1   0.0       0.0     0.0   0.0         170        48
+        put, leader           1.0     3.0      6.1   3.0      12.3     0.0  27.1         541       260
+        get, leader           2.0     0.0      2.1   0.0       2.0     1.0   3.0          85        49
+        stat, leader          2.0     0.0      2.0   0.0       2.0     1.0   0.0          72         9
+        list, leader          2.0     0.0      2.1   0.0       2.0     1.0   0.0         135        93
+        put, follower         1.0     3.0      8.1   3.0      12.3     0.0  28.4         577       279
+        get, follower         2.0     0.0      2.1   0.0       2.0     1.0   3.0          85        49
+        stat, follower        2.0     0.0      2.0   0.0       2.0     1.0   0.0          72         9
+        list, follower        2.0     0.0      2.1   0.0       2.0     1.0   0.0         136        92
+        JSON of a list        0.0     0.0      0.1   0.0       0.0     0.0   0.0           4        34
         """)
 
     private static let requestCount = 100
