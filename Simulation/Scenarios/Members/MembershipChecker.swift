@@ -69,7 +69,8 @@ final class MembershipChecker: @unchecked Sendable {
         settings.leftTime = .seconds(1)
         settings.leaveTime = .seconds(3)
         settings.safeTime = .seconds(3)
-        settings.shards.startTime = .seconds(6)
+        // A healthy shard takes up to eight seconds to start, because its voters join one by one.
+        settings.shards.startTime = .seconds(12)
         settings.shards.pauseTimes = .seconds(1) ... .seconds(3)
         settings.shards.slotCount = Int(ShardChecker.slotCount)
         return settings
