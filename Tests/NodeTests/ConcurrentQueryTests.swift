@@ -1,6 +1,7 @@
 import Cluster
 import Drive
 import Glibc
+import KeyValue
 import Platform
 import Raft
 import Replication
@@ -27,13 +28,15 @@ import World
         let isOver = Atomic(false)
         private let applier: Applier
 
-        init(in folder: String) async throws {
+        init(in folder: String, workMax: Int, machine: any StateMachine = StateMachineFactory())
+            async throws
+        {
             lanes = try ["state", "flush", "queries-0", "queries-1"].map {
                 try EventLoop(name: $0, mayBlock: true)
             }
-            reader = ReplicaReader(node: NodeID(1), lanes: Array(lanes[2...]), workMax: 1_000)
+            reader = ReplicaReader(node: NodeID(1), lanes: Array(lanes[2...]), workMax: workMax)
             applier = Applier(
-                store: try RocksStore(in: folder + "/state"), machine: StateMachineFactory(),
+                store: try RocksStore(in: folder + "/state"), machine: machine,
                 files: try OSFileSystem(root: folder), folder: "snapshots", digestInterval: 1_000,
                 byteCountMaxAtOnce: 10_000, lane: lanes[0])
             _ = try await applier.open(group, founding: .founding(.empty))
@@ -141,12 +144,14 @@ import World
         }
     }
 
-    @Test func `queries on several threads see whole commands, and never an older state`()
+    /// Without a budget of work, every query reads a snapshot.
+    @Test(arguments: [1_000, 0])
+    func `queries on several threads see whole commands, and never an older state`(workMax: Int)
         async throws
     {
         let folder = try ScratchFolder()
         defer { withExtendedLifetime(folder) {} }
-        let shard = try await Shard(in: folder.path)
+        let shard = try await Shard(in: folder.path, workMax: workMax)
         let creates = ["a 1", "b 1"].map { name in
             DriveOperationAction.create(
                 CreateItem(
@@ -180,7 +185,7 @@ import World
     ) async throws {
         let folder = try ScratchFolder()
         defer { withExtendedLifetime(folder) {} }
-        let shard = try await Shard(in: folder.path)
+        let shard = try await Shard(in: folder.path, workMax: 0)
         for lane in shard.lanes[2...] {
             lane.run { while !shard.isOver.load(ordering: .relaxed) { usleep(1_000) } }
         }
@@ -201,6 +206,54 @@ import World
         #expect(await task.value == nil)
         stopping.cancel()
         shard.isOver.store(true, ordering: .relaxed)
+        await shard.stop()
+    }
+
+    /// Every query is long, and pauses until it is released, or for a minute.
+    private final class PausingMachine: StateMachine {
+        let isPaused = Atomic(false)
+        let isReleased = Atomic(false)
+        private let base = StateMachineFactory()
+
+        func apply(
+            _ operation: ArraySlice<UInt8>, index: UInt64, time: UInt64,
+            to state: inout MutableStateMachineView
+        ) throws(StoreError) -> [UInt8] {
+            try base.apply(operation, index: index, time: time, to: &state)
+        }
+
+        func answer(_ query: [UInt8], from state: ReadOnlyStateMachineView) throws(StoreError)
+            -> [UInt8]
+        {
+            guard state.workMax == nil else { throw .wouldBlock }
+            isPaused.store(true, ordering: .relaxed)
+            for _ in 0..<6_000 where !isReleased.load(ordering: .relaxed) { usleep(10_000) }
+            isPaused.store(false, ordering: .relaxed)
+            return try base.answer(query, from: state)
+        }
+    }
+
+    @Test func `a long query delays no command, and keeps its snapshot`() async throws {
+        let folder = try ScratchFolder()
+        defer { withExtendedLifetime(folder) {} }
+        let machine = PausingMachine()
+        let shard = try await Shard(in: folder.path, workMax: 1_000, machine: machine)
+        let list = ListQuery(
+            folder: WellKnownItem.root, order: .name, isDescending: false, countMax: 9)
+        let task = Task { try await shard.ask(.list(list), atLeast: 0) }
+        while !machine.isPaused.load(ordering: .relaxed) {
+            try await Task.sleep(for: .milliseconds(5))
+        }
+        let create = CreateItem(
+            parent: ItemReference(number: WellKnownItem.root), name: "a", kind: .folder,
+            onClash: .refuse)
+        _ = try await shard.apply([.create(create)], round: 1)
+        try await shard.store(round: 3)
+        let isStillPaused = machine.isPaused.load(ordering: .relaxed)
+        #expect(isStillPaused)
+        machine.isReleased.store(true, ordering: .relaxed)
+        guard case .list(let answer) = try await task.value else { throw Refused() }
+        #expect(answer.items.isEmpty)
         await shard.stop()
     }
 }

@@ -62,7 +62,7 @@ package final class Replicas: Sendable {
         // Raise the member limit, because the control group has a member on each node.
         setup.settings.raft.memberCountMax = 64
         setup.settings.idleGroups = [StateMachineFactory.map]
-        setup.settings.queryLaneCount = min(max(2, EventLoop.coreCount / 2), 8)
+        setup.settings.queryLaneCount = min(max(4, EventLoop.coreCount), 16)
         let cluster = record.cluster
         setup.peerName = { ClusterCertificateAuthority.peerName(of: $0, in: cluster) }
         let world = try World.system(folder: folder.replicas, tls: tls)

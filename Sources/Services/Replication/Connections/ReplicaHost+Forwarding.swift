@@ -156,7 +156,7 @@ extension ReplicaHost {
 }
 
 /// Sends the answer to a forwarded request back.
-private final class ForwardingPeer: ResponseReceiver {
+final class ForwardingPeer: ResponseReceiver {
     private let node: NodeID
     private let group: UInt64?
     private unowned let host: ReplicaHost

@@ -20,7 +20,7 @@ package struct HostSettings: Sendable {
     package var waitingCountMax = 4096
     /// Ticks after which a caller is told that the outcome is unknown.
     package var requestTicks = 200
-    /// The number of blocking lanes for queries that need the disk, or take long.
+    /// The number of blocking lanes for queries that need the disk. Half of them run long queries.
     package var queryLaneCount = 2
     /// The number of rows that a query may read on an event loop, which takes about a millisecond.
     package var loopReadCountMax = 1_000

@@ -359,13 +359,34 @@ extension ReplicaHost {
                 if let awaited = reader.awaited {
                     queries.setDeadline(tickNow + Int(awaited.patience / settings.tick), of: ticket)
                 }
-                enqueue(.query(group, ticket, reader.query, reader.awaited))
+                if reader.awaited == nil, reader.waiter.client is ForwardingPeer {
+                    answerBesideApplier(reader, as: ticket)
+                } else {
+                    enqueue(.query(group, ticket, reader.query, reader.awaited))
+                }
             case .refused:
                 answer(group, reader.waiter, .refused(noLeader(of: group)))
             case .overloaded(let max):
                 answer(
                     group, reader.waiter,
                     .refused(.overloaded(waiting: max, max: max, retryAfter: settings.tick * 4)))
+            }
+        }
+    }
+
+    /// Runs another gateway's query where it can't delay commands. If that fails, the applier runs
+    /// it, and reports any damage.
+    private func answerBesideApplier(_ read: PendingRead, as ticket: ReadTicket) {
+        let (group, query) = (read.group, read.query)
+        let deadline = world.clock.now() + settings.tick * settings.requestTicks
+        replicaReader.answer(
+            query, of: group, atLeast: stateVersion(of: group)?.index ?? .max, until: deadline
+        ) { [weak self] answer in
+            self?.enter { host in
+                guard host.queries[ticket] != nil, !host.hasFailed else { return }
+                if let answer { return host.finish(ticket, .done(answer)) }
+                guard host.now < deadline else { return host.finish(ticket, .unknown) }
+                host.enqueue(.query(group, ticket, query))
             }
         }
     }

@@ -6,7 +6,8 @@ package import World
 /// Answers queries from a node's replicas on any number of threads, beside the `Applier`.
 ///
 /// A query runs on its caller's lane, which may be an event loop. If it would wait for the disk or
-/// the applier there, or take long, it starts again on one of a few blocking lanes.
+/// the applier there, or take long, it starts again on one of a few blocking lanes. Long
+/// queries, such as searches, have lanes of their own, so that they delay only each other.
 ///
 /// 1. A query sees the state after a whole entry (`SharedGroupState`).
 /// 2. A group is read only while the host has its replica in service, and while its state isn't
@@ -19,8 +20,15 @@ package final class ReplicaReader: Sendable {
         var isClosed = false
     }
 
+    private struct Job {
+        let query: [UInt8]
+        let group: UInt64
+        let index: UInt64
+        let number: UInt64
+    }
+
     private struct Queues {
-        typealias Waiter = (continuation: CheckedContinuation<[UInt8]?, Never>, deadline: Instant?)
+        typealias Waiter = (whenDone: @Sendable ([UInt8]?) -> Void, deadline: Instant?)
 
         /// The number of queries that each blocking lane runs or has queued.
         var lengths: [Int]
@@ -54,32 +62,64 @@ package final class ReplicaReader: Sendable {
         _ query: [UInt8], of group: UInt64, atLeast index: UInt64, until deadline: Instant? = nil
     ) async -> [UInt8]? {
         guard let state = state(of: group) else { return nil }
-        switch state.answer(query, atLeast: index, workMax: workMax) {
+        switch state.answer(query, atLeast: index, in: .inMemory(workMax: workMax)) {
         case .answered(let answer): return answer
         case .unavailable: return nil
         case .wouldBlock: break
         }
-        guard let (place, number) = joinShortestQueue() else { return nil }
+        let job = Job(query: query, group: group, index: index, number: nextNumber())
         return await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in
-                queues.withLock { $0.waiters[number] = (continuation, deadline) }
-                if Task.isCancelled { finish(number, with: nil) }
-                lanes[place].run { [self] in
-                    let isAwaited = queues.withLock { $0.waiters[number] != nil }
-                    let state = isAwaited ? self.state(of: group) : nil
-                    let outcome = state?.answer(query, atLeast: index, workMax: nil)
-                    queues.withLock { $0.lengths[place] -= 1 }
-                    finish(number, with: outcome?.answer)
-                }
+                start(job, until: deadline) { continuation.resume(returning: $0) }
+                if Task.isCancelled { finish(job.number, with: nil) }
             }
         } onCancel: {
-            finish(number, with: nil)
+            finish(job.number, with: nil)
+        }
+    }
+
+    /// Answers on the blocking lanes only. `whenDone` is called once, on any thread.
+    func answer(
+        _ query: [UInt8], of group: UInt64, atLeast index: UInt64, until deadline: Instant,
+        whenDone: @escaping @Sendable ([UInt8]?) -> Void
+    ) {
+        let job = Job(query: query, group: group, index: index, number: nextNumber())
+        start(job, until: deadline, whenDone)
+    }
+
+    private func nextNumber() -> UInt64 {
+        queues.withLock { queues in
+            queues.numberLast += 1
+            return queues.numberLast
+        }
+    }
+
+    private func start(
+        _ job: Job, until deadline: Instant?, _ whenDone: @escaping @Sendable ([UInt8]?) -> Void
+    ) {
+        queues.withLock { $0.waiters[job.number] = (whenDone, deadline) }
+        run(job, isLong: false)
+    }
+
+    private func run(_ job: Job, isLong: Bool) {
+        guard let place = joinShortestQueue(isLong: isLong) else {
+            return finish(job.number, with: nil)
+        }
+        lanes[place].run { [self] in
+            let isAwaited = queues.withLock { $0.waiters[job.number] != nil }
+            let outcome = (isAwaited ? state(of: job.group) : nil)?.answer(
+                job.query, atLeast: job.index, in: isLong ? .long : .short(workMax: 4 * workMax))
+            queues.withLock { $0.lengths[place] -= 1 }
+            switch outcome {
+            case .answered(let answer): finish(job.number, with: answer)
+            case .wouldBlock where !isLong: run(job, isLong: true)
+            default: finish(job.number, with: nil)
+            }
         }
     }
 
     private func finish(_ number: UInt64, with answer: [UInt8]?) {
-        let waiter = queues.withLock { $0.waiters.removeValue(forKey: number) }
-        waiter?.continuation.resume(returning: answer)
+        queues.withLock { $0.waiters.removeValue(forKey: number) }?.whenDone(answer)
     }
 
     /// Releases the tasks whose deadline has passed, for example because the disk hangs.
@@ -94,14 +134,16 @@ package final class ReplicaReader: Sendable {
         registry.withLock { $0.served.contains(group) ? $0.states[group] : nil }
     }
 
-    private func joinShortestQueue() -> (place: Int, number: UInt64)? {
-        queues.withLock { queues in
-            guard let shortest = queues.lengths.min(), shortest < Self.queueLengthMax,
-                let place = queues.lengths.firstIndex(of: shortest)
+    /// Short queries use the first half of the lanes, and long ones the second.
+    private func joinShortestQueue(isLong: Bool) -> Int? {
+        let places = isLong ? lanes.count / 2..<lanes.count : 0..<max(1, lanes.count / 2)
+        return queues.withLock { queues in
+            let lengths = queues.lengths[places]
+            guard let shortest = lengths.min(), shortest < Self.queueLengthMax,
+                let place = lengths.firstIndex(of: shortest)
             else { return nil }
             queues.lengths[place] += 1
-            queues.numberLast += 1
-            return (place, queues.numberLast)
+            return place
         }
     }
 

@@ -2,27 +2,35 @@ internal import KeyValue
 
 /// One group's state, as the applier shares it with the queries of other threads.
 ///
-/// A query holds the lock for reading from its first row to its last. The applier holds it for
+/// A short query holds the lock for reading from its first row to its last. The applier holds it for
 /// writing while it applies entries, so the rows and the state machine's cache change together. A
-/// waiting applier keeps new queries out. An event loop never waits for the lock.
+/// waiting applier keeps new queries out. An event loop never waits for the lock. A long query
+/// reads a snapshot without the lock, so that it delays neither commands nor other queries.
 ///
 /// Changes are written to the store without the lock. That is invisible, because the published
 /// state has the same changes on top of the store.
 ///
 /// `@unchecked Sendable` because `lock` guards `published`.
 final class SharedGroupState: @unchecked Sendable {
+    /// A query starts again in the next stage if it exceeds the limits of one.
+    enum Stage {
+        /// The query never waits, and reads at most `workMax` rows.
+        case inMemory(workMax: Int)
+        /// The query may wait for the disk and the applier.
+        case short(workMax: Int)
+        case long
+    }
+
     enum Outcome {
         case answered([UInt8])
-        /// The query has to start again on a blocking lane.
+        /// The query has to start again in the next stage.
         case wouldBlock
         case unavailable
-
-        var answer: [UInt8]? { if case .answered(let answer) = self { answer } else { nil } }
     }
 
     private let keys: GroupKeys
     private let machine: any StateMachine
-    private let store: any StoreReader
+    private let store: any Store
     private let nonblockingStore: any StoreReader
     private let lock = ReadWriteLock()
     /// Nil while the state is incomplete.
@@ -35,26 +43,45 @@ final class SharedGroupState: @unchecked Sendable {
         nonblockingStore = store.nonblocking
     }
 
-    /// Runs a query. With `workMax`, it never blocks, and reads at most that many rows.
-    func answer(_ query: [UInt8], atLeast index: UInt64, workMax: Int?) -> Outcome {
-        if workMax == nil {
+    /// Runs a query within the limits of a stage.
+    func answer(_ query: [UInt8], atLeast index: UInt64, in stage: Stage) -> Outcome {
+        switch stage {
+        case .inMemory(let workMax):
+            guard lock.tryLockForReading() else { return .wouldBlock }
+            defer { lock.unlock() }
+            return answerLocked(query, atLeast: index, over: nonblockingStore, workMax: workMax)
+        case .short(let workMax):
             lock.lockForReading()
-        } else if !lock.tryLockForReading() {
-            return .wouldBlock
+            defer { lock.unlock() }
+            return answerLocked(query, atLeast: index, over: store, workMax: workMax)
+        case .long:
+            lock.lockForReading()
+            let (state, snapshot) = (published, store.snapshot())
+            lock.unlock()
+            guard let state, state.index >= index else { return .unavailable }
+            // The state machine's cache moves on with the applier, so it can't be used.
+            return answer(query, from: state, over: snapshot, memory: nil, workMax: nil)
         }
-        defer { lock.unlock() }
-        return answerLocked(query, atLeast: index, workMax: workMax)
     }
 
     /// This is a separate call, so that it releases `published` before the lock is released. The
     /// applier would have to copy its buffer otherwise.
     @inline(never)
-    private func answerLocked(_ query: [UInt8], atLeast index: UInt64, workMax: Int?) -> Outcome {
+    private func answerLocked(
+        _ query: [UInt8], atLeast index: UInt64, over base: any StoreReader, workMax: Int
+    ) -> Outcome {
         guard let published, published.index >= index else { return .unavailable }
-        let rows = QueryRows(
-            published, over: workMax == nil ? store : nonblockingStore, workMax: workMax)
+        return answer(
+            query, from: published, over: base, memory: published.memory, workMax: workMax)
+    }
+
+    private func answer(
+        _ query: [UInt8], from state: PublishedState, over base: any StoreReader,
+        memory: AnyObject?, workMax: Int?
+    ) -> Outcome {
+        let rows = QueryRows(state, over: base, workMax: workMax)
         let view = ReadOnlyStateMachineView(
-            keys: keys, store: rows, memory: published.memory, workMax: workMax)
+            keys: keys, store: rows, memory: memory, workMax: workMax)
         do throws(StoreError) {
             return .answered(try machine.answer(query, from: view))
         } catch {

@@ -71,7 +71,7 @@ package struct ReadOnlyStateMachineView: StoreReader {
     let store: any StoreReader
     /// The `MutableStateMachineView.memory` of the group's live state.
     package let memory: AnyObject?
-    /// How many rows the query may read on an event loop. Nil on a blocking lane. The view counts
+    /// How many rows the query may read while it holds the lock, or else nil. The view counts
     /// its own reads. A machine throws `wouldBlock` before it does more work than that in memory.
     package let workMax: Int?
 
