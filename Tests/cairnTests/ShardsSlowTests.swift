@@ -36,6 +36,16 @@ import Testing
             #expect(changes.hasPrefix("HTTP/1.1 200") && changes.contains("second"), "\(changes)")
             #expect(try ask("GET /api/v1/folders/root/contents").contains("first"))
 
+            // Two of the nodes lack a shard, and a backup through them still reaches it.
+            for (number, server) in cluster.servers.enumerated() {
+                let backups = folder + "/backups-\(number)"
+                try FileManager.default.createDirectory(
+                    atPath: backups, withIntermediateDirectories: true)
+                let backup = try server.cairn(
+                    "admin", "backup", "create", "--backups", backups, "--new")
+                #expect(backup.code == 0, "\(backup.talk)")
+            }
+
             #expect(try cluster.cairn("admin", "shard", "add").code == 0)
             try waitForStatus(#""count":3,"target":2,"automatic":false,"settled":true"#)
         }

@@ -233,6 +233,10 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                     }
                         ?? .done(ClientDone(answer: [])))
             }
+        case .mark(let mark)
+        where StateMachineFactory.hasDrives(mark.group) && !host.serves(mark.group):
+            // A backup marks every shard, but may know the address of only one node.
+            host.forward(body, to: mark.group) { self.answer(ticket, $0) }
         default: host.ask(body, ticket: ticket, client: self)
         }
     }

@@ -51,7 +51,7 @@ extension ClusterStatus {
         let nodeCount = nodes.count(where: \.node.row.takesShards)
         // The next odd number of voters is the first that tolerates another failure.
         let voterCount = (layout.policy.replicaCount + 1) | 1
-        if voterCount <= min(nodeCount, MembershipPlanner.voterCountMax) {
+        if metadataTolerance > 0, voterCount <= min(nodeCount, MembershipPlanner.voterCountMax) {
             lines.append(
                 "For metadata to tolerate \(voterCount / 2): `cairn admin settings set "
                     + "shard.replicas \(voterCount)`.")
@@ -93,7 +93,21 @@ extension ClusterStatus {
         return (counts.max() ?? 0) - (counts.min() ?? 0) < 2
     }
 
-    private var hotDrives: [HotDrive] { HotDrive.all(in: nodes.flatMap { $0.report?.loads ?? [] }) }
+    /// The hot drives, each with its owner's name unless it belongs to a group.
+    static func hotDrives(of nodes: [Node], _ cluster: ClusterConnection) async
+        -> [(load: HotDrive, owner: String?)]
+    {
+        var drives: [(load: HotDrive, owner: String?)] = []
+        for hot in HotDrive.all(in: nodes.flatMap { $0.report?.loads ?? [] }) {
+            let query = AccountQuery(account: SharedWithMeDrives.account(ofDrive: hot.drive))
+            var owner: String?
+            if case .account(let found)? = try? await cluster.ask(.account(query)) {
+                owner = found.account.row.name
+            }
+            drives.append((hot, owner))
+        }
+        return drives
+    }
 
     /// Why the shards can't follow the nodes at the moment.
     private var shardObstacle: String? {
@@ -120,24 +134,18 @@ extension ClusterStatus {
             lines.append("\(counts) They follow the nodes only while `shard.auto` is true.")
         }
         return lines
-            + hotDrives.map { hot in
-                let owner = account(of: hot).map { " (account \($0))" } ?? ""
-                return "Hot drive: \(hot.drive)\(owner) gets \(hot.rate) of the \(hot.shardRate) "
-                    + "requests per second of shard \(hot.shard)."
+            + hotDrives.map { hot, owner in
+                "Hot drive: \(String(hot.drive, radix: 16))\(owner.map { " (user \($0))" } ?? "") "
+                    + "gets \(hot.rate) of the \(hot.shardRate) requests per second of shard "
+                    + "\(hot.shard). The setting `requests.per-minute-account` limits every user."
             }
     }
 
-    /// The account whose own drive this is. Other drives map to numbers that no account can have.
-    private func account(of hot: HotDrive) -> UInt64? {
-        let account = SharedWithMeDrives.account(ofDrive: hot.drive)
-        return account <= UInt32.max ? account : nil
-    }
-
     var shardsJSON: JSONValue {
-        let hot = hotDrives.map { hot in
+        let hot = hotDrives.map { hot, owner in
             object([
-                ("drive", .string("\(hot.drive)")),
-                ("account", account(of: hot).map { JSON.number($0) } ?? .null),
+                ("drive", .string(String(hot.drive, radix: 16))),
+                ("user", owner.map { .string($0) } ?? .null),
                 ("shard", JSON.number(hot.shard)), ("requests_per_second", JSON.number(hot.rate)),
                 ("shard_requests_per_second", JSON.number(hot.shardRate)),
             ])

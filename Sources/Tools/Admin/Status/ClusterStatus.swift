@@ -79,6 +79,7 @@ struct ClusterStatus: Sendable {
     let nodes: [Node]
     let groups: [Group]
     let layout: Layout
+    let hotDrives: [(load: HotDrive, owner: String?)]
     /// The connection that provided this status. `caveat` warns if it read only local data.
     let source: ClusterConnection
     let caveat: String?
@@ -135,7 +136,7 @@ struct ClusterStatus: Sendable {
         }
         return ClusterStatus(
             nodes: nodes, groups: groups, layout: try await Layout(cluster, items, shards),
-            source: cluster, caveat: caveat)
+            hotDrives: await hotDrives(of: nodes, cluster), source: cluster, caveat: caveat)
     }
 
     static func look(
