@@ -102,6 +102,7 @@ def tables(results):
     speed = table(results, "Operations a second", lambda row, figures: number(figures["rate"]) + UNITS[row.unit])
     cpu = table(results, "Server CPU in µs per operation, MB or file", lambda _, figures: number(figures["cpu"] * 1e6))
     cpu.append(["peak memory of all processes", *(f"{each['peak'] / 1e6:,.0f} MB" for each in results["systems"].values())])
+    cpu.append(["CPU time that the host took away", *(f"{each['steal']:.0%}" for each in results["systems"].values())])
     latency = table(results, "Latency in ms: p50 / p99",
                     lambda _, figures: f"{number(figures['p50'] * 1e3)} / {number(figures['p99'] * 1e3)}",
                     [name for name, row in ROWS.items() if row.unit == "requests"])

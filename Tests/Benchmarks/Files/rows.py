@@ -209,9 +209,10 @@ class Turn:
 
     def idle(self):
         """Returns the highest resident memory and the highest part of a core among the nodes."""
-        time.sleep(1.5 * self.seconds)
+        # Raft groups become quiescent five seconds after their last flush.
+        time.sleep(12)
         before, start = self.server.cpu(), time.monotonic()
-        time.sleep(2 * self.seconds)
+        time.sleep(5 * self.seconds)
         cpu = max(end - begin for begin, end in zip(before, self.server.cpu())) / (time.monotonic() - start)
         return {"memory": max(self.server.memory()[0]), "cpu": cpu}
 
