@@ -1,4 +1,4 @@
-import Drive
+@testable import Drive
 import DriveModel
 import KeyValue
 import Schema
@@ -61,6 +61,19 @@ import Testing
         #expect(try shard.names(in: folder, isDescending: true) == ["c", "b"])
         _ = try shard.done(.move(file, to: WellKnownItem.root))
         #expect(try shard.names(in: folder, isDescending: true) == ["b"])
+    }
+
+    @Test func `a change removes a listing from the cache's older generation too`() {
+        var cache = ListingCache()
+        let listing = ListingCache.Listing(
+            order: .name, isDescending: false, countMax: 9, page: FolderListingPage(),
+            readRowCount: 1)
+        for folder in [7, 8] as [UInt64] { cache.put(listing, of: folder, in: 1, countMax: 1) }
+        var key = DriveKeys(drive: 1).table(.entry)
+        key.append(ordered: 7)
+        cache.rowChanged(at: key, in: 1)
+        let areCached = [7, 8].map { cache.listing(of: $0, in: 1, countMax: 1) != nil }
+        #expect(areCached == [false, true])
     }
 
     @Test func `cached rows count against the work of a query that must not block`() throws {

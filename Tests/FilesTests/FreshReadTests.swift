@@ -66,6 +66,17 @@ import World
         #expect(name(at: node, for: caller) == nil)
     }
 
+    @Test func `a request doesn't join a barrier that began before it`() throws {
+        let costs = try cluster.measure(1, at: 3) { [token] gateway, _ in
+            let first = Task(executorPreference: gateway.lane) { try await gateway.admit(token) }
+            // A barrier takes a round trip of 200 µs.
+            await gateway.lane.sleep(.microseconds(150))
+            _ = try await gateway.admit(token)
+            _ = try await first.value
+        }.costs
+        #expect(zip(Cost.allCases, costs).first { $0.0 == .barriers }?.1 == 4)
+    }
+
     @Test func `a slow request can't keep the barrier of its admission`() throws {
         let caller = try admit(at: 3)
         cluster.isolate(3)

@@ -30,10 +30,15 @@ import Testing
         try withFolder { folder in
             let store = try makeDamagedStore(in: folder)
             for reader in [store, store.snapshot()] as [any StoreReader] {
+                var keys: [[UInt8]] = []
                 let error = #expect(throws: StoreError.self) {
-                    try reader.pairs(descending: descending)
+                    try reader.scan(KeyRange(from: [], to: [9]), descending: descending) { key, _ in
+                        keys.append([UInt8](copying: key))
+                        return true
+                    }
                 }
                 #expect(error?.kind == .corrupt)
+                #expect((descending ? [[4], [3]] : [[0], [1]]).starts(with: keys))
             }
             #expect(throws: StoreError.wouldBlock) {
                 try store.nonblocking.pairs(descending: descending)

@@ -13,7 +13,9 @@ final class FakeGateway: Sendable {
 
     struct Answer {
         var status = 200
-        var body: String
+        var body = ""
+        /// A binary body, which replaces the text.
+        var bytes: [UInt8]?
         /// Declaring more bytes than the body has simulates a broken connection.
         var declaredByteCount: Int?
     }
@@ -72,9 +74,11 @@ final class FakeGateway: Sendable {
         let request = Request(target: target, headers: headers)
         let reply = answer(request, requests.count { $0.target == target })
         log.withLock { $0.append(request) }
-        let text =
+        let content = reply.bytes ?? Array(reply.body.utf8)
+        let head =
             "HTTP/1.1 \(reply.status) Fake\r\nConnection: close\r\n"
-            + "Content-Length: \(reply.declaredByteCount ?? reply.body.utf8.count)\r\n\r\n\(reply.body)"
-        _ = unsafe send(connection, text, text.utf8.count, Int32(MSG_NOSIGNAL))
+            + "Content-Length: \(reply.declaredByteCount ?? content.count)\r\n\r\n"
+        let bytes = Array(head.utf8) + content
+        _ = unsafe send(connection, bytes, bytes.count, Int32(MSG_NOSIGNAL))
     }
 }

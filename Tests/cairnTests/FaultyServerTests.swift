@@ -137,19 +137,25 @@ import Testing
 
     @Test func `wrong bytes never get the file's name`() throws {
         let items = [
-            Self.file("wrong", id: "wrong"), Self.file("long", id: "long", hasChecksum: false),
-            Self.file("good"),
+            Self.file("wrong", id: "d-wrong"), Self.file("long", id: "long", hasChecksum: false),
+            Self.file("good", id: "d-good"),
         ]
         try withGateway(answering: { request, _ in
             switch request.target.prefix(while: { $0 != "?" }) {
             case "files/root": Answer(body: Self.folder("d"))
-            case "files/wrong/download": Answer(body: "9876543210")
+            case "files/d-wrong/download": Answer(body: "9876543210")
             case "files/long/download": Answer(body: Self.content + "more")
-            case "files/good/download": Answer(body: Self.content)
+            case "files/d-good/download": Answer(body: Self.content)
+            case "files/fetch":
+                // Each file of the batch has the status 200, and ten wrong bytes.
+                Answer(
+                    bytes: (0..<2).flatMap { _ in [0, 200, 0, 0, 0, 10] + Array("9876543210".utf8) }
+                )
             default: Self.listing(items)
             }
-        }) { shell, _ in
+        }) { shell, gateway in
             let get = try shell.run("cairn get /d")
+            #expect(gateway.requests.contains { $0.target == "files/fetch" })
             #expect(get.code == 1 && get.talk.contains("d/wrong: the downloaded bytes don't match"))
             #expect(get.talk.contains("d/long: the server sent more bytes"), "\(get)")
             #expect(try shell.output("ls -A d") == "good\n")
