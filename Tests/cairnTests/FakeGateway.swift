@@ -75,10 +75,10 @@ final class FakeGateway: Sendable {
         let reply = answer(request, requests.count { $0.target == target })
         log.withLock { $0.append(request) }
         let content = reply.bytes ?? Array(reply.body.utf8)
-        let head =
+        let text =
             "HTTP/1.1 \(reply.status) Fake\r\nConnection: close\r\n"
             + "Content-Length: \(reply.declaredByteCount ?? content.count)\r\n\r\n"
-        let bytes = Array(head.utf8) + content
+        let bytes = Array(text.utf8) + content
         _ = unsafe send(connection, bytes, bytes.count, Int32(MSG_NOSIGNAL))
     }
 }
