@@ -37,12 +37,12 @@ import Testing
             #expect(try ask("GET /api/v1/folders/root/contents").contains("first"))
 
             // Two of the nodes lack a shard, and a backup through them still reaches it.
-            for (number, server) in cluster.servers.enumerated() {
+            for number in cluster.servers.indices {
                 let backups = folder + "/backups-\(number)"
                 try FileManager.default.createDirectory(
                     atPath: backups, withIntermediateDirectories: true)
-                let backup = try server.cairn(
-                    "admin", "backup", "create", "--backups", backups, "--new")
+                let backup = try cluster.cairn(
+                    at: [number], "admin", "backup", "create", "--backups", backups, "--new")
                 #expect(backup.code == 0, "\(backup.talk)")
             }
 
