@@ -8,7 +8,7 @@ struct FolderListingPage {
 }
 
 /// The first page of recently listed folders. A scan of the store costs more than all else in a
-/// listing, and can't run on an event loop.
+/// listing.
 ///
 /// A page depends only on its folder's entries, and is removed when a command changes any of them.
 /// Permissions and stars aren't cached here.

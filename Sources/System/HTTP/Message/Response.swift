@@ -45,8 +45,9 @@ package struct Response {
         case none
         case bytes([UInt8])
         /// A streamed body. `write` runs in the handler's isolation, except for HEAD requests. With
-        /// a `byteCount`, the head may wait for its first bytes. It is cancelled when the client disconnects. If it throws, or
-        /// writes less than `byteCount`, the connection is closed so that the client notices.
+        /// a `byteCount`, the head may wait for its first bytes. `write` is cancelled when the client
+        /// disconnects. If it throws, or writes less than `byteCount`, the connection is closed so
+        /// that the client notices.
         case stream(byteCount: Int?, write: (ResponseWriter) async throws -> Void)
         case webSocket(WebSocketUpgrade)
     }
