@@ -3175,7 +3175,7 @@ const ProtobufCMessageDescriptor cairn__set_password__descriptor =
   (ProtobufCMessageInit) cairn__set_password__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__create_account_token__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__create_account_token__field_descriptors[9] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3273,22 +3273,35 @@ static const ProtobufCFieldDescriptor cairn__create_account_token__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    350,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__CreateAccountToken, has_replaces),
+    offsetof(Cairn__CreateAccountToken, replaces),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__create_account_token__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__create_account_token__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 100, 6 },
-  { 0, 8 }
+  { 350, 8 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor cairn__create_account_token__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CreateAccountToken),
-  8,
+  9,
   cairn__create_account_token__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__create_account_token__number_ranges,
+  3,  cairn__create_account_token__number_ranges,
   (ProtobufCMessageInit) cairn__create_account_token__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

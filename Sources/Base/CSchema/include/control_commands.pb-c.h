@@ -1036,10 +1036,15 @@ struct  Cairn__CreateAccountToken
    */
   protobuf_c_boolean has_session;
   uint64_t session;
+  /*
+   * A token of the account that is removed in exchange. Refused if that token is gone or expired.
+   */
+  protobuf_c_boolean has_replaces;
+  uint64_t replaces;
 };
 #define CAIRN__CREATE_ACCOUNT_TOKEN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__create_account_token__descriptor) \
-    , 0, CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_SESSION, {0,NULL}, NULL, 0, 0, 0, NULL, 0, 0 }
+    , 0, CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_SESSION, {0,NULL}, NULL, 0, 0, 0, NULL, 0, 0, 0, 0 }
 
 
 struct  Cairn__RevokeAccountToken

@@ -1912,11 +1912,13 @@ package struct CreateAccountToken: Message {
     package var password: PasswordVerifier?
     /// The session that asks for the token. Refused if that session has ended.
     package var session: UInt64?
+    /// A token of the account that is removed in exchange. Refused if that token is gone or expired.
+    package var replaces: UInt64?
 
     package init(
         account: UInt64, kind: AccountTokenKind, hash: FixedBytes<32>, name: String,
         expires: UInt64? = nil, isReadOnly: Bool, password: PasswordVerifier? = nil,
-        session: UInt64? = nil
+        session: UInt64? = nil, replaces: UInt64? = nil
     ) {
         self.account = account
         self.kind = kind
@@ -1926,6 +1928,7 @@ package struct CreateAccountToken: Message {
         self.isReadOnly = isReadOnly
         self.password = password
         self.session = session
+        self.replaces = replaces
     }
 
     package static let layout = unsafe Layout(cairn__create_account_token__init)
@@ -1942,6 +1945,7 @@ package struct CreateAccountToken: Message {
             unsafe try c.pointee.password != nil
             ? PasswordVerifier(Native(c.pointee.password)) : nil
         session = unsafe c.pointee.has_session != 0 ? c.pointee.session : nil
+        replaces = unsafe c.pointee.has_replaces != 0 ? c.pointee.replaces : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1962,6 +1966,10 @@ package struct CreateAccountToken: Message {
         if let session {
             unsafe c.pointee.has_session = 1
             unsafe c.pointee.session = session
+        }
+        if let replaces {
+            unsafe c.pointee.has_replaces = 1
+            unsafe c.pointee.replaces = replaces
         }
         return unsafe Native(c)
     }

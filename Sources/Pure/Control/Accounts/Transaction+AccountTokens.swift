@@ -33,6 +33,7 @@ extension Transaction {
             let end = time + (try number(of: .sessionTime))
             expires = min(expires ?? end, end)
         }
+        if let replaced = create.replaces { try redeem(replaced, of: create.account) }
         try makeSpace(for: create)
         let token = AccountTokenRow(
             kind: create.kind, hash: create.hash, name: create.name, created: time,
@@ -45,6 +46,14 @@ extension Transaction {
         var answer = try record(.accountTokenCreated, create.account, name: account.name)
         answer.number = number
         return answer
+    }
+
+    /// Removes a token that is exchanged for a new one, so that the exchange succeeds only once.
+    private func redeem(_ number: UInt64, of account: UInt64) throws(Failure) {
+        let key = ControlKeys.accountToken(number, of: account)
+        guard let token = try row(AccountTokenRow.self, at: key), token.expires ?? .max > time
+        else { throw refusal(.noAccountToken, number) }
+        try removeAccountToken(number, of: account)
     }
 
     private func makeSpace(for create: CreateAccountToken) throws(Failure) {
