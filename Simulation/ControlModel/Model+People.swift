@@ -99,7 +99,7 @@ extension Model {
             LoginNetwork(name: $0.name, isKnown: true, failureCount: 0, failed: 0)
         }
         let revoked: [AccountTokenKind] =
-            set.revokesTokens == true ? [.session, .program] : [.session]
+            set.revokesTokens == true ? [.session, .program, .accessKey] : [.session]
         account.tokens = account.tokens.filter {
             !revoked.contains($0.value.kind) || $0.key == set.session
         }

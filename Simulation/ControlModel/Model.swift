@@ -157,6 +157,7 @@ package struct Model {
         case .createAccountToken(let create):
             switch create.kind {
             case .program where create.account == actor: return
+            case .accessKey where create.account == actor: return
             case .administrator where account.row.isAdministrator: return
             default: throw Refusal(.forbidden)
             }

@@ -74,10 +74,12 @@ extension Workload {
         default:
             // Many tokens go to the first account, so that it reaches its limit.
             let owner = draws.chance(40) ? 1 : account
+            let kind = draws.pick([AccountTokenKind.session, .program, .administrator])
+            let hash = draws.below(30)
             return .createAccountToken(
                 CreateAccountToken(
-                    account: owner, kind: draws.pick(AccountTokenKind.allCases),
-                    hash: InitialClusterState.bytes(draws.below(30)), name: display(),
+                    account: owner, kind: kind == .program && hash % 2 == 1 ? .accessKey : kind,
+                    hash: InitialClusterState.bytes(hash), name: display(),
                     expires: draws.chance(50)
                         ? model.time + UInt64(draws.below(400)) * InitialClusterState.second : nil,
                     isReadOnly: draws.chance(20),

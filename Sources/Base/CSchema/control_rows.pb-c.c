@@ -2688,20 +2688,21 @@ const ProtobufCEnumDescriptor cairn__account_status__descriptor =
   cairn__account_status__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__account_token_kind__enum_values_by_number[3] =
+static const ProtobufCEnumValue cairn__account_token_kind__enum_values_by_number[4] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
   { NULL, NULL, 3 }, /* CODE_SIZE */
+  { NULL, NULL, 4 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__account_token_kind__value_ranges[] = {
-{1, 0},{0, 3}
+{1, 0},{0, 4}
 };
 const ProtobufCEnumDescriptor cairn__account_token_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  3,
+  4,
   cairn__account_token_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
   1,

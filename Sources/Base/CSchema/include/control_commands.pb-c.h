@@ -998,7 +998,7 @@ struct  Cairn__SetPassword
   protobuf_c_boolean has_session;
   uint64_t session;
   /*
-   * Also revokes the account's API tokens. Administrator tokens have to be revoked individually.
+   * Also revokes the account's API tokens and access keys, but no administrator tokens.
    */
   protobuf_c_boolean has_revokes_tokens;
   protobuf_c_boolean revokes_tokens;

@@ -147,7 +147,11 @@ typedef enum _Cairn__AccountTokenKind {
   /*
    * A token for `cairn admin`.
    */
-  CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_ADMINISTRATOR = 3
+  CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_ADMINISTRATOR = 3,
+  /*
+   * An access key for S3, from format version 4 on. The row has the hash of the key's id.
+   */
+  CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_ACCESS_KEY = 4
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__ACCOUNT_TOKEN_KIND)
 } Cairn__AccountTokenKind;
 typedef enum _Cairn__AuditKind {

@@ -1847,7 +1847,7 @@ package struct SetPassword: Message {
     package var password: PasswordVerifier?
     /// The login session that survives the password change.
     package var session: UInt64?
-    /// Also revokes the account's API tokens. Administrator tokens have to be revoked individually.
+    /// Also revokes the account's API tokens and access keys, but no administrator tokens.
     package var revokesTokens: Bool?
 
     package init(

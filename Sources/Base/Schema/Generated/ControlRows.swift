@@ -65,6 +65,8 @@ package enum AccountTokenKind: UInt32, CaseIterable, Sendable {
     case program = 2
     /// A token for `cairn admin`.
     case administrator = 3
+    /// An access key for S3, from format version 4 on. The row has the hash of the key's id.
+    case accessKey = 4
 }
 
 package enum AuditKind: UInt32, CaseIterable, Sendable {

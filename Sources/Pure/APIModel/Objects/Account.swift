@@ -104,7 +104,10 @@ extension API {
 
     /// A session or a token, without its secret.
     package struct Token: APIObject {
-        package enum Kind: String, APIEnumeration { case session, program, administrator }
+        package enum Kind: String, APIEnumeration {
+            case session, program, administrator
+            case accessKey = "access_key"
+        }
 
         package var id = ""
         package var kind = Kind.session

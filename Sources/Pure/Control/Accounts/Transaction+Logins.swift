@@ -24,7 +24,7 @@ extension Transaction {
         login.networks = login.networks.filter(\.isKnown).map { .known($0.name) }
         try put(login, of: set.account)
         try removeTokens(of: set.account, but: set.session) {
-            $0.kind == .session || $0.kind == .program && set.revokesTokens == true
+            $0.kind == .session || $0.kind != .administrator && set.revokesTokens == true
         }
         try replace(before, with: before, set.account)
         return try record(.passwordSet, set.account, name: before.name)

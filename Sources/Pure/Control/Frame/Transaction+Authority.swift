@@ -28,7 +28,7 @@ extension Transaction {
             let isAllowed =
                 switch create.kind {
                 case .session: false
-                case .program: create.account == actor
+                case .program, .accessKey: create.account == actor
                 case .administrator: account.isAdministrator
                 }
             guard isAllowed else { throw refusal(.forbidden, actor) }

@@ -164,6 +164,7 @@ extension API.Token {
             case .session: .session
             case .apiToken: .program
             case .administrator: .administrator
+            case .accessKey: .accessKey
             }
         name = token.name
         created = token.created

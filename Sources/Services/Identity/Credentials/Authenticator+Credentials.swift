@@ -19,7 +19,7 @@ package struct Confirmation: Sendable {
 
 /// A session or a token, without its secret.
 package struct TokenInfo: Sendable {
-    package enum Kind: Sendable { case session, apiToken, administrator }
+    package enum Kind: Sendable { case session, apiToken, administrator, accessKey }
 
     package let id: UInt64
     package let kind: Kind
@@ -66,6 +66,7 @@ extension Authenticator {
                 case .session: .session
                 case .program: .apiToken
                 case .administrator: .administrator
+                case .accessKey: .accessKey
                 }
             return TokenInfo(
                 id: info.token, kind: kind, name: info.row.name,
