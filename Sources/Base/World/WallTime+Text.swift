@@ -46,7 +46,7 @@ extension WallTime {
     }
 
     /// Converts days since 1970 to year, month and day (Howard Hinnant's `civil_from_days`).
-    private static func date(ofDay day: Int64) -> (Int64, Int64, Int64) {
+    static func date(ofDay day: Int64) -> (Int64, Int64, Int64) {
         let days = day + 719_468
         let (era, dayOfEra) = days.quotientAndRemainder(dividingBy: 146_097)
         let yearOfEra =
