@@ -134,17 +134,27 @@ let package = Package(
         module(
             "Gateway", in: "Server",
             uses: [
-                "APIModel", "Coding", "Control", "Crypto", "Files", "HTTP", "Identity", "JSON",
-                "Node", "Platform", "Replication", "REST", "Schema", "Telemetry", "Thumbnails",
-                "Web", "World",
+                "APIModel", "Coding", "Control", "Crypto", "DAV", "Files", "Frontend", "HTTP",
+                "Identity", "JSON", "Node", "Platform", "Replication", "REST", "S3", "Schema",
+                "Telemetry", "Thumbnails", "Web", "World",
             ]),
         // A protocol only translates. It can't import the state machines or their schema.
         module(
             "REST", in: "Server",
             uses: [
-                "APIModel", "Coding", "Crypto", "Files", "HTTP", "Identity", "JSON", "Thumbnails",
+                "APIModel", "Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "JSON",
+                "Thumbnails", "World",
+            ]),
+        module(
+            "DAV", in: "Server",
+            uses: [
+                "Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "JSON", "Thumbnails",
                 "World",
             ]),
+        module(
+            "S3", in: "Server",
+            uses: ["Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "World"]),
+        module("Frontend", in: "Server", uses: ["Coding", "Files", "HTTP", "Identity", "World"]),
         module("Thumbnails", in: "Server", uses: ["Files", "Identity", "Platform", "World"]),
         .target(
             name: "Web", path: "Sources/Server/Web", exclude: ["Page"], swiftSettings: outerRules,
@@ -368,6 +378,7 @@ let package = Package(
                 "Crypto", "Identity", "Journal", "JSON", "KeyValue", "Raft", "Replication",
                 "Requests", "Schema", "Storage", "VirtualWorld", "World",
             ]),
+        tests(of: "DAV", uses: ["Files", "HTTP", "Identity", "World"]),
         tests(of: "Histories"),
         tests(of: "HTTP", uses: ["COpenSSL", "Platform", "World"]),
         tests(
@@ -401,6 +412,7 @@ let package = Package(
             of: "Scenarios",
             uses: ["cairn-sim", "JSON", "KeyValue", "Raft", "Replication", "VirtualWorld", "World"]),
         tests(of: "Schema", uses: ["AllocationCounter"], excluding: ["Refused"]),
+        tests(of: "S3", uses: ["Coding", "Crypto", "Files", "HTTP", "Identity", "World"]),
         tests(of: "Scripts"),
         tests(
             of: "Node",

@@ -7,6 +7,8 @@ package import World
 package struct GatewaySettings: Sendable {
     /// The addresses of the web page and the API.
     package var listen: [Endpoint]
+    /// The addresses at which only S3 is served, without a path before the bucket.
+    package var s3Listen: [Endpoint] = []
     /// The address for metrics and health checks. Nil means `defaultMetricsListen`, if that is
     /// free.
     package var metricsListen: Endpoint?

@@ -1,17 +1,16 @@
-internal import APIModel
+internal import Frontend
 internal import HTTP
 internal import Platform
 internal import Node
-internal import REST
 internal import Synchronization
 internal import Telemetry
 internal import World
 
-/// Answers HTTP requests. The web page and the simple health checks are public, and the API is
-/// for users.
+/// Answers HTTP requests. The web page and the simple health checks are public, and the protocols
+/// are for users.
 actor HTTPRouter: RequestHandler {
     private let node: NodeServer
-    private let api: RESTService
+    private let services: ServiceTable
     private let page: WebPageSource
     private let monitor: RequestMonitor
     private let loop: EventLoop
@@ -23,12 +22,13 @@ actor HTTPRouter: RequestHandler {
     }
 
     init(
-        _ node: NodeServer, _ api: RESTService, _ page: WebPageSource, _ monitor: RequestMonitor,
+        _ node: NodeServer, _ services: ServiceTable, _ page: WebPageSource,
+        _ monitor: RequestMonitor,
         registry: MetricsRegistry,
         on loop: EventLoop
     ) {
         self.node = node
-        self.api = api
+        self.services = services
         self.page = page
         self.monitor = monitor
         self.loop = loop
@@ -38,7 +38,7 @@ actor HTTPRouter: RequestHandler {
     }
 
     func answer(_ request: Request) throws -> Response? {
-        if request.target.text.hasPrefix(API.prefix) {
+        if services.service(for: request) != nil {
             apiRequests.add()
             node.storage.countRequest()
             return nil
@@ -64,10 +64,10 @@ actor HTTPRouter: RequestHandler {
 
     /// Handles the requests that need asynchronous work.
     func respond(to request: Request) async throws -> Response {
-        guard request.target.text.hasPrefix(API.prefix) else {
+        guard let service = services.service(for: request) else {
             return try await page.read().answer(request)
         }
-        return await monitor.respond(to: request, from: RequestOrigin(of: request), with: api)
+        return await monitor.respond(to: request, from: RequestOrigin(of: request), with: service)
     }
 }
 

@@ -1,11 +1,14 @@
 internal import APIModel
+internal import DAV
 internal import Files
+internal import Frontend
 package import HTTP
 internal import Identity
 package import Node
 package import Platform
 internal import Replication
 internal import REST
+internal import S3
 internal import Schema
 package import Telemetry
 internal import Thumbnails
@@ -14,6 +17,8 @@ package import World
 /// The client-facing service: an HTTP server on every event loop, all at the same addresses.
 package final class HTTPService: Sendable {
     private let servers: [Server]
+    /// The first servers are those of the web page. The others serve only S3.
+    private let mainServerCount: Int
     private let metricsServer: Server?
     private let sampling: Task<Void, Never>
     private let proxyWatching: Task<Void, Never>
@@ -23,47 +28,65 @@ package final class HTTPService: Sendable {
         registry: MetricsRegistry, log: Log, on loops: [EventLoop]
     ) async throws {
         let events = HTTPEventRecorder(registry: registry, logger: log.logger(for: "http"))
-        let serverSettings = settings.server(oneOf: loops.count * settings.listen.count)
+        let serverSettings = settings.server(
+            oneOf: loops.count * (settings.listen + settings.s3Listen).count)
         let admission = Admission(
             settings.admissionOfNode, on: try EventLoop(name: "admission", mayBlock: false))
         let history = ActivityHistory(clock: SystemClock.shared)
+        let authenticator = try Self.authenticator(of: node, admission, log.logger(for: "login"))
+        let admitter = RequestAdmitter(
+            authenticator, isDrained: { node.readiness.obstacle == Readiness.drained })
         let monitor = RequestMonitor(
-            history, registry: registry, log: log, logsAccess: settings.logsAccess)
-        let api = try Self.api(of: node, folder, admission, history, log.logger(for: "login"))
+            admitter, history, registry: registry, log: log, logsAccess: settings.logsAccess)
+        let tables = try Self.services(of: node, folder, admitter, history)
+        let listeners: [(Endpoint, ServiceTable)] =
+            settings.listen.map { ($0, tables.main) } + settings.s3Listen.map { ($0, tables.s3) }
         let page = WebPageSource(
             folder: settings.webFolder, on: try EventLoop(name: "page", mayBlock: true))
-        var servers: [Server] = []
-        // The event loops share the port, so binding wouldn't fail if another process shared it
-        // too. Check first that it is free.
-        for asked in settings.listen {
-            do { try TCPNetwork.requireFree(asked) } catch NetworkError.unknownName {}
-        }
-        for asked in settings.listen {
-            var endpoint = asked
-            for loop in loops {
-                let server = try await Server.start(
-                    at: endpoint, settings: serverSettings,
-                    handler: HTTPRouter(node, api, page, monitor, registry: registry, on: loop),
-                    on: loop
-                ) { events.note($0) }
-                // If the system chooses the port, all loops use the port that the first loop got.
-                endpoint = server.endpoint
-                servers.append(server)
-            }
+        mainServerCount = loops.count * settings.listen.count
+        let servers = try await Self.listen(at: listeners, serverSettings, on: loops, events) {
+            HTTPRouter(node, $0, page, monitor, registry: registry, on: $1)
         }
         self.servers = servers
         metricsServer = try await Self.startMetricsServer(
             at: settings.metricsListen,
-            MetricsRouter(node, api, admission, registry: registry, on: loops[0]), on: loops[0],
+            MetricsRouter(node, admitter, admission, registry: registry, on: loops[0]),
+            on: loops[0],
             logger: log.logger(for: "http"))
-        proxyWatching = Task { [servers] in
-            await ProxySettingsWatcher.run(api.authenticator, node.replicas, servers)
+        proxyWatching = Task {
+            await ProxySettingsWatcher.run(authenticator, node.replicas, servers)
         }
         sampling = Task {
             repeat {
                 await history.sampleSpace(of: node)
             } while (try? await Task.sleep(for: .seconds(30))) != nil
         }
+    }
+
+    /// Starts a server on each loop for each address.
+    private static func listen(
+        at listeners: [(Endpoint, ServiceTable)], _ settings: ServerSettings,
+        on loops: [EventLoop], _ events: HTTPEventRecorder,
+        router: (ServiceTable, EventLoop) -> HTTPRouter
+    ) async throws -> [Server] {
+        // The event loops share the port, so binding wouldn't fail if another process shared it
+        // too. Check first that it is free.
+        for (asked, _) in listeners {
+            do { try TCPNetwork.requireFree(asked) } catch NetworkError.unknownName {}
+        }
+        var servers: [Server] = []
+        for listener in listeners {
+            var endpoint = listener.0
+            for loop in loops {
+                let server = try await Server.start(
+                    at: endpoint, settings: settings, handler: router(listener.1, loop), on: loop
+                ) { events.note($0) }
+                // If the system chooses the port, all loops use the port that the first loop got.
+                endpoint = server.endpoint
+                servers.append(server)
+            }
+        }
+        return servers
     }
 
     /// Starts the metrics server. If several nodes share a machine, only one of them can have the
@@ -88,7 +111,7 @@ package final class HTTPService: Sendable {
     package var metricsEndpoint: Endpoint? { metricsServer?.endpoint }
 
     package var endpoints: [Endpoint] {
-        servers.map(\.endpoint).reduce(into: []) { endpoints, endpoint in
+        servers.prefix(mainServerCount).map(\.endpoint).reduce(into: []) { endpoints, endpoint in
             if !endpoints.contains(endpoint) { endpoints.append(endpoint) }
         }
     }
@@ -105,15 +128,9 @@ package final class HTTPService: Sendable {
         await metricsServer?.stop(within: time)
     }
 
-    private static func api(
-        of node: NodeServer, _ folder: DataFolder, _ admission: Admission,
-        _ history: ActivityHistory, _ logger: Logger
-    ) throws -> RESTService {
-        let clock = SystemClock.shared
-        let (groups, storage) = (node.replicas.client, node.storage.client)
-        let lanes = try (0..<EventLoop.coreCount).map {
-            try EventLoop(name: "hashing-\($0)", mayBlock: true)
-        }
+    private static func authenticator(
+        of node: NodeServer, _ admission: Admission, _ logger: Logger
+    ) throws -> Authenticator {
         var options = Authenticator.Options()
         options.onFailedLogin = { login in
             logger.warning(
@@ -123,18 +140,27 @@ package final class HTTPService: Sendable {
                     "reason": .text(login.reason.rawValue),
                 ])
         }
-        let authenticator = Authenticator(
-            groups, admission, clock: clock,
+        return Authenticator(
+            node.replicas.client, admission, clock: SystemClock.shared,
             random: SystemRandom(), on: try EventLoop(name: "passwords", mayBlock: true), options)
+    }
+
+    private static func services(
+        of node: NodeServer, _ folder: DataFolder, _ admitter: RequestAdmitter,
+        _ history: ActivityHistory
+    ) throws -> (main: ServiceTable, s3: ServiceTable) {
+        let authenticator = admitter.authenticator
+        let lanes = try (0..<EventLoop.coreCount).map {
+            try EventLoop(name: "hashing-\($0)", mayBlock: true)
+        }
         let files = Files(
-            groups, storage, ChunkHasher(on: lanes), authenticator, node.replicas.watch,
-            clock: clock,
-            epoch: node.cluster.low)
+            node.replicas.client, node.storage.client, ChunkHasher(on: lanes), authenticator,
+            node.replicas.watch, clock: SystemClock.shared, epoch: node.cluster.low)
         let thumbnails = try Thumbnails(
             in: folder.path + "/pictures", files, authenticator.admission
         ) { try EventLoop(name: $0, mayBlock: true) }
-        return RESTService(
-            files, authenticator, thumbnails,
+        let rest = RESTService(
+            files, admitter, thumbnails,
             node: RESTService.Node(
                 gateways: { await node.gateways() },
                 publicURLs: { await node.publicURLs() },
@@ -145,8 +171,12 @@ package final class HTTPService: Sendable {
                         $0.node = Int(clamping: node.node)
                         $0.samples = history.samples(ofLast: period == .day ? 24 * 60 : 60)
                     }
-                },
-                isDrained: { node.readiness.obstacle == Readiness.drained }))
+                }))
+        let dav = DAVService(files, admitter, thumbnails)
+        return (
+            .byPath(rest, dav, S3Service(files, admitter, prefix: ServiceTable.s3Prefix)),
+            .s3(S3Service(files, admitter, prefix: ""))
+        )
     }
 }
 

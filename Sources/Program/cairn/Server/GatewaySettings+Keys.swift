@@ -9,6 +9,7 @@ internal import World
 extension GatewaySettings {
     init(_ settings: Settings, _ folder: DataFolder) throws {
         self.init(listen: settings[ServerConfigKeys.clientListen])
+        s3Listen = settings[ServerConfigKeys.s3Listen] ?? []
         http.connectionCountMax = settings[ServerConfigKeys.connectionsMax]
         http.byteCountHeaderMax = settings[ServerConfigKeys.requestHeaderMax]
         http.byteCountBodyMax = settings[ServerConfigKeys.requestBodyMax]
@@ -41,7 +42,8 @@ extension GatewaySettings {
         }
         let publicHost = settings[ServerConfigKeys.publicURL].flatMap { WebOrigin($0)?.hostName }
         let hosts =
-            settings[ServerConfigKeys.clientListen].map(\.host)
+            (settings[ServerConfigKeys.clientListen] + (settings[ServerConfigKeys.s3Listen] ?? []))
+            .map(\.host)
             + [settings[ServerConfigKeys.advertise], publicHost].compactMap(\.self)
         guard let own = try folder.makeClientCertificate(for: hosts) else { throw NoCertificate() }
         return try Certificate(pemChain: Array(own.chain.utf8), pemKey: Array(own.key.utf8))

@@ -141,7 +141,7 @@ struct NodeProcess {
         let further = [nodeSettings.storageListen] + settings[ServerConfigKeys.clientListen]
         // Check the listen addresses before joining, or the cluster would wait for a node that has
         // joined but can't start.
-        for endpoint in endpoints + further
+        for endpoint in endpoints + further + (settings[ServerConfigKeys.s3Listen] ?? [])
             + [settings[ServerConfigKeys.metricsListen]].compactMap(\.self)
         {
             try TCPNetwork.requireFree(endpoint)

@@ -96,6 +96,10 @@ enum ServerConfigKeys {
     static let clientListen = Key(
         "client-listen", .list(of: .endpoint), default: [Endpoint(host: "127.0.0.1", port: 7400)],
         help: "Addresses for the web page and the API (HTTPS).")
+    static let s3Listen = Key(
+        optional: "s3-listen", .list(of: .endpoint),
+        help: "Further addresses that serve only S3 (HTTPS), for clients whose endpoint can't "
+            + "have a path. S3 is always at /s3 of --client-listen.")
     static let nodeListen = Key(
         "node-listen", .endpoint, default: Endpoint(host: "127.0.0.1", port: 7401),
         help: "Address for replication between nodes.")

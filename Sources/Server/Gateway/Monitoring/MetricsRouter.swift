@@ -1,15 +1,15 @@
+internal import Frontend
 internal import HTTP
 internal import Identity
 internal import JSON
 internal import Node
 internal import Platform
-internal import REST
 internal import Telemetry
 
 /// Answers at the operators' address: metrics and health checks, without credentials.
 actor MetricsRouter: RequestHandler {
     private let node: NodeServer
-    private let api: RESTService
+    private let admitter: RequestAdmitter
     private let admission: Admission
     private let registry: MetricsRegistry
     private let loop: EventLoop
@@ -19,11 +19,12 @@ actor MetricsRouter: RequestHandler {
     }
 
     init(
-        _ node: NodeServer, _ api: RESTService, _ admission: Admission, registry: MetricsRegistry,
+        _ node: NodeServer, _ admitter: RequestAdmitter, _ admission: Admission,
+        registry: MetricsRegistry,
         on loop: EventLoop
     ) {
         self.node = node
-        self.api = api
+        self.admitter = admitter
         self.admission = admission
         self.registry = registry
         self.loop = loop
@@ -46,7 +47,7 @@ actor MetricsRouter: RequestHandler {
         refreshAdmissionMetrics()
         registry.gauge(
             "cairn_api_uploads_in_progress", "Requests that are uploading files or chunks."
-        ).set(api.uploadCount)
+        ).set(admitter.uploadCount)
         var bytes: [UInt8] = []
         registry.write(to: &bytes)
         return Response(

@@ -1,4 +1,6 @@
+internal import APIModel
 internal import Files
+internal import Frontend
 internal import HTTP
 internal import Identity
 internal import Platform
@@ -6,7 +8,7 @@ internal import REST
 internal import Telemetry
 internal import World
 
-/// Records each API request in the metrics, the history and the access log.
+/// Records each request of every protocol in the metrics, the history and the access log.
 final class RequestMonitor: Sendable {
     /// A request whose response is ready.
     struct Outcome {
@@ -25,6 +27,7 @@ final class RequestMonitor: Sendable {
     private static let latencyBuckets = HistogramBuckets(
         .seconds, [1, 2, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 10_000].map { $0 * 1_000_000 })
 
+    private let admitter: RequestAdmitter
     private let history: ActivityHistory
     private let traces = TraceIDGenerator(seededBy: SystemRandom())
     private let accessLog: Logger?
@@ -34,7 +37,11 @@ final class RequestMonitor: Sendable {
     private let received: Counter
     private let sent: Counter
 
-    init(_ history: ActivityHistory, registry: MetricsRegistry, log: Log, logsAccess: Bool) {
+    init(
+        _ admitter: RequestAdmitter, _ history: ActivityHistory, registry: MetricsRegistry,
+        log: Log, logsAccess: Bool
+    ) {
+        self.admitter = admitter
         self.history = history
         accessLog = logsAccess ? log.logger(for: "access") : nil
         logger = log.logger(for: "http")
@@ -52,7 +59,8 @@ final class RequestMonitor: Sendable {
     }
 
     /// Runs the request, and records it once it has finished.
-    func respond(to request: Request, from origin: RequestOrigin, with api: RESTService) async
+    func respond(to request: Request, from origin: RequestOrigin, with service: any ProtocolService)
+        async
         -> Response
     {
         let trace =
@@ -61,22 +69,30 @@ final class RequestMonitor: Sendable {
             trace: trace, address: origin.address, began: SystemClock.shared.now())
         var response: Response
         do {
-            response = try await api.respond(to: request, from: origin, noting: &outcome.record)
+            response = try await service.respond(to: request, from: origin, noting: &outcome.record)
         } catch {
-            let failure = describe(error, outcome)
-            outcome.code = failure.code
-            response = failure.response
+            let failure: ErrorResponse
+            if let known = service.errorResponse(for: error, to: request) {
+                failure = known
+                await admitter.delayIfRefused(
+                    request, from: origin, status: known.response.status, outcome.record)
+            } else {
+                let error = describe(error, outcome)
+                failure = service.errorResponse(for: error, to: request) ?? ErrorResponse(error)
+            }
+            (response, outcome.code) = (failure.response, failure.code)
         }
         outcome.status = response.status
         count(outcome)
         request.whenFinished { [self, outcome] in finish($0, outcome) }
         response.headers.append(HeaderField("Cairn-Trace-Id", trace.text))
-        response.headers += request.crossOriginHeaders
+        if request.target.text.hasPrefix(API.prefix) {
+            response.headers += request.crossOriginHeaders
+        }
         return response
     }
 
     private func describe(_ error: any Error, _ outcome: Outcome) -> HTTPError {
-        if let error = error as? HTTPError { return error }
         if error is ConnectionError || error is CancellationError {
             return HTTPError(
                 status: Self.clientLeftStatus, code: "connection_closed",

@@ -1,5 +1,6 @@
 internal import APIModel
 internal import Files
+internal import Frontend
 internal import HTTP
 internal import Identity
 internal import JSON

@@ -2,6 +2,7 @@ internal import APIModel
 internal import Coding
 internal import Crypto
 internal import Files
+internal import Frontend
 internal import HTTP
 
 // Converts the fields and headers that describe an uploaded file.

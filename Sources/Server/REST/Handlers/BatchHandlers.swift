@@ -1,6 +1,7 @@
 internal import APIModel
 internal import Crypto
 internal import Files
+internal import Frontend
 internal import HTTP
 internal import Identity
 internal import JSON

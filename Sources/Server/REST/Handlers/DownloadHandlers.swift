@@ -2,6 +2,7 @@ internal import APIModel
 internal import Coding
 internal import Crypto
 internal import Files
+internal import Frontend
 internal import HTTP
 internal import Identity
 internal import Thumbnails
@@ -22,44 +23,16 @@ extension RESTService {
             return try await redirect(to: content, call)
         }
         let tag = "\(content.tag)"
-        let validators = [HeaderField("ETag", tag), Self.privateCaching]
+        let validators = [HeaderField("ETag", tag), HeaderField.privateCaching]
         if let known = input.ifNoneMatch, known.contains(tag) || known == "*" {
             return Response(status: 304, headers: validators)
         }
-        var headers =
-            validators + Self.attachment(content.name, type: content.mediaType)
-            + [HeaderField("Accept-Ranges", "bytes")]
+        var headers = validators + HeaderField.attachment(content.name, type: content.mediaType)
         if let checksum = content.checksum {
             headers.append(HeaderField("Repr-Digest", "sha-256=:\(Base64.encode(checksum.array)):"))
         }
-        var (range, status) = (0..<content.byteCount, 200)
-        if let asked = input.range, input.ifRange == nil || input.ifRange == tag {
-            switch ByteRange(asked, of: content.byteCount) {
-            case .whole: break
-            case .part(let part):
-                (range, status) = (part, 206)
-                headers.append(
-                    HeaderField(
-                        "Content-Range",
-                        "bytes \(part.lowerBound)-\(part.upperBound - 1)/\(content.byteCount)"))
-            case .none:
-                var error = HTTPError(
-                    status: 416, code: "bad_range",
-                    message: "the file has \(content.byteCount) bytes; request a range within them")
-                error.headers = [HeaderField("Content-Range", "bytes */\(content.byteCount)")]
-                throw error
-            }
-        }
-        guard call.request.method != "HEAD" else {
-            return .stream(status: status, headers: headers, byteCount: range.count) { _ in }
-        }
-        let download = try await files.download(content, range, for: call.caller)
-        if let bytes = download.inlineBytes {
-            return Response(status: status, headers: headers, body: .bytes(bytes))
-        }
-        return .stream(status: status, headers: headers, byteCount: range.count) { writer in
-            try await download.read { try await writer.write($0, $1) }
-        }
+        return try await .content(
+            content, tag: tag, headers: headers, for: call.request, from: files, call.caller)
     }
 
     private func downloadChunk(_ input: API.DownloadChunk, _ call: APICall) async throws -> Response
@@ -68,7 +41,8 @@ extension RESTService {
             at: UInt64(input.offset), of: call.item(input.id),
             version: input.version.map { UInt64($0) }, for: call.caller)
         let headers =
-            [Self.privateCaching] + Self.attachment("chunk", type: "application/octet-stream")
+            [HeaderField.privateCaching]
+            + HeaderField.attachment("chunk", type: "application/octet-stream")
         guard call.request.method != "HEAD" else {
             return .stream(headers: headers, byteCount: range.count) { _ in }
         }
@@ -84,7 +58,8 @@ extension RESTService {
         let caller = call.caller
         let tree = try await files.tree(of: input.ids.map(call.item), for: caller)
         if call.request.method != "HEAD" { try await files.startDownload(of: tree, for: caller) }
-        let headers = Self.attachment((tree.name ?? "Files") + ".zip", type: "application/zip")
+        let headers = HeaderField.attachment(
+            (tree.name ?? "Files") + ".zip", type: "application/zip")
         // Each file lookup queues for a concurrency slot like a request, so ZIP downloads can't
         // flood the shards.
         func lookUp(_ index: Int) async throws -> FileContent? {
@@ -92,7 +67,7 @@ extension RESTService {
             defer { call.ticket.endWork() }
             return try await files.content(at: index, of: tree, for: caller)
         }
-        return .stream(headers: headers + [Self.privateCaching]) { [self] writer in
+        return .stream(headers: headers + [HeaderField.privateCaching]) { [self] writer in
             var archive = ZipArchive()
             for (index, entry) in tree.entries.enumerated() {
                 let header = try ZipArchive.Header(tree, index)
@@ -178,30 +153,6 @@ extension RESTService {
             $0.checksum = content.checksum
             $0.chunks = chunks
         }
-    }
-
-    // MARK: Headers
-
-    /// Shared caches must not store the response, and a browser asks again before it reuses it.
-    private static let privateCaching = HeaderField("Cache-Control", "private, no-cache")
-
-    private static let activeTypeWords = ["script", "text/css", "wasm"].map { Array($0.utf8) }
-
-    /// Uploaded content must never run as a page, a script or a style sheet of this server.
-    private static func attachment(_ name: String, type: String) -> [HeaderField] {
-        // Search the whole `Content-Type` value, because a browser uses the last of several types.
-        let lowered = Array(type.lowercased().utf8)
-        let isActive = activeTypeWords.contains { word in
-            lowered.indices.contains { lowered[$0] == word[0] && lowered[$0...].starts(with: word) }
-        }
-        let isPostScript = type == "application/postscript"
-        return [
-            HeaderField("Content-Type", isActive && !isPostScript ? "text/plain" : type),
-            HeaderField("X-Content-Type-Options", "nosniff"),
-            HeaderField("Content-Security-Policy", "sandbox"),
-            HeaderField(
-                "Content-Disposition", "attachment; filename*=UTF-8''\(percentEncoded(name))"),
-        ]
     }
 }
 

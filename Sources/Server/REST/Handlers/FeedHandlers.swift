@@ -1,5 +1,6 @@
 internal import APIModel
 internal import Files
+internal import Frontend
 internal import HTTP
 internal import Identity
 internal import JSON
@@ -49,7 +50,7 @@ extension RESTService {
     func renewal(of call: APICall) throws -> CallerRenewal {
         let credentials = try Credentials(of: call.request, from: call.origin)
         return { [self] in
-            try requireService()
+            try admitter.requireService()
             return try await authenticator.renew(
                 credentials, needing: AuthRequirement([.session, .apiToken], writes: false))
         }

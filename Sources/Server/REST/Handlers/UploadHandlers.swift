@@ -1,6 +1,7 @@
 internal import APIModel
 internal import Crypto
 internal import Files
+internal import Frontend
 internal import HTTP
 internal import Identity
 internal import JSON
@@ -179,14 +180,6 @@ extension RESTService {
             throw HTTPError(status: 404, code: "no_upload", message: "\(id) is not an upload's id")
         }
         return upload
-    }
-}
-
-struct BodySource: ByteSource {
-    let request: Request
-
-    nonisolated(nonsending) func read(into buffer: AlignedBuffer) async throws {
-        try await request.read(into: buffer)
     }
 }
 

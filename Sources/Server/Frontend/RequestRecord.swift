@@ -1,7 +1,7 @@
 package import Files
 package import Identity
 
-/// What the API has found out about a request, for metrics and the access log. It has no secrets.
+/// What a protocol has found out about a request, for metrics and the access log. It has no secrets.
 package struct RequestRecord: Sendable {
     /// Tells whether a request's latency says anything about the server.
     package enum Kind: String, Sendable {

@@ -1,12 +1,12 @@
 /// The bytes that a `Range` header requests. A header with several ranges is ignored, as the
 /// standard allows.
-enum ByteRange {
+package enum ByteRange {
     case whole
     case part(Range<UInt64>)
     /// The range lies outside the file.
     case none
 
-    init(_ header: String, of byteCount: UInt64) {
+    package init(_ header: String, of byteCount: UInt64) {
         guard header.hasPrefix("bytes="), !header.contains(",") else {
             self = .whole
             return

@@ -1,20 +1,14 @@
-internal import APIModel
-internal import Files
-internal import HTTP
+package import Files
+package import HTTP
 
 // Parses `If-Match` and `If-None-Match` (RFC 9110, section 13), for the shard to check.
 extension Precondition {
     private static let tagCountMax = 16
 
-    init(_ headers: API.PreconditionHeaders, of request: Request) throws {
-        // `If-Unmodified-Since` isn't supported, but HTTP allows ignoring it if `If-Match` is
-        // present.
-        if request.header("If-Unmodified-Since") != nil, headers.ifMatch == nil {
-            throw Self.invalid("`If-Unmodified-Since` is not supported; send an ETag in `If-Match`")
-        }
+    package init(parsingIfMatch ifMatch: String?, ifNoneMatch: String?) throws {
         self.init(
-            ifMatch: try headers.ifMatch.map { try Self.match($0, acceptsWeakTags: false) },
-            ifNoneMatch: try headers.ifNoneMatch.map { try Self.match($0, acceptsWeakTags: true) })
+            ifMatch: try ifMatch.map { try Self.match($0, acceptsWeakTags: false) },
+            ifNoneMatch: try ifNoneMatch.map { try Self.match($0, acceptsWeakTags: true) })
     }
 
     /// `If-Match` compares strongly, so a weak tag never matches. `If-None-Match` compares weakly.
@@ -51,7 +45,7 @@ extension Precondition {
         return .tags(tags)
     }
 
-    static func invalid(_ message: String) -> HTTPError {
+    package static func invalid(_ message: String) -> HTTPError {
         HTTPError(status: 400, code: "bad_condition", message: message)
     }
 }
