@@ -283,6 +283,8 @@ package struct Model {
         case .create(let create): return try self.create(create)
         case .move(let move): return try self.move(move)
         case .copy(let copy): return try self.copy(copy)
+        // The model's workloads don't use paths.
+        case .place: throw Refusal(code: .malformed)
         case .setDetails(let set): return try setDetails(set)
         case .setStar(let set): return try setStar(set)
         case .setBlurHash(let set):

@@ -181,6 +181,12 @@ void   cairn__copy_item__init
   static const Cairn__CopyItem init_value = CAIRN__COPY_ITEM__INIT;
   *message = init_value;
 }
+void   cairn__place_item__init
+                     (Cairn__PlaceItem         *message)
+{
+  static const Cairn__PlaceItem init_value = CAIRN__PLACE_ITEM__INIT;
+  *message = init_value;
+}
 void   cairn__set_details__init
                      (Cairn__SetDetails         *message)
 {
@@ -1790,7 +1796,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[36] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[37] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2224,8 +2230,20 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    300,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, place),
+    &cairn__place_item__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[7 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[8 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
@@ -2234,21 +2252,22 @@ static const ProtobufCIntRange cairn__drive_operation__number_ranges[7 + 1] =
   { 130, 32 },
   { 150, 33 },
   { 160, 35 },
-  { 0, 36 }
+  { 300, 36 },
+  { 0, 37 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  36,
+  37,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  7,  cairn__drive_operation__number_ranges,
+  8,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__expectation__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__expectation__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2310,26 +2329,39 @@ static const ProtobufCFieldDescriptor cairn__expectation__field_descriptors[5] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    300,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__Expectation, has_epoch),
+    offsetof(Cairn__Expectation, epoch),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__expectation__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__expectation__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 120, 4 },
-  { 0, 5 }
+  { 300, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__expectation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__Expectation),
-  5,
+  6,
   cairn__expectation__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__expectation__number_ranges,
+  3,  cairn__expectation__number_ranges,
   (ProtobufCMessageInit) cairn__expectation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__item_reference__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__item_reference__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2355,21 +2387,34 @@ static const ProtobufCFieldDescriptor cairn__item_reference__field_descriptors[2
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    300,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ItemReference, path),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__item_reference__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__item_reference__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 300, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__item_reference__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ItemReference),
-  2,
+  3,
   cairn__item_reference__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__item_reference__number_ranges,
+  2,  cairn__item_reference__number_ranges,
   (ProtobufCMessageInit) cairn__item_reference__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2721,7 +2766,7 @@ const ProtobufCMessageDescriptor cairn__move_item__descriptor =
   (ProtobufCMessageInit) cairn__move_item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__copy_item__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__copy_item__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2783,23 +2828,152 @@ static const ProtobufCFieldDescriptor cairn__copy_item__field_descriptors[5] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    300,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__CopyItem, has_keeps_properties),
+    offsetof(Cairn__CopyItem, keeps_properties),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__copy_item__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__copy_item__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 120, 4 },
-  { 0, 5 }
+  { 300, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__copy_item__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CopyItem),
-  5,
+  6,
   cairn__copy_item__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__copy_item__number_ranges,
+  3,  cairn__copy_item__number_ranges,
   (ProtobufCMessageInit) cairn__copy_item__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__place_item__field_descriptors[8] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PlaceItem, item),
+    &cairn__item_reference__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PlaceItem, target),
+    &cairn__item_reference__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PlaceItem, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PlaceItem, is_copy),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PlaceItem, is_shallow),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__PlaceItem, n_conditions),
+    offsetof(Cairn__PlaceItem, conditions),
+    &cairn__file_condition__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PlaceItem, epoch),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__PlaceItem, has_modified),
+    offsetof(Cairn__PlaceItem, modified),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__place_item__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 8 }
+};
+const ProtobufCMessageDescriptor cairn__place_item__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__PlaceItem),
+  8,
+  cairn__place_item__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__place_item__number_ranges,
+  (ProtobufCMessageInit) cairn__place_item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__set_details__field_descriptors[10] =
@@ -4835,7 +5009,7 @@ const ProtobufCMessageDescriptor cairn__drive_answer__descriptor =
   (ProtobufCMessageInit) cairn__drive_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[12] =
+static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[13] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4981,24 +5155,37 @@ static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[12]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    300,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__DriveResult, has_is_replacement),
+    offsetof(Cairn__DriveResult, is_replacement),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_result__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__drive_result__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 15, 8 },
   { 20, 9 },
   { 220, 11 },
-  { 0, 12 }
+  { 300, 12 },
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor cairn__drive_result__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveResult),
-  12,
+  13,
   cairn__drive_result__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__drive_result__number_ranges,
+  5,  cairn__drive_result__number_ranges,
   (ProtobufCMessageInit) cairn__drive_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -5476,7 +5663,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[71] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[73] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -5549,18 +5736,20 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[7
   { NULL, NULL, 222 }, /* CODE_SIZE */
   { NULL, NULL, 223 }, /* CODE_SIZE */
   { NULL, NULL, 224 }, /* CODE_SIZE */
+  { NULL, NULL, 300 }, /* CODE_SIZE */
+  { NULL, NULL, 301 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{220, 66},{0, 71}
+{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{220, 66},{300, 71},{0, 73}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  71,
+  73,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  8,
+  9,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

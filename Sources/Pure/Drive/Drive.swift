@@ -404,6 +404,7 @@ extension Transaction {
         case .create(let create): try self.create(create)
         case .move(let move): try self.move(move)
         case .copy(let copy): try self.copy(copy)
+        case .place(let place): try self.place(place)
         case .setDetails(let set): try setDetails(set)
         case .setStar(let set): try setStar(set)
         case .setBlurHash(let set): try setBlurHash(set)
@@ -451,6 +452,9 @@ extension Transaction {
             let latest = try changesToRaise()[walk.number] ?? entry.folder?.changeLast
             try check(expectation.changeLast, latest ?? 0)
         }
+        if let epoch = expectation.epoch {
+            return try require(expectation.conditions, of: walk, epoch: epoch)
+        }
         guard expectation.conditions.allSatisfy({ $0.holds(for: entry) }) else {
             throw refusal(.changed, item: walk.number, name: walk.item.name)
         }
@@ -462,6 +466,8 @@ extension Transaction {
         switch question {
         case .stat(let query): .stat(try stat(query))
         case .list(let query): .list(try list(query))
+        case .browse(let query): .browse(try browse(query))
+        case .lookUp(let query): .lookUp(try lookUp(query))
         case .subtree(let query): .subtree(try subtree(query))
         case .folderChanges(let query): .folderChanges(try folderChanges(query))
         case .fetch(let query): .fetch(try fetch(query))

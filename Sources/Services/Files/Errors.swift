@@ -26,6 +26,8 @@ extension DriveError: ServiceErrorConvertible {
             .notFound
         case .forbidden, .roleTooHigh, .accessKept, .linkExhausted: .forbidden
         case .nameTaken, .driveExists, .cycle, .notInTrash, .versionCurrent: .conflict
+        case .parentMissing: .conflict
+        case .sameItem: .forbidden
         case .changed, .changedBelow: .preconditionFailed
         case .requestReused: .keyReused
         case .tooManyUploads: .tooManyRequests

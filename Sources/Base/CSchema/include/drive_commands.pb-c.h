@@ -45,6 +45,7 @@ typedef struct Cairn__ShortContent Cairn__ShortContent;
 typedef struct Cairn__UploadReference Cairn__UploadReference;
 typedef struct Cairn__MoveItem Cairn__MoveItem;
 typedef struct Cairn__CopyItem Cairn__CopyItem;
+typedef struct Cairn__PlaceItem Cairn__PlaceItem;
 typedef struct Cairn__SetDetails Cairn__SetDetails;
 typedef struct Cairn__SetBlurHash Cairn__SetBlurHash;
 typedef struct Cairn__SetStar Cairn__SetStar;
@@ -148,6 +149,8 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NAME_TOO_NEW = 12,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NAME_TAKEN = 13,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_CYCLE = 14,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_PARENT_MISSING = 300,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_SAME_ITEM = 301,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_DEEP = 15,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_FOLDER_FULL = 16,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_DRIVE_FULL = 17,
@@ -693,6 +696,7 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_CREATE = 2,
   CAIRN__DRIVE_OPERATION__ACTION_MOVE = 3,
   CAIRN__DRIVE_OPERATION__ACTION_COPY = 4,
+  CAIRN__DRIVE_OPERATION__ACTION_PLACE = 300,
   CAIRN__DRIVE_OPERATION__ACTION_SET_DETAILS = 5,
   CAIRN__DRIVE_OPERATION__ACTION_SET_STAR = 6,
   CAIRN__DRIVE_OPERATION__ACTION_BEGIN_UPLOAD = 7,
@@ -745,6 +749,7 @@ struct  Cairn__DriveOperation
     Cairn__CreateItem *create;
     Cairn__MoveItem *move;
     Cairn__CopyItem *copy;
+    Cairn__PlaceItem *place;
     Cairn__SetDetails *set_details;
     Cairn__SetStar *set_star;
     Cairn__BeginUpload *begin_upload;
@@ -810,10 +815,15 @@ struct  Cairn__Expectation
    */
   protobuf_c_boolean has_change_last;
   uint64_t change_last;
+  /*
+   * The cluster's epoch. If it is set, `conditions` can also match the tag of a folder.
+   */
+  protobuf_c_boolean has_epoch;
+  uint64_t epoch;
 };
 #define CAIRN__EXPECTATION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__expectation__descriptor) \
-    , NULL, 0, 0, 0, 0, 0,NULL, 0, 0 }
+    , NULL, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -830,10 +840,14 @@ struct  Cairn__ItemReference
    */
   protobuf_c_boolean has_operation;
   uint32_t operation;
+  /*
+   * A slash-separated path that leads from `number` to the item. At most 32 KiB.
+   */
+  char *path;
 };
 #define CAIRN__ITEM_REFERENCE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__item_reference__descriptor) \
-    , 0, 0, 0, 0 }
+    , 0, 0, 0, 0, NULL }
 
 
 struct  Cairn__CreateItem
@@ -978,10 +992,56 @@ struct  Cairn__CopyItem
    */
   protobuf_c_boolean has_is_shallow;
   protobuf_c_boolean is_shallow;
+  /*
+   * The copies get the properties of their originals.
+   */
+  protobuf_c_boolean has_keeps_properties;
+  protobuf_c_boolean keeps_properties;
 };
 #define CAIRN__COPY_ITEM__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__copy_item__descriptor) \
-    , NULL, NULL, NULL, CAIRN__ON_CLASH__ON_CLASH_REFUSE, 0, 0 }
+    , NULL, NULL, NULL, CAIRN__ON_CLASH__ON_CLASH_REFUSE, 0, 0, 0, 0 }
+
+
+/*
+ * Moves or copies an item to a name that may be taken. A file that replaces a file becomes its next
+ * version. Any other item that is replaced goes to the trash.
+ */
+struct  Cairn__PlaceItem
+{
+  ProtobufCMessage base;
+  Cairn__ItemReference *item;
+  /*
+   * The destination folder if `name` is set, and otherwise the file to replace.
+   */
+  Cairn__ItemReference *target;
+  /*
+   * At most 1 KiB.
+   */
+  char *name;
+  protobuf_c_boolean is_copy;
+  /*
+   * Copies a folder without its children.
+   */
+  protobuf_c_boolean is_shallow;
+  /*
+   * Preconditions on the item that is replaced, or on its absence. At most 4 items.
+   */
+  size_t n_conditions;
+  Cairn__FileCondition **conditions;
+  /*
+   * The cluster's epoch, which is part of a folder's tag.
+   */
+  uint64_t epoch;
+  /*
+   * If absent, the item keeps its modification time.
+   */
+  protobuf_c_boolean has_modified;
+  uint64_t modified;
+};
+#define CAIRN__PLACE_ITEM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__place_item__descriptor) \
+    , NULL, NULL, NULL, 0, 0, 0,NULL, 0, 0, 0 }
 
 
 /*
@@ -1711,6 +1771,11 @@ struct  Cairn__DriveResult
   protobuf_c_boolean has_is_conflict;
   protobuf_c_boolean is_conflict;
   /*
+   * A `PlaceItem` has replaced an item.
+   */
+  protobuf_c_boolean has_is_replacement;
+  protobuf_c_boolean is_replacement;
+  /*
    * The upload that was begun, or that a `WriteFile` has completed.
    */
   protobuf_c_boolean has_upload;
@@ -1737,7 +1802,7 @@ struct  Cairn__DriveResult
 };
 #define CAIRN__DRIVE_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_result__descriptor) \
-    , 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, NULL, NULL, NULL }
+    , 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, NULL, NULL, NULL }
 
 
 /*
@@ -1943,6 +2008,9 @@ void   cairn__move_item__init
 /* Cairn__CopyItem methods */
 void   cairn__copy_item__init
                      (Cairn__CopyItem         *message);
+/* Cairn__PlaceItem methods */
+void   cairn__place_item__init
+                     (Cairn__PlaceItem         *message);
 /* Cairn__SetDetails methods */
 void   cairn__set_details__init
                      (Cairn__SetDetails         *message);
@@ -2143,6 +2211,9 @@ typedef void (*Cairn__MoveItem_Closure)
 typedef void (*Cairn__CopyItem_Closure)
                  (const Cairn__CopyItem *message,
                   void *closure_data);
+typedef void (*Cairn__PlaceItem_Closure)
+                 (const Cairn__PlaceItem *message,
+                  void *closure_data);
 typedef void (*Cairn__SetDetails_Closure)
                  (const Cairn__SetDetails *message,
                   void *closure_data);
@@ -2293,6 +2364,7 @@ extern const ProtobufCMessageDescriptor cairn__short_content__descriptor;
 extern const ProtobufCMessageDescriptor cairn__upload_reference__descriptor;
 extern const ProtobufCMessageDescriptor cairn__move_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__copy_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__place_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_details__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_blur_hash__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_star__descriptor;

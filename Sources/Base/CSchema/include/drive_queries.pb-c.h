@@ -42,6 +42,12 @@ typedef struct Cairn__CollaboratorInfo Cairn__CollaboratorInfo;
 typedef struct Cairn__ItemInfo Cairn__ItemInfo;
 typedef struct Cairn__ListQuery Cairn__ListQuery;
 typedef struct Cairn__ListAnswer Cairn__ListAnswer;
+typedef struct Cairn__BrowseQuery Cairn__BrowseQuery;
+typedef struct Cairn__BrowsePosition Cairn__BrowsePosition;
+typedef struct Cairn__BrowseAnswer Cairn__BrowseAnswer;
+typedef struct Cairn__BrowsedItem Cairn__BrowsedItem;
+typedef struct Cairn__LookUpQuery Cairn__LookUpQuery;
+typedef struct Cairn__LookUpAnswer Cairn__LookUpAnswer;
 typedef struct Cairn__TrashedQuery Cairn__TrashedQuery;
 typedef struct Cairn__ChangesQuery Cairn__ChangesQuery;
 typedef struct Cairn__ChangesAnswer Cairn__ChangesAnswer;
@@ -382,6 +388,8 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_STAT = 4,
   CAIRN__DRIVE_QUERY__QUESTION_TRASHED = 110,
   CAIRN__DRIVE_QUERY__QUESTION_LIST = 5,
+  CAIRN__DRIVE_QUERY__QUESTION_BROWSE = 300,
+  CAIRN__DRIVE_QUERY__QUESTION_LOOK_UP = 301,
   CAIRN__DRIVE_QUERY__QUESTION_CHANGES = 6,
   CAIRN__DRIVE_QUERY__QUESTION_DRIVE_STAT = 7,
   CAIRN__DRIVE_QUERY__QUESTION_VERSIONS = 8,
@@ -426,6 +434,8 @@ struct  Cairn__DriveQuery
     Cairn__StatQuery *stat;
     Cairn__TrashedQuery *trashed;
     Cairn__ListQuery *list;
+    Cairn__BrowseQuery *browse;
+    Cairn__LookUpQuery *look_up;
     Cairn__ChangesQuery *changes;
     Cairn__DriveStatQuery *drive_stat;
     Cairn__VersionsQuery *versions;
@@ -464,6 +474,8 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_REFUSED = 1,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_STAT = 2,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_LIST = 3,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_BROWSE = 300,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_LOOK_UP = 301,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_CHANGES = 4,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_DRIVE_STAT = 5,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_VERSIONS = 6,
@@ -496,6 +508,8 @@ struct  Cairn__DriveQueryAnswer
     Cairn__DriveError *refused;
     Cairn__StatAnswer *stat;
     Cairn__ListAnswer *list;
+    Cairn__BrowseAnswer *browse;
+    Cairn__LookUpAnswer *look_up;
     Cairn__ChangesAnswer *changes;
     Cairn__DriveStatAnswer *drive_stat;
     Cairn__VersionsAnswer *versions;
@@ -747,6 +761,162 @@ struct  Cairn__ListAnswer
 #define CAIRN__LIST_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__list_answer__descriptor) \
     , 0,NULL, 0, {0,NULL}, 0, 0, 0 }
+
+
+/*
+ * Reads an item that isn't in the trash, and a page of its children in the order of their names.
+ */
+struct  Cairn__BrowseQuery
+{
+  ProtobufCMessage base;
+  Cairn__ItemReference *item;
+  /*
+   * The cluster's epoch, which is part of a folder's tag.
+   */
+  uint64_t epoch;
+  /*
+   * The page size, in items; 0 for no children.
+   */
+  uint32_t count_max;
+  protobuf_c_boolean wants_properties;
+  /*
+   * The position from the previous page.
+   */
+  Cairn__BrowsePosition *position;
+  /*
+   * Asks for this name, or a numbered form of it, that no child has in any case. At most 64 bytes.
+   */
+  char *wanted_name;
+};
+#define CAIRN__BROWSE_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__browse_query__descriptor) \
+    , NULL, 0, 0, 0, NULL, NULL }
+
+
+struct  Cairn__BrowsePosition
+{
+  ProtobufCMessage base;
+  /*
+   * The key of the last child that was listed. At most 1 KiB.
+   */
+  ProtobufCBinaryData after;
+  /*
+   * The sequence number of the drive's last change when the page was read.
+   */
+  uint64_t sequence;
+};
+#define CAIRN__BROWSE_POSITION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__browse_position__descriptor) \
+    , {0,NULL}, 0 }
+
+
+struct  Cairn__BrowseAnswer
+{
+  ProtobufCMessage base;
+  Cairn__BrowsedItem *item;
+  /*
+   * At most 1000 items.
+   */
+  size_t n_children;
+  Cairn__BrowsedItem **children;
+  /*
+   * The children that have been moved or renamed to a place before this page, since the previous
+   * page was read. At most 1000 items.
+   */
+  size_t n_moved;
+  Cairn__BrowsedItem **moved;
+  /*
+   * Set if more pages follow.
+   */
+  Cairn__BrowsePosition *position;
+  /*
+   * The answer to `wanted_name`; absent if too many of its forms are taken. At most 255 bytes.
+   */
+  char *free_name;
+  /*
+   * For the owner: set if other drives share items with their account.
+   */
+  protobuf_c_boolean has_has_shares;
+  protobuf_c_boolean has_shares;
+  /*
+   * Set if the drive has locks.
+   */
+  protobuf_c_boolean has_may_be_locked;
+  protobuf_c_boolean may_be_locked;
+};
+#define CAIRN__BROWSE_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__browse_answer__descriptor) \
+    , NULL, 0,NULL, 0,NULL, NULL, NULL, 0, 0, 0, 0 }
+
+
+struct  Cairn__BrowsedItem
+{
+  ProtobufCMessage base;
+  /*
+   * A folder's `change_last` is up to date.
+   */
+  Cairn__ItemInfo *info;
+  Cairn__AccessRole role;
+  /*
+   * For a folder: the part of its tag that depends on the epoch and on the actor's rights.
+   */
+  protobuf_c_boolean has_stamp;
+  uint64_t stamp;
+  /*
+   * At most 64 items.
+   */
+  size_t n_properties;
+  Cairn__Property **properties;
+  /*
+   * The ancestors that the actor may see, as in `StatAnswer`. At most 128 items.
+   */
+  size_t n_ancestors;
+  Cairn__AncestorInfo **ancestors;
+};
+#define CAIRN__BROWSED_ITEM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__browsed_item__descriptor) \
+    , NULL, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0, 0, 0,NULL, 0,NULL }
+
+
+/*
+ * Reads several items. Items that are in the trash, gone or hidden are left out.
+ */
+struct  Cairn__LookUpQuery
+{
+  ProtobufCMessage base;
+  /*
+   * At most 1000 items.
+   */
+  size_t n_items;
+  Cairn__ItemNumber **items;
+  /*
+   * The cluster's epoch, which is part of a folder's tag.
+   */
+  uint64_t epoch;
+  protobuf_c_boolean wants_properties;
+  protobuf_c_boolean wants_ancestors;
+};
+#define CAIRN__LOOK_UP_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__look_up_query__descriptor) \
+    , 0,NULL, 0, 0, 0 }
+
+
+struct  Cairn__LookUpAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * At most 1000 items.
+   */
+  size_t n_items;
+  Cairn__BrowsedItem **items;
+  /*
+   * How many of the requested items the answer covers: as many as fit, and at least one.
+   */
+  uint32_t examined_count;
+};
+#define CAIRN__LOOK_UP_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__look_up_answer__descriptor) \
+    , 0,NULL, 0 }
 
 
 /*
@@ -1156,10 +1326,14 @@ struct  Cairn__ManifestQuery
    */
   protobuf_c_boolean has_offset;
   uint64_t offset;
+  /*
+   * A slash-separated path that leads from `item` to the file. At most 32 KiB.
+   */
+  char *path;
 };
 #define CAIRN__MANIFEST_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__manifest_query__descriptor) \
-    , 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, NULL }
 
 
 struct  Cairn__ManifestAnswer
@@ -2006,6 +2180,24 @@ void   cairn__list_query__init
 /* Cairn__ListAnswer methods */
 void   cairn__list_answer__init
                      (Cairn__ListAnswer         *message);
+/* Cairn__BrowseQuery methods */
+void   cairn__browse_query__init
+                     (Cairn__BrowseQuery         *message);
+/* Cairn__BrowsePosition methods */
+void   cairn__browse_position__init
+                     (Cairn__BrowsePosition         *message);
+/* Cairn__BrowseAnswer methods */
+void   cairn__browse_answer__init
+                     (Cairn__BrowseAnswer         *message);
+/* Cairn__BrowsedItem methods */
+void   cairn__browsed_item__init
+                     (Cairn__BrowsedItem         *message);
+/* Cairn__LookUpQuery methods */
+void   cairn__look_up_query__init
+                     (Cairn__LookUpQuery         *message);
+/* Cairn__LookUpAnswer methods */
+void   cairn__look_up_answer__init
+                     (Cairn__LookUpAnswer         *message);
 /* Cairn__TrashedQuery methods */
 void   cairn__trashed_query__init
                      (Cairn__TrashedQuery         *message);
@@ -2260,6 +2452,24 @@ typedef void (*Cairn__ListQuery_Closure)
 typedef void (*Cairn__ListAnswer_Closure)
                  (const Cairn__ListAnswer *message,
                   void *closure_data);
+typedef void (*Cairn__BrowseQuery_Closure)
+                 (const Cairn__BrowseQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__BrowsePosition_Closure)
+                 (const Cairn__BrowsePosition *message,
+                  void *closure_data);
+typedef void (*Cairn__BrowseAnswer_Closure)
+                 (const Cairn__BrowseAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__BrowsedItem_Closure)
+                 (const Cairn__BrowsedItem *message,
+                  void *closure_data);
+typedef void (*Cairn__LookUpQuery_Closure)
+                 (const Cairn__LookUpQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__LookUpAnswer_Closure)
+                 (const Cairn__LookUpAnswer *message,
+                  void *closure_data);
 typedef void (*Cairn__TrashedQuery_Closure)
                  (const Cairn__TrashedQuery *message,
                   void *closure_data);
@@ -2469,6 +2679,12 @@ extern const ProtobufCMessageDescriptor cairn__collaborator_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__item_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__list_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__list_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__browse_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__browse_position__descriptor;
+extern const ProtobufCMessageDescriptor cairn__browse_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__browsed_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__look_up_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__look_up_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__trashed_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__changes_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__changes_answer__descriptor;

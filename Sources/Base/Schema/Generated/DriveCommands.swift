@@ -49,6 +49,8 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case nameTooNew = 12
     case nameTaken = 13
     case cycle = 14
+    case parentMissing = 300
+    case sameItem = 301
     case tooDeep = 15
     case folderFull = 16
     case driveFull = 17
@@ -1016,6 +1018,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case create(CreateItem)
     case move(MoveItem)
     case copy(CopyItem)
+    case place(PlaceItem)
     case setDetails(SetDetails)
     case setStar(SetStar)
     case beginUpload(BeginUpload)
@@ -1080,6 +1083,8 @@ package struct DriveOperation: Message {
             action = unsafe try .move(MoveItem(Native(c.pointee.move)))
         case 4:
             action = unsafe try .copy(CopyItem(Native(c.pointee.copy)))
+        case 300:
+            action = unsafe try .place(PlaceItem(Native(c.pointee.place)))
         case 5:
             action = unsafe try .setDetails(SetDetails(Native(c.pointee.set_details)))
         case 6:
@@ -1167,6 +1172,9 @@ package struct DriveOperation: Message {
         case .copy(let value):
             unsafe c.pointee.action_case = .init(rawValue: 4)
             unsafe c.pointee.copy = try value.fill(arena).bound(to: Cairn__CopyItem.self)
+        case .place(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 300)
+            unsafe c.pointee.place = try value.fill(arena).bound(to: Cairn__PlaceItem.self)
         case .setDetails(let value):
             unsafe c.pointee.action_case = .init(rawValue: 5)
             unsafe c.pointee.set_details = try value.fill(arena).bound(to: Cairn__SetDetails.self)
@@ -1287,16 +1295,19 @@ package struct Expectation: Message {
     package var conditions: [FileCondition]
     /// The expected sequence number of the latest change inside the folder, at any depth; 0 for none.
     package var changeLast: UInt64?
+    /// The cluster's epoch. If it is set, `conditions` can also match the tag of a folder.
+    package var epoch: UInt64?
 
     package init(
         item: ItemReference, revision: UInt64? = nil, version: UInt64? = nil,
-        conditions: [FileCondition] = [], changeLast: UInt64? = nil
+        conditions: [FileCondition] = [], changeLast: UInt64? = nil, epoch: UInt64? = nil
     ) {
         self.item = item
         self.revision = revision
         self.version = version
         self.conditions = conditions
         self.changeLast = changeLast
+        self.epoch = epoch
     }
 
     package static let layout = unsafe Layout(cairn__expectation__init)
@@ -1310,6 +1321,7 @@ package struct Expectation: Message {
             c.pointee.conditions, count: c.pointee.n_conditions, max: 2, "Expectation.conditions"
         ) { item throws(SchemaError) in unsafe try FileCondition(Native(item)) }
         changeLast = unsafe c.pointee.has_change_last != 0 ? c.pointee.change_last : nil
+        epoch = unsafe c.pointee.has_epoch != 0 ? c.pointee.epoch : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1332,6 +1344,10 @@ package struct Expectation: Message {
             unsafe c.pointee.has_change_last = 1
             unsafe c.pointee.change_last = changeLast
         }
+        if let epoch {
+            unsafe c.pointee.has_epoch = 1
+            unsafe c.pointee.epoch = epoch
+        }
         return unsafe Native(c)
     }
 }
@@ -1342,10 +1358,13 @@ package struct ItemReference: Message {
     package var number: UInt64?
     /// The index of the earlier operation that created the item, counted from 0.
     package var operation: UInt32?
+    /// A slash-separated path that leads from `number` to the item. At most 32 KiB.
+    package var path: String?
 
-    package init(number: UInt64? = nil, operation: UInt32? = nil) {
+    package init(number: UInt64? = nil, operation: UInt32? = nil, path: String? = nil) {
         self.number = number
         self.operation = operation
+        self.path = path
     }
 
     package static let layout = unsafe Layout(cairn__item_reference__init)
@@ -1354,6 +1373,9 @@ package struct ItemReference: Message {
         let c = unsafe native.bound(to: Cairn__ItemReference.self)
         number = unsafe c.pointee.has_number != 0 ? c.pointee.number : nil
         operation = unsafe c.pointee.has_operation != 0 ? c.pointee.operation : nil
+        path =
+            unsafe try c.pointee.path != nil
+            ? readText(c.pointee.path, max: 32768, "ItemReference.path") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1365,6 +1387,9 @@ package struct ItemReference: Message {
         if let operation {
             unsafe c.pointee.has_operation = 1
             unsafe c.pointee.operation = operation
+        }
+        if let path {
+            unsafe c.pointee.path = try arena.text(path, max: 32768, "ItemReference.path")
         }
         return unsafe Native(c)
     }
@@ -1615,16 +1640,19 @@ package struct CopyItem: Message {
     package var onClash: OnClash
     /// Copies a folder without its children.
     package var isShallow: Bool?
+    /// The copies get the properties of their originals.
+    package var keepsProperties: Bool?
 
     package init(
         item: ItemReference, parent: ItemReference, name: String? = nil, onClash: OnClash,
-        isShallow: Bool? = nil
+        isShallow: Bool? = nil, keepsProperties: Bool? = nil
     ) {
         self.item = item
         self.parent = parent
         self.name = name
         self.onClash = onClash
         self.isShallow = isShallow
+        self.keepsProperties = keepsProperties
     }
 
     package static let layout = unsafe Layout(cairn__copy_item__init)
@@ -1638,6 +1666,8 @@ package struct CopyItem: Message {
             ? readText(c.pointee.name, max: 1024, "CopyItem.name") : nil
         onClash = unsafe try readValue(c.pointee.on_clash.rawValue, "CopyItem.on_clash")
         isShallow = unsafe c.pointee.has_is_shallow != 0 ? c.pointee.is_shallow != 0 : nil
+        keepsProperties =
+            unsafe c.pointee.has_keeps_properties != 0 ? c.pointee.keeps_properties != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1651,6 +1681,83 @@ package struct CopyItem: Message {
         if let isShallow {
             unsafe c.pointee.has_is_shallow = 1
             unsafe c.pointee.is_shallow = isShallow ? 1 : 0
+        }
+        if let keepsProperties {
+            unsafe c.pointee.has_keeps_properties = 1
+            unsafe c.pointee.keeps_properties = keepsProperties ? 1 : 0
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Moves or copies an item to a name that may be taken. A file that replaces a file becomes its next
+/// version. Any other item that is replaced goes to the trash.
+package struct PlaceItem: Message {
+    package var item: ItemReference
+    /// The destination folder if `name` is set, and otherwise the file to replace.
+    package var target: ItemReference
+    /// At most 1 KiB.
+    package var name: String?
+    package var isCopy: Bool
+    /// Copies a folder without its children.
+    package var isShallow: Bool
+    /// Preconditions on the item that is replaced, or on its absence. At most 4 items.
+    package var conditions: [FileCondition]
+    /// The cluster's epoch, which is part of a folder's tag.
+    package var epoch: UInt64
+    /// If absent, the item keeps its modification time.
+    package var modified: UInt64?
+
+    package init(
+        item: ItemReference, target: ItemReference, name: String? = nil, isCopy: Bool,
+        isShallow: Bool, conditions: [FileCondition] = [], epoch: UInt64, modified: UInt64? = nil
+    ) {
+        self.item = item
+        self.target = target
+        self.name = name
+        self.isCopy = isCopy
+        self.isShallow = isShallow
+        self.conditions = conditions
+        self.epoch = epoch
+        self.modified = modified
+    }
+
+    package static let layout = unsafe Layout(cairn__place_item__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__PlaceItem.self)
+        item = unsafe try ItemReference(Native(c.pointee.item))
+        target = unsafe try ItemReference(Native(c.pointee.target))
+        name =
+            unsafe try c.pointee.name != nil
+            ? readText(c.pointee.name, max: 1024, "PlaceItem.name") : nil
+        isCopy = unsafe c.pointee.is_copy != 0
+        isShallow = unsafe c.pointee.is_shallow != 0
+        conditions = unsafe try readList(
+            c.pointee.conditions, count: c.pointee.n_conditions, max: 4, "PlaceItem.conditions"
+        ) { item throws(SchemaError) in unsafe try FileCondition(Native(item)) }
+        epoch = unsafe c.pointee.epoch
+        modified = unsafe c.pointee.has_modified != 0 ? c.pointee.modified : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__place_item__init, for: "PlaceItem")
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
+        unsafe c.pointee.target = try target.fill(arena).bound(to: Cairn__ItemReference.self)
+        if let name {
+            unsafe c.pointee.name = try arena.text(name, max: 1024, "PlaceItem.name")
+        }
+        unsafe c.pointee.is_copy = isCopy ? 1 : 0
+        unsafe c.pointee.is_shallow = isShallow ? 1 : 0
+        unsafe (c.pointee.conditions, c.pointee.n_conditions) = try arena.list(
+            conditions, max: 4, "PlaceItem.conditions"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__FileCondition.self)
+        }
+        unsafe c.pointee.epoch = epoch
+        if let modified {
+            unsafe c.pointee.has_modified = 1
+            unsafe c.pointee.modified = modified
         }
         return unsafe Native(c)
     }
@@ -3034,6 +3141,8 @@ package struct DriveResult: Message {
     package var version: UInt64?
     /// Another save came first, and `item` is the conflicted copy.
     package var isConflict: Bool?
+    /// A `PlaceItem` has replaced an item.
+    package var isReplacement: Bool?
     /// The upload that was begun, or that a `WriteFile` has completed.
     package var upload: UInt64?
     package var count: UInt64?
@@ -3049,15 +3158,16 @@ package struct DriveResult: Message {
 
     package init(
         item: UInt64? = nil, name: String? = nil, revision: UInt64? = nil, version: UInt64? = nil,
-        isConflict: Bool? = nil, upload: UInt64? = nil, count: UInt64? = nil,
-        comment: UInt64? = nil, outcome: [UInt8]? = nil, written: WrittenFile? = nil,
-        refused: DriveError? = nil, synced: SyncedItemInfo? = nil
+        isConflict: Bool? = nil, isReplacement: Bool? = nil, upload: UInt64? = nil,
+        count: UInt64? = nil, comment: UInt64? = nil, outcome: [UInt8]? = nil,
+        written: WrittenFile? = nil, refused: DriveError? = nil, synced: SyncedItemInfo? = nil
     ) {
         self.item = item
         self.name = name
         self.revision = revision
         self.version = version
         self.isConflict = isConflict
+        self.isReplacement = isReplacement
         self.upload = upload
         self.count = count
         self.comment = comment
@@ -3078,6 +3188,8 @@ package struct DriveResult: Message {
         revision = unsafe c.pointee.has_revision != 0 ? c.pointee.revision : nil
         version = unsafe c.pointee.has_version != 0 ? c.pointee.version : nil
         isConflict = unsafe c.pointee.has_is_conflict != 0 ? c.pointee.is_conflict != 0 : nil
+        isReplacement =
+            unsafe c.pointee.has_is_replacement != 0 ? c.pointee.is_replacement != 0 : nil
         upload = unsafe c.pointee.has_upload != 0 ? c.pointee.upload : nil
         count = unsafe c.pointee.has_count != 0 ? c.pointee.count : nil
         comment = unsafe c.pointee.has_comment != 0 ? c.pointee.comment : nil
@@ -3109,6 +3221,10 @@ package struct DriveResult: Message {
         if let isConflict {
             unsafe c.pointee.has_is_conflict = 1
             unsafe c.pointee.is_conflict = isConflict ? 1 : 0
+        }
+        if let isReplacement {
+            unsafe c.pointee.has_is_replacement = 1
+            unsafe c.pointee.is_replacement = isReplacement ? 1 : 0
         }
         if let upload {
             unsafe c.pointee.has_upload = 1

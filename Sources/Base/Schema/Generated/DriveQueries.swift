@@ -498,6 +498,8 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case stat(StatQuery)
     case trashed(TrashedQuery)
     case list(ListQuery)
+    case browse(BrowseQuery)
+    case lookUp(LookUpQuery)
     case changes(ChangesQuery)
     case driveStat(DriveStatQuery)
     case versions(VersionsQuery)
@@ -554,6 +556,10 @@ package struct DriveQuery: Message {
             question = unsafe try .trashed(TrashedQuery(Native(c.pointee.trashed)))
         case 5:
             question = unsafe try .list(ListQuery(Native(c.pointee.list)))
+        case 300:
+            question = unsafe try .browse(BrowseQuery(Native(c.pointee.browse)))
+        case 301:
+            question = unsafe try .lookUp(LookUpQuery(Native(c.pointee.look_up)))
         case 6:
             question = unsafe try .changes(ChangesQuery(Native(c.pointee.changes)))
         case 7:
@@ -620,6 +626,12 @@ package struct DriveQuery: Message {
         case .list(let value):
             unsafe c.pointee.question_case = .init(rawValue: 5)
             unsafe c.pointee.list = try value.fill(arena).bound(to: Cairn__ListQuery.self)
+        case .browse(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 300)
+            unsafe c.pointee.browse = try value.fill(arena).bound(to: Cairn__BrowseQuery.self)
+        case .lookUp(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 301)
+            unsafe c.pointee.look_up = try value.fill(arena).bound(to: Cairn__LookUpQuery.self)
         case .changes(let value):
             unsafe c.pointee.question_case = .init(rawValue: 6)
             unsafe c.pointee.changes = try value.fill(arena).bound(to: Cairn__ChangesQuery.self)
@@ -701,6 +713,8 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case refused(DriveError)
     case stat(StatAnswer)
     case list(ListAnswer)
+    case browse(BrowseAnswer)
+    case lookUp(LookUpAnswer)
     case changes(ChangesAnswer)
     case driveStat(DriveStatAnswer)
     case versions(VersionsAnswer)
@@ -742,6 +756,10 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .stat(StatAnswer(Native(c.pointee.stat)))
         case 3:
             answer = unsafe try .list(ListAnswer(Native(c.pointee.list)))
+        case 300:
+            answer = unsafe try .browse(BrowseAnswer(Native(c.pointee.browse)))
+        case 301:
+            answer = unsafe try .lookUp(LookUpAnswer(Native(c.pointee.look_up)))
         case 4:
             answer = unsafe try .changes(ChangesAnswer(Native(c.pointee.changes)))
         case 5:
@@ -801,6 +819,12 @@ package struct DriveQueryAnswer: Message {
         case .list(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 3)
             unsafe c.pointee.list = try value.fill(arena).bound(to: Cairn__ListAnswer.self)
+        case .browse(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 300)
+            unsafe c.pointee.browse = try value.fill(arena).bound(to: Cairn__BrowseAnswer.self)
+        case .lookUp(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 301)
+            unsafe c.pointee.look_up = try value.fill(arena).bound(to: Cairn__LookUpAnswer.self)
         case .changes(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 4)
             unsafe c.pointee.changes = try value.fill(arena).bound(to: Cairn__ChangesAnswer.self)
@@ -1308,6 +1332,309 @@ package struct ListAnswer: Message {
             unsafe c.pointee.has_visible_count = 1
             unsafe c.pointee.visible_count = visibleCount
         }
+        return unsafe Native(c)
+    }
+}
+
+/// Reads an item that isn't in the trash, and a page of its children in the order of their names.
+package struct BrowseQuery: Message {
+    package var item: ItemReference
+    /// The cluster's epoch, which is part of a folder's tag.
+    package var epoch: UInt64
+    /// The page size, in items; 0 for no children.
+    package var countMax: UInt32
+    package var wantsProperties: Bool
+    /// The position from the previous page.
+    package var position: BrowsePosition?
+    /// Asks for this name, or a numbered form of it, that no child has in any case. At most 64 bytes.
+    package var wantedName: String?
+
+    package init(
+        item: ItemReference, epoch: UInt64, countMax: UInt32, wantsProperties: Bool,
+        position: BrowsePosition? = nil, wantedName: String? = nil
+    ) {
+        self.item = item
+        self.epoch = epoch
+        self.countMax = countMax
+        self.wantsProperties = wantsProperties
+        self.position = position
+        self.wantedName = wantedName
+    }
+
+    package static let layout = unsafe Layout(cairn__browse_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__BrowseQuery.self)
+        item = unsafe try ItemReference(Native(c.pointee.item))
+        epoch = unsafe c.pointee.epoch
+        countMax = unsafe c.pointee.count_max
+        wantsProperties = unsafe c.pointee.wants_properties != 0
+        position =
+            unsafe try c.pointee.position != nil ? BrowsePosition(Native(c.pointee.position)) : nil
+        wantedName =
+            unsafe try c.pointee.wanted_name != nil
+            ? readText(c.pointee.wanted_name, max: 64, "BrowseQuery.wanted_name") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__browse_query__init, for: "BrowseQuery")
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
+        unsafe c.pointee.epoch = epoch
+        unsafe c.pointee.count_max = countMax
+        unsafe c.pointee.wants_properties = wantsProperties ? 1 : 0
+        if let position {
+            unsafe c.pointee.position = try position.fill(arena).bound(
+                to: Cairn__BrowsePosition.self)
+        }
+        if let wantedName {
+            unsafe c.pointee.wanted_name = try arena.text(
+                wantedName, max: 64, "BrowseQuery.wanted_name")
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct BrowsePosition: Message {
+    /// The key of the last child that was listed. At most 1 KiB.
+    package var after: [UInt8]
+    /// The sequence number of the drive's last change when the page was read.
+    package var sequence: UInt64
+
+    package init(after: [UInt8], sequence: UInt64) {
+        self.after = after
+        self.sequence = sequence
+    }
+
+    package static let layout = unsafe Layout(cairn__browse_position__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__BrowsePosition.self)
+        after = unsafe try readBytes(c.pointee.after, max: 1024, "BrowsePosition.after")
+        sequence = unsafe c.pointee.sequence
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__browse_position__init, for: "BrowsePosition")
+        unsafe c.pointee.after = try arena.bytes(after, max: 1024, "BrowsePosition.after")
+        unsafe c.pointee.sequence = sequence
+        return unsafe Native(c)
+    }
+}
+
+package struct BrowseAnswer: Message {
+    package var item: BrowsedItem
+    /// At most 1000 items.
+    package var children: [BrowsedItem]
+    /// The children that have been moved or renamed to a place before this page, since the previous
+    /// page was read. At most 1000 items.
+    package var moved: [BrowsedItem]
+    /// Set if more pages follow.
+    package var position: BrowsePosition?
+    /// The answer to `wanted_name`; absent if too many of its forms are taken. At most 255 bytes.
+    package var freeName: String?
+    /// For the owner: set if other drives share items with their account.
+    package var hasShares: Bool?
+    /// Set if the drive has locks.
+    package var mayBeLocked: Bool?
+
+    package init(
+        item: BrowsedItem, children: [BrowsedItem] = [], moved: [BrowsedItem] = [],
+        position: BrowsePosition? = nil, freeName: String? = nil, hasShares: Bool? = nil,
+        mayBeLocked: Bool? = nil
+    ) {
+        self.item = item
+        self.children = children
+        self.moved = moved
+        self.position = position
+        self.freeName = freeName
+        self.hasShares = hasShares
+        self.mayBeLocked = mayBeLocked
+    }
+
+    package static let layout = unsafe Layout(cairn__browse_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__BrowseAnswer.self)
+        item = unsafe try BrowsedItem(Native(c.pointee.item))
+        children = unsafe try readList(
+            c.pointee.children, count: c.pointee.n_children, max: 1000, "BrowseAnswer.children"
+        ) { item throws(SchemaError) in unsafe try BrowsedItem(Native(item)) }
+        moved = unsafe try readList(
+            c.pointee.moved, count: c.pointee.n_moved, max: 1000, "BrowseAnswer.moved"
+        ) { item throws(SchemaError) in unsafe try BrowsedItem(Native(item)) }
+        position =
+            unsafe try c.pointee.position != nil ? BrowsePosition(Native(c.pointee.position)) : nil
+        freeName =
+            unsafe try c.pointee.free_name != nil
+            ? readText(c.pointee.free_name, max: 255, "BrowseAnswer.free_name") : nil
+        hasShares = unsafe c.pointee.has_has_shares != 0 ? c.pointee.has_shares != 0 : nil
+        mayBeLocked = unsafe c.pointee.has_may_be_locked != 0 ? c.pointee.may_be_locked != 0 : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__browse_answer__init, for: "BrowseAnswer")
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__BrowsedItem.self)
+        unsafe (c.pointee.children, c.pointee.n_children) = try arena.list(
+            children, max: 1000, "BrowseAnswer.children"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__BrowsedItem.self)
+        }
+        unsafe (c.pointee.moved, c.pointee.n_moved) = try arena.list(
+            moved, max: 1000, "BrowseAnswer.moved"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__BrowsedItem.self)
+        }
+        if let position {
+            unsafe c.pointee.position = try position.fill(arena).bound(
+                to: Cairn__BrowsePosition.self)
+        }
+        if let freeName {
+            unsafe c.pointee.free_name = try arena.text(
+                freeName, max: 255, "BrowseAnswer.free_name")
+        }
+        if let hasShares {
+            unsafe c.pointee.has_has_shares = 1
+            unsafe c.pointee.has_shares = hasShares ? 1 : 0
+        }
+        if let mayBeLocked {
+            unsafe c.pointee.has_may_be_locked = 1
+            unsafe c.pointee.may_be_locked = mayBeLocked ? 1 : 0
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct BrowsedItem: Message {
+    /// A folder's `change_last` is up to date.
+    package var info: ItemInfo
+    package var role: AccessRole
+    /// For a folder: the part of its tag that depends on the epoch and on the actor's rights.
+    package var stamp: UInt64?
+    /// At most 64 items.
+    package var properties: [Property]
+    /// The ancestors that the actor may see, as in `StatAnswer`. At most 128 items.
+    package var ancestors: [AncestorInfo]
+
+    package init(
+        info: ItemInfo, role: AccessRole, stamp: UInt64? = nil, properties: [Property] = [],
+        ancestors: [AncestorInfo] = []
+    ) {
+        self.info = info
+        self.role = role
+        self.stamp = stamp
+        self.properties = properties
+        self.ancestors = ancestors
+    }
+
+    package static let layout = unsafe Layout(cairn__browsed_item__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__BrowsedItem.self)
+        info = unsafe try ItemInfo(Native(c.pointee.info))
+        role = unsafe try readValue(c.pointee.role.rawValue, "BrowsedItem.role")
+        stamp = unsafe c.pointee.has_stamp != 0 ? c.pointee.stamp : nil
+        properties = unsafe try readList(
+            c.pointee.properties, count: c.pointee.n_properties, max: 64, "BrowsedItem.properties"
+        ) { item throws(SchemaError) in unsafe try Property(Native(item)) }
+        ancestors = unsafe try readList(
+            c.pointee.ancestors, count: c.pointee.n_ancestors, max: 128, "BrowsedItem.ancestors"
+        ) { item throws(SchemaError) in unsafe try AncestorInfo(Native(item)) }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__browsed_item__init, for: "BrowsedItem")
+        unsafe c.pointee.info = try info.fill(arena).bound(to: Cairn__ItemInfo.self)
+        unsafe c.pointee.role = Cairn__AccessRole(rawValue: role.rawValue)
+        if let stamp {
+            unsafe c.pointee.has_stamp = 1
+            unsafe c.pointee.stamp = stamp
+        }
+        unsafe (c.pointee.properties, c.pointee.n_properties) = try arena.list(
+            properties, max: 64, "BrowsedItem.properties"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__Property.self)
+        }
+        unsafe (c.pointee.ancestors, c.pointee.n_ancestors) = try arena.list(
+            ancestors, max: 128, "BrowsedItem.ancestors"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__AncestorInfo.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Reads several items. Items that are in the trash, gone or hidden are left out.
+package struct LookUpQuery: Message {
+    /// At most 1000 items.
+    package var items: [ItemNumber]
+    /// The cluster's epoch, which is part of a folder's tag.
+    package var epoch: UInt64
+    package var wantsProperties: Bool
+    package var wantsAncestors: Bool
+
+    package init(
+        items: [ItemNumber] = [], epoch: UInt64, wantsProperties: Bool, wantsAncestors: Bool
+    ) {
+        self.items = items
+        self.epoch = epoch
+        self.wantsProperties = wantsProperties
+        self.wantsAncestors = wantsAncestors
+    }
+
+    package static let layout = unsafe Layout(cairn__look_up_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__LookUpQuery.self)
+        items = unsafe try readList(
+            c.pointee.items, count: c.pointee.n_items, max: 1000, "LookUpQuery.items"
+        ) { item throws(SchemaError) in unsafe try ItemNumber(Native(item)) }
+        epoch = unsafe c.pointee.epoch
+        wantsProperties = unsafe c.pointee.wants_properties != 0
+        wantsAncestors = unsafe c.pointee.wants_ancestors != 0
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__look_up_query__init, for: "LookUpQuery")
+        unsafe (c.pointee.items, c.pointee.n_items) = try arena.list(
+            items, max: 1000, "LookUpQuery.items"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ItemNumber.self)
+        }
+        unsafe c.pointee.epoch = epoch
+        unsafe c.pointee.wants_properties = wantsProperties ? 1 : 0
+        unsafe c.pointee.wants_ancestors = wantsAncestors ? 1 : 0
+        return unsafe Native(c)
+    }
+}
+
+package struct LookUpAnswer: Message {
+    /// At most 1000 items.
+    package var items: [BrowsedItem]
+    /// How many of the requested items the answer covers: as many as fit, and at least one.
+    package var examinedCount: UInt32
+
+    package init(items: [BrowsedItem] = [], examinedCount: UInt32) {
+        self.items = items
+        self.examinedCount = examinedCount
+    }
+
+    package static let layout = unsafe Layout(cairn__look_up_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__LookUpAnswer.self)
+        items = unsafe try readList(
+            c.pointee.items, count: c.pointee.n_items, max: 1000, "LookUpAnswer.items"
+        ) { item throws(SchemaError) in unsafe try BrowsedItem(Native(item)) }
+        examinedCount = unsafe c.pointee.examined_count
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__look_up_answer__init, for: "LookUpAnswer")
+        unsafe (c.pointee.items, c.pointee.n_items) = try arena.list(
+            items, max: 1000, "LookUpAnswer.items"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__BrowsedItem.self)
+        }
+        unsafe c.pointee.examined_count = examinedCount
         return unsafe Native(c)
     }
 }
@@ -2054,12 +2381,18 @@ package struct ManifestQuery: Message {
     package var page: UInt32
     /// Selects the page that contains this byte offset, instead of `page`.
     package var offset: UInt64?
+    /// A slash-separated path that leads from `item` to the file. At most 32 KiB.
+    package var path: String?
 
-    package init(item: UInt64, version: UInt64? = nil, page: UInt32, offset: UInt64? = nil) {
+    package init(
+        item: UInt64, version: UInt64? = nil, page: UInt32, offset: UInt64? = nil,
+        path: String? = nil
+    ) {
         self.item = item
         self.version = version
         self.page = page
         self.offset = offset
+        self.path = path
     }
 
     package static let layout = unsafe Layout(cairn__manifest_query__init)
@@ -2070,6 +2403,9 @@ package struct ManifestQuery: Message {
         version = unsafe c.pointee.has_version != 0 ? c.pointee.version : nil
         page = unsafe c.pointee.page
         offset = unsafe c.pointee.has_offset != 0 ? c.pointee.offset : nil
+        path =
+            unsafe try c.pointee.path != nil
+            ? readText(c.pointee.path, max: 32768, "ManifestQuery.path") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2083,6 +2419,9 @@ package struct ManifestQuery: Message {
         if let offset {
             unsafe c.pointee.has_offset = 1
             unsafe c.pointee.offset = offset
+        }
+        if let path {
+            unsafe c.pointee.path = try arena.text(path, max: 32768, "ManifestQuery.path")
         }
         return unsafe Native(c)
     }

@@ -41,6 +41,7 @@ package final class AncestorCache {
     private var listings = ListingCache()
     private var paths: GenerationalCache<Path, UInt64>
     private var drives: GenerationalCache<UInt64, (row: DriveRow, era: UInt64)>
+    private var raised = GenerationalCache<UInt64, UnraisedChanges>(countMax: 32)
     private var slots: [UInt32: SlotRow] = [:]
     private var eraNext: UInt64 = 0
     /// The drive that the last command has changed.
@@ -195,6 +196,15 @@ package final class AncestorCache {
         lock.withLock { _ in listings.put(listing, of: folder, in: drive, countMax: countMax) }
     }
 
+    /// The changes that the drive had yet to raise when a query last needed them.
+    func unraisedChanges(in drive: UInt64) -> UnraisedChanges? {
+        lock.withLock { _ in raised.value(drive) }
+    }
+
+    func put(_ changes: UnraisedChanges, in drive: UInt64) {
+        lock.withLock { _ in raised.put(changes, drive) }
+    }
+
     // MARK: Paths
 
     func folder(at path: String, in drive: UInt64) -> UInt64? {
@@ -292,6 +302,7 @@ package final class AncestorCache {
         names.removeAll()
         paths.removeAll()
         drives.removeAll()
+        raised.removeAll()
         slots.removeAll()
     }
 }

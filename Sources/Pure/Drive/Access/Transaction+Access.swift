@@ -74,7 +74,10 @@ extension Transaction {
     }
 
     func resolved(_ reference: ItemReference) throws(Failure) -> UInt64 {
-        if let number = reference.number { return number }
+        if let number = reference.number {
+            guard let path = reference.path else { return number }
+            return try resolve(path, from: number)
+        }
         guard let operation = reference.operation, operation < made.count,
             let number = made[Int(operation)]
         else { throw refusal(.noReference, value: reference.operation.map { UInt64($0) }) }
@@ -233,7 +236,7 @@ extension Transaction {
     /// Whether the actor's upload-only link lets them add files to the folder without seeing its
     /// contents.
     func hasUploadLink(to folder: ItemReference) throws(Failure) -> Bool {
-        guard let token = actor.link?.token, let link = try usableLink(token),
+        guard folder.path == nil, let token = actor.link?.token, let link = try usableLink(token),
             link.isUploadOnly == true, folder.number == link.item
         else { return false }
         let walk = try walk(from: link.item)

@@ -312,7 +312,7 @@ extension Transaction {
     }
 
     func manifest(_ query: ManifestQuery) throws(Failure) -> ManifestAnswer {
-        let walk = try visible(query.item)
+        let walk = try visible(ItemReference(number: query.item, path: query.path))
         let entry = try entry(of: walk)
         guard entry.kind == .file else { throw refusal(.notAFile, item: walk.number) }
         let info =

@@ -19,6 +19,8 @@ extension DriveErrorCode {
         case .nameTooNew: "name_too_new"
         case .nameTaken: "name_taken"
         case .cycle: "cycle"
+        case .parentMissing: "parent_missing"
+        case .sameItem: "same_item"
         case .tooDeep: "too_deep"
         case .folderFull: "folder_full"
         case .driveFull: "drive_full"
@@ -113,6 +115,8 @@ extension DriveError: CustomStringConvertible {
             "\(name) contains a character that is unassigned, or newer than Unicode "
                 + "\(Names.unicodeVersionMax.major); remove it"
         case .nameTaken: "\(name) already exists in this folder; choose another name"
+        case .parentMissing: "the destination folder doesn't exist; create it first"
+        case .sameItem: "the source and the destination are the same item; choose another name"
         case .cycle: "a folder cannot be moved or copied into itself; choose another destination"
         case .tooDeep:
             "the item would be \(value) levels deep, and the limit is \(limit); use fewer levels"

@@ -1,23 +1,23 @@
 /// A bounded cache of recently used values, in two generations. When the new generation is full,
 /// the old one is dropped. A hit in the old generation moves the value to the new one.
-struct GenerationalCache<Key: Hashable, Value> {
+package struct GenerationalCache<Key: Hashable, Value> {
     private var new: [Key: Value] = [:]
     private var old: [Key: Value] = [:]
     /// The size limit of each generation.
     var countMax: Int
 
-    init(countMax: Int) {
+    package init(countMax: Int) {
         self.countMax = countMax
     }
 
-    mutating func value(_ key: Key) -> Value? {
+    package mutating func value(_ key: Key) -> Value? {
         if let value = new[key] { return value }
         guard let value = old.removeValue(forKey: key) else { return nil }
         put(value, key)
         return value
     }
 
-    mutating func put(_ value: Value, _ key: Key) {
+    package mutating func put(_ value: Value, _ key: Key) {
         if new.count >= countMax {
             // The new generation reuses the old one's memory, unless the limit fell.
             swap(&old, &new)

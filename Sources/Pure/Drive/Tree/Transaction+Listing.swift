@@ -20,7 +20,7 @@ extension Transaction {
         return answer
     }
 
-    private func ancestorInfos(of walk: AncestorWalk) throws(Failure) -> [AncestorInfo] {
+    func ancestorInfos(of walk: AncestorWalk) throws(Failure) -> [AncestorInfo] {
         var found: [AncestorInfo] = []
         for start in walk.steps.indices.dropFirst() {
             let folder = AncestorWalk(steps: Array(walk.steps[start...]))
@@ -112,7 +112,7 @@ extension Transaction {
     }
 
     /// Resolves a path from the root. Nil if there is no such folder.
-    private func folder(at path: Substring) throws(Failure) -> UInt64? {
+    func folder(at path: Substring) throws(Failure) -> UInt64? {
         guard !path.isEmpty else { return WellKnownItem.root }
         let key = String(path)
         if let known = ancestors?.folder(at: key, in: keys.id) { return known }
@@ -129,7 +129,7 @@ extension Transaction {
     }
 
     /// Longer paths aren't cached, and are looked up name by name.
-    private static var cachedPathByteCountMax: Int { 512 }
+    static var cachedPathByteCountMax: Int { 512 }
 
     // MARK: Lists
 

@@ -60,7 +60,7 @@ extension Transaction {
             Names.checked(copy.name ?? walk.item.name), in: parent.number, copy.onClash)
         try checkDepth(below: parent, height: entry.folder?.height ?? 0)
 
-        let first = try addCopy(of: entry, in: parent.number, name)
+        let first = try addCopy(of: entry, in: parent.number, name, copy)
         if copy.isShallow == true { return first }
         var copied = 1
         // Folders whose children still have to be copied, with the numbers of their copies.
@@ -75,7 +75,7 @@ extension Transaction {
                 guard let name = nameKey.name else {
                     throw damaged("a name", keys.entry(from, nameKey))
                 }
-                let made = try addCopy(of: child, in: to, name)
+                let made = try addCopy(of: child, in: to, name, copy)
                 if let shape = child.folder { waiting.append((child.item, shape, made.item ?? 0)) }
             }
         }
@@ -83,12 +83,13 @@ extension Transaction {
     }
 
     private func addCopy(
-        of original: EntryRow, in parent: UInt64, _ name: String
+        of original: EntryRow, in parent: UInt64, _ name: String, _ copy: CopyItem
     ) throws(Failure) -> DriveResult {
         var entry = EntryRow(
             item: takeNumber(), kind: original.kind, created: time, modified: original.modified,
             user: actor.user, revision: 0, type: original.type,
             folder: original.folder == nil ? nil : .empty, mode: original.mode)
+        if copy.keepsProperties == true { try copyProperties(of: original, to: &entry) }
         try chargeLink(limitingLink()?.token, byteCount: original.byteCount ?? 0, fileCount: 1)
         if let version = original.version {
             let content = try shared(storedVersion(version, of: original.item))
