@@ -229,10 +229,12 @@ let package = Package(
             "RocksDB", in: "System", uses: ["Coding", "CRocksDB", "CRocksDBFailures", "KeyValue"]),
         module("SQLite", in: "System", uses: ["CSQLite"]),
         module("Telemetry", in: "System", uses: ["World"]),
+        module("XML", in: "System", uses: ["CExpat"]),
 
         library("CArgon2"),
         library("CCurl"),
         library("CEvent"),
+        library("CExpat"),
         library("CFUSE"),
         library("CISAL"),
         library("CLinux"),
@@ -434,6 +436,7 @@ let package = Package(
         tests(of: "Timeline"),
         tests(of: "VirtualWorld", uses: ["World"]),
         tests(of: "World"),
+        tests(of: "XML"),
     ]
 )
 
@@ -452,6 +455,7 @@ if Context.environment["CAIRN_FUZZ"] != nil {
         fuzz("Frames", uses: ["Platform"]),
         fuzz("Schema", uses: ["Schema"]),
         fuzz("WebSocket", uses: ["HTTP"]),
+        fuzz("XML", uses: ["XML"]),
     ]
 }
 
