@@ -74,7 +74,9 @@ extension Model {
                     let own = added.last { $0.item == change.item }?.synced
                     change.revision = own?.revision ?? change.revision
                     let before = self
-                    var result = try apply(change, of: part, results + added, trimmedCount)
+                    var result = try obeyingLocks { (model) throws(Refusal) in
+                        try model.apply(change, of: part, results + added, trimmedCount)
+                    }
                     // A file without a version has no stored digest. A shard whose budget is used
                     // up leaves that digest to the gateway.
                     let given = answered.dropFirst(done + added.count).first?.synced

@@ -36,6 +36,7 @@ extension Model {
         case (.mayUpload(let begin), _): try isRight(answer, to: begin)
         case (.knownChunks(let query), _): try isRight(answer, to: query)
         case (.request(let query), _): try isRight(answer, to: query)
+        case (.locks(let query), _): try isRight(answer, to: query)
         case (.link(let query), _): try isRight(answer, to: query)
         case (.access(let query), _): try isRight(answer, to: query)
         case (.changes(let query), _): try isRight(answer, to: query)
@@ -157,6 +158,7 @@ extension Model {
         guard case .stat(let told) = answer else { return false }
         return told.role == role(at: number) && isSame(told.info, number, item)
             && told.details == item.details && told.isStarred == item.stars.contains(actor.user)
+            && (told.mayBeLocked == true) == !locks.isEmpty
             && (query.wantsChanges != true || isUpToDate(told.info))
             && (query.wantsCollaborators != true || isRight(told.collaborators, on: number))
             && (query.wantsAncestors != true

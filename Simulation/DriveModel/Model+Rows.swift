@@ -18,7 +18,7 @@ extension Model {
         }
         if stored.links != links { return "its links are \(stored.links), and not \(links)" }
         return uploadsDifference(from: stored) ?? quotaDifference(from: row)
-            ?? sweepDifference(from: stored)
+            ?? sweepDifference(from: stored) ?? locksDifference(from: stored)
     }
 
     private func difference(of number: UInt64, _ item: Item, from stored: StoredDrive) -> String? {

@@ -15,6 +15,12 @@ extension Model {
                 throw Refusal(code: .changed)
             }
             if found != nil, !isVisibleFile(found) { throw Refusal(code: .nameTaken) }
+            if let found, holds(draft.conditions, for: found), isLocked(found) {
+                throw Refusal(code: .locked)
+            }
+        }
+        if let file = editableFile(numbered: begin.replaced), isLocked(file) {
+            throw Refusal(code: .locked)
         }
         let kept = actor.user == owner ? 0 : limits.uploadCountMax / 4
         let ofLink = limitingLink.flatMap { links[$0]?.uploadCount } ?? 0

@@ -132,6 +132,10 @@ package struct Model {
         [(request: Request, digest: FixedBytes<32>?, time: UInt64, answer: DriveAnswer)] = []
     package var links: [FixedBytes<32>: LinkRow] = [:]
     package var devices: [UInt64: DeviceRow] = [:]
+    /// The locks, including the expired ones that aren't swept yet.
+    package var locks: [Lock] = []
+    /// Whether the current operation has made a change that a lock forbids.
+    var hasViolatedLock = false
     /// The number of messages sent to each other drive, and the number cleared from the outbox.
     package var sentCounts: [UInt64: UInt64] = [:]
     package var clearedCounts: [UInt64: UInt64] = [:]
@@ -206,7 +210,9 @@ package struct Model {
                 if isOverBudget, let refused = answered.results[place].refused {
                     throw Refusal(code: refused.code)
                 }
-                var result = try carryOut(operation)
+                var result = try obeyingLocks { (model) throws(Refusal) in
+                    try model.carryOut(operation)
+                }
                 try checkMetadata(after: operation.action, since: previous)
                 // Copy `outcome` from the real drive's result: it is the answer to a query, and
                 // queries are checked separately.
@@ -319,6 +325,9 @@ package struct Model {
         case .updateGrant(let update): return try self.update(update)
         case .updateLink(let update): return try self.update(update)
         case .countDownload: return try countDownload()
+        case .lock(let lock): return try self.lock(lock)
+        case .refreshLock(let refresh): return try self.refresh(refresh)
+        case .unlock(let unlock): return try self.unlock(unlock)
         case .putComment(let put): return try self.put(put)
         case .removeComment(let remove): return try self.remove(remove)
         case .putDevice(let put): return try self.put(put)
@@ -455,6 +464,7 @@ package struct Model {
         _ kind: ChangeKind, _ number: UInt64, _ item: Item, parentBefore: UInt64? = nil,
         principal: Principal? = nil
     ) -> UInt64 {
+        checkLocks(on: kind, of: number, item)
         changes.append(
             ChangeRow(
                 kind: kind, item: number, parent: item.parent, name: item.name, time: time,

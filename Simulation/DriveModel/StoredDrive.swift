@@ -18,12 +18,14 @@ package struct StoredDrive {
     private(set) var itemsWithDetails: Set<UInt64> = []
     private(set) var grants: [UInt64: [GrantRow]] = [:]
     private(set) var links: [FixedBytes<32>: LinkRow] = [:]
+    private(set) var locks: [Model.Lock] = []
 
     package init(_ drive: UInt64, in rows: some StoreReader) throws(StoreError) {
         let keys = DriveKeys(drive: drive)
         row = try rows.read(keys.drive).flatMap { decoded(DriveRow.self, $0) }
         let tables: [DriveKeys.Table] = [
             .item, .version, .kept, .manifest, .page, .data, .comment, .details, .grant, .link,
+            .lock,
         ]
         for table in tables {
             let prefix = keys.table(table)
@@ -50,6 +52,13 @@ package struct StoredDrive {
         case .page:
             if let page = decoded(ManifestPage.self, value) {
                 pages[number, default: []].append(page)
+            }
+        case .lock:
+            var item = number
+            while let below = reader.ordered(), below != 0 { item = below }
+            if let row = decoded(LockRow.self, value) {
+                let token = FixedBytes<16>(array: Array(reader.remainder()))
+                locks.append(Model.Lock(item: item, token: token, row: row))
             }
         case .data: data[number] = value
         case .comment: comments[number, default: []].insert(reader.ordered() ?? 0)

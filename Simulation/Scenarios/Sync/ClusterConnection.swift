@@ -267,6 +267,7 @@ extension ServerError {
             case (_, "resync"): .resync
             case (.forbidden, _): .forbidden
             case (.quotaExceeded, _), (.storageFull, _): .noSpace
+            case (.locked, _): .locked
             case (.notFound, _): .notFound
             case (_, "name_taken"), (_, "cycle"), (.preconditionFailed, _): .conflict
             case (.invalid, _), (.tooLarge, _), (.keyReused, _): .invalid

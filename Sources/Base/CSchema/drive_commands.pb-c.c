@@ -109,6 +109,12 @@ void   cairn__actor__init
   static const Cairn__Actor init_value = CAIRN__ACTOR__INIT;
   *message = init_value;
 }
+void   cairn__actor_lock__init
+                     (Cairn__ActorLock         *message)
+{
+  static const Cairn__ActorLock init_value = CAIRN__ACTOR_LOCK__INIT;
+  *message = init_value;
+}
 void   cairn__actor_link__init
                      (Cairn__ActorLink         *message)
 {
@@ -335,6 +341,30 @@ void   cairn__count_download__init
                      (Cairn__CountDownload         *message)
 {
   static const Cairn__CountDownload init_value = CAIRN__COUNT_DOWNLOAD__INIT;
+  *message = init_value;
+}
+void   cairn__lock_item__init
+                     (Cairn__LockItem         *message)
+{
+  static const Cairn__LockItem init_value = CAIRN__LOCK_ITEM__INIT;
+  *message = init_value;
+}
+void   cairn__refresh_lock__init
+                     (Cairn__RefreshLock         *message)
+{
+  static const Cairn__RefreshLock init_value = CAIRN__REFRESH_LOCK__INIT;
+  *message = init_value;
+}
+void   cairn__unlock_item__init
+                     (Cairn__UnlockItem         *message)
+{
+  static const Cairn__UnlockItem init_value = CAIRN__UNLOCK_ITEM__INIT;
+  *message = init_value;
+}
+void   cairn__lock_info__init
+                     (Cairn__LockInfo         *message)
+{
+  static const Cairn__LockInfo init_value = CAIRN__LOCK_INFO__INIT;
   *message = init_value;
 }
 void   cairn__put_comment__init
@@ -1592,7 +1622,7 @@ const ProtobufCMessageDescriptor cairn__version_reference__descriptor =
   (ProtobufCMessageInit) cairn__version_reference__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[7] =
+static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[8] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1678,22 +1708,67 @@ static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[7] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    310,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__Actor, n_locks),
+    offsetof(Cairn__Actor, locks),
+    &cairn__actor_lock__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__actor__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__actor__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 310, 7 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor cairn__actor__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__Actor),
-  7,
+  8,
   cairn__actor__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__actor__number_ranges,
+  2,  cairn__actor__number_ranges,
   (ProtobufCMessageInit) cairn__actor__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__actor_lock__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ActorLock, token),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__actor_lock__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__actor_lock__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ActorLock),
+  1,
+  cairn__actor_lock__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__actor_lock__number_ranges,
+  (ProtobufCMessageInit) cairn__actor_lock__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__actor_link__field_descriptors[4] =
@@ -1796,7 +1871,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[37] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[40] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2242,8 +2317,44 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    310,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, lock),
+    &cairn__lock_item__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    311,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, refresh_lock),
+    &cairn__refresh_lock__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    312,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, unlock),
+    &cairn__unlock_item__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[8 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[9 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
@@ -2253,17 +2364,18 @@ static const ProtobufCIntRange cairn__drive_operation__number_ranges[8 + 1] =
   { 150, 33 },
   { 160, 35 },
   { 300, 36 },
-  { 0, 37 }
+  { 310, 37 },
+  { 0, 40 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  37,
+  40,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  8,  cairn__drive_operation__number_ranges,
+  9,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4583,6 +4695,266 @@ const ProtobufCMessageDescriptor cairn__count_download__descriptor =
   (ProtobufCMessageInit) cairn__count_download__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor cairn__lock_item__field_descriptors[6] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockItem, item),
+    &cairn__item_reference__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockItem, token),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockItem, is_shared),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockItem, is_deep),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockItem, duration),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockItem, owner),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__lock_item__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor cairn__lock_item__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__LockItem),
+  6,
+  cairn__lock_item__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__lock_item__number_ranges,
+  (ProtobufCMessageInit) cairn__lock_item__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__refresh_lock__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RefreshLock, item),
+    &cairn__item_reference__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RefreshLock, duration),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__refresh_lock__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__refresh_lock__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__RefreshLock),
+  2,
+  cairn__refresh_lock__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__refresh_lock__number_ranges,
+  (ProtobufCMessageInit) cairn__refresh_lock__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__unlock_item__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__UnlockItem, item),
+    &cairn__item_reference__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__UnlockItem, has_token),
+    offsetof(Cairn__UnlockItem, token),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__unlock_item__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__unlock_item__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__UnlockItem),
+  2,
+  cairn__unlock_item__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__unlock_item__number_ranges,
+  (ProtobufCMessageInit) cairn__unlock_item__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__lock_info__field_descriptors[5] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockInfo, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockInfo, distance),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockInfo, row),
+    &cairn__lock_row__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockInfo, remaining),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__LockInfo, has_token),
+    offsetof(Cairn__LockInfo, token),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__lock_info__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor cairn__lock_info__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__LockInfo),
+  5,
+  cairn__lock_info__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__lock_info__number_ranges,
+  (ProtobufCMessageInit) cairn__lock_info__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor cairn__put_comment__field_descriptors[4] =
 {
   {
@@ -5009,7 +5381,7 @@ const ProtobufCMessageDescriptor cairn__drive_answer__descriptor =
   (ProtobufCMessageInit) cairn__drive_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[13] =
+static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[14] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -5167,25 +5539,38 @@ static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[13]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    310,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveResult, lock),
+    &cairn__lock_info__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_result__number_ranges[5 + 1] =
+static const ProtobufCIntRange cairn__drive_result__number_ranges[6 + 1] =
 {
   { 1, 0 },
   { 15, 8 },
   { 20, 9 },
   { 220, 11 },
   { 300, 12 },
-  { 0, 13 }
+  { 310, 13 },
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor cairn__drive_result__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveResult),
-  13,
+  14,
   cairn__drive_result__field_descriptors,
   NULL, /* CODE_SIZE */
-  5,  cairn__drive_result__number_ranges,
+  6,  cairn__drive_result__number_ranges,
   (ProtobufCMessageInit) cairn__drive_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -5663,7 +6048,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[73] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[76] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -5738,18 +6123,21 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[7
   { NULL, NULL, 224 }, /* CODE_SIZE */
   { NULL, NULL, 300 }, /* CODE_SIZE */
   { NULL, NULL, 301 }, /* CODE_SIZE */
+  { NULL, NULL, 310 }, /* CODE_SIZE */
+  { NULL, NULL, 311 }, /* CODE_SIZE */
+  { NULL, NULL, 312 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{220, 66},{300, 71},{0, 73}
+{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{220, 66},{300, 71},{310, 73},{0, 76}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  73,
+  76,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  9,
+  10,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -121,6 +121,18 @@ void   cairn__stat_answer__init
   static const Cairn__StatAnswer init_value = CAIRN__STAT_ANSWER__INIT;
   *message = init_value;
 }
+void   cairn__locks_query__init
+                     (Cairn__LocksQuery         *message)
+{
+  static const Cairn__LocksQuery init_value = CAIRN__LOCKS_QUERY__INIT;
+  *message = init_value;
+}
+void   cairn__locks_answer__init
+                     (Cairn__LocksAnswer         *message)
+{
+  static const Cairn__LocksAnswer init_value = CAIRN__LOCKS_ANSWER__INIT;
+  *message = init_value;
+}
 void   cairn__ancestor_info__init
                      (Cairn__AncestorInfo         *message)
 {
@@ -1236,7 +1248,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[31] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[32] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1610,8 +1622,20 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[31] 
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    310,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, locks),
+    &cairn__locks_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[7 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[8 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
@@ -1620,21 +1644,22 @@ static const ProtobufCIntRange cairn__drive_query__number_ranges[7 + 1] =
   { 130, 25 },
   { 200, 26 },
   { 300, 29 },
-  { 0, 31 }
+  { 310, 31 },
+  { 0, 32 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  31,
+  32,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  7,  cairn__drive_query__number_ranges,
+  8,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[26] =
+static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[27] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1948,25 +1973,38 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    310,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQueryAnswer, answer_case),
+    offsetof(Cairn__DriveQueryAnswer, locks),
+    &cairn__locks_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[5 + 1] =
+static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[6 + 1] =
 {
   { 1, 0 },
   { 20, 15 },
   { 30, 20 },
   { 200, 21 },
   { 300, 24 },
-  { 0, 26 }
+  { 310, 26 },
+  { 0, 27 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQueryAnswer),
-  26,
+  27,
   cairn__drive_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  5,  cairn__drive_query_answer__number_ranges,
+  6,  cairn__drive_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2127,7 +2165,7 @@ const ProtobufCMessageDescriptor cairn__stat_query__descriptor =
   (ProtobufCMessageInit) cairn__stat_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__stat_answer__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__stat_answer__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2201,23 +2239,112 @@ static const ProtobufCFieldDescriptor cairn__stat_answer__field_descriptors[6] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    310,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__StatAnswer, has_may_be_locked),
+    offsetof(Cairn__StatAnswer, may_be_locked),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__stat_answer__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__stat_answer__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 110, 4 },
-  { 0, 6 }
+  { 310, 6 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__stat_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StatAnswer),
-  6,
+  7,
   cairn__stat_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__stat_answer__number_ranges,
+  3,  cairn__stat_answer__number_ranges,
   (ProtobufCMessageInit) cairn__stat_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__locks_query__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LocksQuery, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__LocksQuery, has_wants_children),
+    offsetof(Cairn__LocksQuery, wants_children),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__locks_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__locks_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__LocksQuery),
+  2,
+  cairn__locks_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__locks_query__number_ranges,
+  (ProtobufCMessageInit) cairn__locks_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__locks_answer__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__LocksAnswer, n_locks),
+    offsetof(Cairn__LocksAnswer, locks),
+    &cairn__lock_info__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__locks_answer__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__locks_answer__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__LocksAnswer),
+  1,
+  cairn__locks_answer__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__locks_answer__number_ranges,
+  (ProtobufCMessageInit) cairn__locks_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__ancestor_info__field_descriptors[2] =

@@ -151,6 +151,12 @@ void   cairn__link_row__init
   static const Cairn__LinkRow init_value = CAIRN__LINK_ROW__INIT;
   *message = init_value;
 }
+void   cairn__lock_row__init
+                     (Cairn__LockRow         *message)
+{
+  static const Cairn__LockRow init_value = CAIRN__LOCK_ROW__INIT;
+  *message = init_value;
+}
 void   cairn__comment_row__init
                      (Cairn__CommentRow         *message)
 {
@@ -199,7 +205,7 @@ void   cairn__notice_row__init
   static const Cairn__NoticeRow init_value = CAIRN__NOTICE_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[29] =
+static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[31] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -549,25 +555,50 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[29] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    310,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__DriveRow, has_lock_count),
+    offsetof(Cairn__DriveRow, lock_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    311,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRow, has_lock_expiry),
+    offsetof(Cairn__DriveRow, lock_expiry),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_row__number_ranges[5 + 1] =
+static const ProtobufCIntRange cairn__drive_row__number_ranges[6 + 1] =
 {
   { 1, 0 },
   { 20, 14 },
   { 120, 24 },
   { 130, 25 },
   { 200, 28 },
-  { 0, 29 }
+  { 310, 29 },
+  { 0, 31 }
 };
 const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRow),
-  29,
+  31,
   cairn__drive_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  5,  cairn__drive_row__number_ranges,
+  6,  cairn__drive_row__number_ranges,
   (ProtobufCMessageInit) cairn__drive_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2756,6 +2787,86 @@ const ProtobufCMessageDescriptor cairn__link_row__descriptor =
   NULL, /* CODE_SIZE */
   3,  cairn__link_row__number_ranges,
   (ProtobufCMessageInit) cairn__link_row__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__lock_row__field_descriptors[5] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockRow, user),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockRow, expires),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockRow, is_shared),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockRow, is_deep),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LockRow, owner),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__lock_row__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor cairn__lock_row__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__LockRow),
+  5,
+  cairn__lock_row__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__lock_row__number_ranges,
+  (ProtobufCMessageInit) cairn__lock_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__comment_row__field_descriptors[6] =

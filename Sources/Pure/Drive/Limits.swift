@@ -46,6 +46,16 @@ package struct Limits: Sendable {
     /// The maximum number of tags on one item. Exceeding the limit fails with `detailsTooLarge`.
     package var tagCountMax = 32
 
+    // MARK: Locks
+
+    /// The maximum number of locks in one drive. Exceeding the limit fails with `tooManyLocks`.
+    package var lockCountMax: UInt32 = 1_000
+    /// The maximum number of shared locks that overlap. Exceeding the limit fails with
+    /// `tooManyLocks`.
+    package var sharedLockCountMax = 32
+    /// The longest lifetime of a lock that isn't refreshed, in nanoseconds.
+    package var lockTimeMax: UInt64 = Limits.hour
+
     // MARK: Access
 
     /// The maximum number of grants on one item. Exceeding the limit fails with `tooManyGrants`.

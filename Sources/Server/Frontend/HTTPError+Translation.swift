@@ -27,6 +27,7 @@ extension ServiceError.Kind {
         case .preconditionFailed: 412
         case .tooLarge: 413
         case .keyReused: 422
+        case .locked: 423
         case .tooManyRequests: 429
         case .failed: 500
         case .unavailable: 503

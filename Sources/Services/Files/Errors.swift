@@ -29,6 +29,8 @@ extension DriveError: ServiceErrorConvertible {
         case .parentMissing: .conflict
         case .sameItem: .forbidden
         case .changed, .changedBelow: .preconditionFailed
+        case .locked: .locked
+        case .noLock, .tooManyLocks: .conflict
         case .requestReused: .keyReused
         case .tooManyUploads: .tooManyRequests
         case .quotaExceeded, .linkByteLimit, .linkFileLimit, .tooManyAbandoned: .quotaExceeded

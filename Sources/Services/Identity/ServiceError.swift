@@ -12,6 +12,8 @@ package struct ServiceError: Error, Equatable, Sendable, CustomStringConvertible
         /// A cursor is too old, or from before a restore.
         case gone
         case preconditionFailed
+        /// A WebDAV client has locked the item. A later attempt may succeed.
+        case locked
         case tooLarge
         /// An idempotency key was used for another request.
         case keyReused

@@ -33,6 +33,7 @@ typedef struct Cairn__CommitChange Cairn__CommitChange;
 typedef struct Cairn__CommitState Cairn__CommitState;
 typedef struct Cairn__VersionReference Cairn__VersionReference;
 typedef struct Cairn__Actor Cairn__Actor;
+typedef struct Cairn__ActorLock Cairn__ActorLock;
 typedef struct Cairn__ActorLink Cairn__ActorLink;
 typedef struct Cairn__ActorGroup Cairn__ActorGroup;
 typedef struct Cairn__DriveOperation Cairn__DriveOperation;
@@ -71,6 +72,10 @@ typedef struct Cairn__UpdateLink Cairn__UpdateLink;
 typedef struct Cairn__OptionalNumber Cairn__OptionalNumber;
 typedef struct Cairn__RemoveLink Cairn__RemoveLink;
 typedef struct Cairn__CountDownload Cairn__CountDownload;
+typedef struct Cairn__LockItem Cairn__LockItem;
+typedef struct Cairn__RefreshLock Cairn__RefreshLock;
+typedef struct Cairn__UnlockItem Cairn__UnlockItem;
+typedef struct Cairn__LockInfo Cairn__LockInfo;
 typedef struct Cairn__PutComment Cairn__PutComment;
 typedef struct Cairn__RemoveComment Cairn__RemoveComment;
 typedef struct Cairn__PutDevice Cairn__PutDevice;
@@ -181,6 +186,9 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_LINK = 41,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_ROLE_TOO_HIGH = 42,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_LINK_EXHAUSTED = 43,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_LOCKED = 310,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_LOCK = 311,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_LOCKS = 312,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_COMMENT = 44,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_DEVICES = 45,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_DEVICE = 46,
@@ -647,10 +655,28 @@ struct  Cairn__Actor
    * of conflicted copies. At most 64 bytes.
    */
   char *device_name;
+  /*
+   * The lock tokens that the request has submitted. At most 64 items.
+   */
+  size_t n_locks;
+  Cairn__ActorLock **locks;
 };
 #define CAIRN__ACTOR__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__actor__descriptor) \
-    , 0, 0, 0, 0,NULL, NULL, NULL, NULL, NULL }
+    , 0, 0, 0, 0,NULL, NULL, NULL, NULL, NULL, 0,NULL }
+
+
+struct  Cairn__ActorLock
+{
+  ProtobufCMessage base;
+  /*
+   * Exactly 16 bytes.
+   */
+  ProtobufCBinaryData token;
+};
+#define CAIRN__ACTOR_LOCK__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__actor_lock__descriptor) \
+    , {0,NULL} }
 
 
 struct  Cairn__ActorLink
@@ -717,6 +743,9 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_UPDATE_GRANT = 150,
   CAIRN__DRIVE_OPERATION__ACTION_UPDATE_LINK = 151,
   CAIRN__DRIVE_OPERATION__ACTION_COUNT_DOWNLOAD = 22,
+  CAIRN__DRIVE_OPERATION__ACTION_LOCK = 310,
+  CAIRN__DRIVE_OPERATION__ACTION_REFRESH_LOCK = 311,
+  CAIRN__DRIVE_OPERATION__ACTION_UNLOCK = 312,
   CAIRN__DRIVE_OPERATION__ACTION_PUT_COMMENT = 23,
   CAIRN__DRIVE_OPERATION__ACTION_REMOVE_COMMENT = 24,
   CAIRN__DRIVE_OPERATION__ACTION_PUT_DEVICE = 25,
@@ -770,6 +799,9 @@ struct  Cairn__DriveOperation
     Cairn__UpdateGrant *update_grant;
     Cairn__UpdateLink *update_link;
     Cairn__CountDownload *count_download;
+    Cairn__LockItem *lock;
+    Cairn__RefreshLock *refresh_lock;
+    Cairn__UnlockItem *unlock;
     Cairn__PutComment *put_comment;
     Cairn__RemoveComment *remove_comment;
     Cairn__PutDevice *put_device;
@@ -1595,6 +1627,97 @@ struct  Cairn__CountDownload
     , 0, 0 }
 
 
+/*
+ * Locks an item against changes by requests that don't submit the token.
+ */
+struct  Cairn__LockItem
+{
+  ProtobufCMessage base;
+  Cairn__ItemReference *item;
+  /*
+   * A random value that identifies the lock. Exactly 16 bytes.
+   */
+  ProtobufCBinaryData token;
+  protobuf_c_boolean is_shared;
+  protobuf_c_boolean is_deep;
+  /*
+   * The requested lifetime in nanoseconds. The drive may shorten it.
+   */
+  uint64_t duration;
+  /*
+   * At most 1 KiB.
+   */
+  char *owner;
+};
+#define CAIRN__LOCK_ITEM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__lock_item__descriptor) \
+    , NULL, {0,NULL}, 0, 0, 0, NULL }
+
+
+/*
+ * Restarts the lifetime of a lock that covers the item, and whose token the actor has submitted.
+ */
+struct  Cairn__RefreshLock
+{
+  ProtobufCMessage base;
+  Cairn__ItemReference *item;
+  /*
+   * The requested lifetime in nanoseconds. The drive may shorten it.
+   */
+  uint64_t duration;
+};
+#define CAIRN__REFRESH_LOCK__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__refresh_lock__descriptor) \
+    , NULL, 0 }
+
+
+/*
+ * Removes locks. Users may remove their own locks, and an item's owners may remove any.
+ */
+struct  Cairn__UnlockItem
+{
+  ProtobufCMessage base;
+  Cairn__ItemReference *item;
+  /*
+   * The lock to remove, which must cover the item. If absent, all locks that cover the item or are
+   * below it are removed, and the result's `count` says how many. Exactly 16 bytes.
+   */
+  protobuf_c_boolean has_token;
+  ProtobufCBinaryData token;
+};
+#define CAIRN__UNLOCK_ITEM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__unlock_item__descriptor) \
+    , NULL, 0, {0,NULL} }
+
+
+/*
+ * A lock, as it applies to one item.
+ */
+struct  Cairn__LockInfo
+{
+  ProtobufCMessage base;
+  uint64_t item;
+  /*
+   * How many levels the locked folder is above the item; 0 if the item itself is locked. Folders
+   * that the actor can't see aren't counted.
+   */
+  uint32_t distance;
+  Cairn__LockRow *row;
+  /*
+   * The nanoseconds until the lock expires.
+   */
+  uint64_t remaining;
+  /*
+   * Only the lock's holder learns its token. Exactly 16 bytes.
+   */
+  protobuf_c_boolean has_token;
+  ProtobufCBinaryData token;
+};
+#define CAIRN__LOCK_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__lock_info__descriptor) \
+    , 0, 0, NULL, 0, 0, {0,NULL} }
+
+
 struct  Cairn__PutComment
 {
   ProtobufCMessage base;
@@ -1785,6 +1908,10 @@ struct  Cairn__DriveResult
   protobuf_c_boolean has_comment;
   uint64_t comment;
   /*
+   * The lock that was created or refreshed.
+   */
+  Cairn__LockInfo *lock;
+  /*
    * A `DriveQueryAnswer` that shows the share or the item right after the operation. Absent if the
    * actor may not see it. At most 65536 bytes.
    */
@@ -1802,7 +1929,7 @@ struct  Cairn__DriveResult
 };
 #define CAIRN__DRIVE_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_result__descriptor) \
-    , 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, NULL, NULL, NULL }
+    , 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, NULL, NULL, NULL }
 
 
 /*
@@ -1972,6 +2099,9 @@ void   cairn__version_reference__init
 /* Cairn__Actor methods */
 void   cairn__actor__init
                      (Cairn__Actor         *message);
+/* Cairn__ActorLock methods */
+void   cairn__actor_lock__init
+                     (Cairn__ActorLock         *message);
 /* Cairn__ActorLink methods */
 void   cairn__actor_link__init
                      (Cairn__ActorLink         *message);
@@ -2086,6 +2216,18 @@ void   cairn__remove_link__init
 /* Cairn__CountDownload methods */
 void   cairn__count_download__init
                      (Cairn__CountDownload         *message);
+/* Cairn__LockItem methods */
+void   cairn__lock_item__init
+                     (Cairn__LockItem         *message);
+/* Cairn__RefreshLock methods */
+void   cairn__refresh_lock__init
+                     (Cairn__RefreshLock         *message);
+/* Cairn__UnlockItem methods */
+void   cairn__unlock_item__init
+                     (Cairn__UnlockItem         *message);
+/* Cairn__LockInfo methods */
+void   cairn__lock_info__init
+                     (Cairn__LockInfo         *message);
 /* Cairn__PutComment methods */
 void   cairn__put_comment__init
                      (Cairn__PutComment         *message);
@@ -2174,6 +2316,9 @@ typedef void (*Cairn__VersionReference_Closure)
                   void *closure_data);
 typedef void (*Cairn__Actor_Closure)
                  (const Cairn__Actor *message,
+                  void *closure_data);
+typedef void (*Cairn__ActorLock_Closure)
+                 (const Cairn__ActorLock *message,
                   void *closure_data);
 typedef void (*Cairn__ActorLink_Closure)
                  (const Cairn__ActorLink *message,
@@ -2289,6 +2434,18 @@ typedef void (*Cairn__RemoveLink_Closure)
 typedef void (*Cairn__CountDownload_Closure)
                  (const Cairn__CountDownload *message,
                   void *closure_data);
+typedef void (*Cairn__LockItem_Closure)
+                 (const Cairn__LockItem *message,
+                  void *closure_data);
+typedef void (*Cairn__RefreshLock_Closure)
+                 (const Cairn__RefreshLock *message,
+                  void *closure_data);
+typedef void (*Cairn__UnlockItem_Closure)
+                 (const Cairn__UnlockItem *message,
+                  void *closure_data);
+typedef void (*Cairn__LockInfo_Closure)
+                 (const Cairn__LockInfo *message,
+                  void *closure_data);
 typedef void (*Cairn__PutComment_Closure)
                  (const Cairn__PutComment *message,
                   void *closure_data);
@@ -2352,6 +2509,7 @@ extern const ProtobufCMessageDescriptor cairn__commit_change__descriptor;
 extern const ProtobufCMessageDescriptor cairn__commit_state__descriptor;
 extern const ProtobufCMessageDescriptor cairn__version_reference__descriptor;
 extern const ProtobufCMessageDescriptor cairn__actor__descriptor;
+extern const ProtobufCMessageDescriptor cairn__actor_lock__descriptor;
 extern const ProtobufCMessageDescriptor cairn__actor_link__descriptor;
 extern const ProtobufCMessageDescriptor cairn__actor_group__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_operation__descriptor;
@@ -2390,6 +2548,10 @@ extern const ProtobufCMessageDescriptor cairn__update_link__descriptor;
 extern const ProtobufCMessageDescriptor cairn__optional_number__descriptor;
 extern const ProtobufCMessageDescriptor cairn__remove_link__descriptor;
 extern const ProtobufCMessageDescriptor cairn__count_download__descriptor;
+extern const ProtobufCMessageDescriptor cairn__lock_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__refresh_lock__descriptor;
+extern const ProtobufCMessageDescriptor cairn__unlock_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__lock_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__put_comment__descriptor;
 extern const ProtobufCMessageDescriptor cairn__remove_comment__descriptor;
 extern const ProtobufCMessageDescriptor cairn__put_device__descriptor;

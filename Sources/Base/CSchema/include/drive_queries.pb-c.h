@@ -36,6 +36,8 @@ typedef struct Cairn__RequestQuery Cairn__RequestQuery;
 typedef struct Cairn__RequestAnswer Cairn__RequestAnswer;
 typedef struct Cairn__StatQuery Cairn__StatQuery;
 typedef struct Cairn__StatAnswer Cairn__StatAnswer;
+typedef struct Cairn__LocksQuery Cairn__LocksQuery;
+typedef struct Cairn__LocksAnswer Cairn__LocksAnswer;
 typedef struct Cairn__AncestorInfo Cairn__AncestorInfo;
 typedef struct Cairn__CollaboratorList Cairn__CollaboratorList;
 typedef struct Cairn__CollaboratorInfo Cairn__CollaboratorInfo;
@@ -398,6 +400,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_MAY_UPLOAD = 130,
   CAIRN__DRIVE_QUERY__QUESTION_ACCESS = 11,
   CAIRN__DRIVE_QUERY__QUESTION_LINK = 12,
+  CAIRN__DRIVE_QUERY__QUESTION_LOCKS = 310,
   CAIRN__DRIVE_QUERY__QUESTION_COMMENTS = 13,
   CAIRN__DRIVE_QUERY__QUESTION_DEVICES = 14,
   CAIRN__DRIVE_QUERY__QUESTION_SEARCH = 15,
@@ -447,6 +450,7 @@ struct  Cairn__DriveQuery
     Cairn__BeginUpload *may_upload;
     Cairn__AccessQuery *access;
     Cairn__LinkQuery *link;
+    Cairn__LocksQuery *locks;
     Cairn__CommentsQuery *comments;
     Cairn__DevicesQuery *devices;
     Cairn__SearchQuery *search;
@@ -483,6 +487,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_UPLOAD = 8,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_ACCESS = 9,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_LINK = 10,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_LOCKS = 310,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_COMMENTS = 11,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_DEVICES = 12,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_FOUND = 13,
@@ -517,6 +522,7 @@ struct  Cairn__DriveQueryAnswer
     Cairn__UploadAnswer *upload;
     Cairn__AccessAnswer *access;
     Cairn__LinkAnswer *link;
+    Cairn__LocksAnswer *locks;
     Cairn__CommentsAnswer *comments;
     Cairn__DevicesAnswer *devices;
     Cairn__SearchAnswer *found;
@@ -611,6 +617,11 @@ struct  Cairn__StatAnswer
    */
   Cairn__AccessRole role;
   /*
+   * Set if the drive has any lock. Otherwise a `LocksQuery` would find nothing.
+   */
+  protobuf_c_boolean has_may_be_locked;
+  protobuf_c_boolean may_be_locked;
+  /*
    * The item's ancestor folders, outermost first. They include only those below the nearest
    * ancestor that the requester may not see. At most 128 items.
    */
@@ -620,7 +631,39 @@ struct  Cairn__StatAnswer
 };
 #define CAIRN__STAT_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__stat_answer__descriptor) \
-    , NULL, NULL, 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0,NULL, NULL }
+    , NULL, NULL, 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0, 0, 0,NULL, NULL }
+
+
+/*
+ * Lists the unexpired locks that cover an item.
+ */
+struct  Cairn__LocksQuery
+{
+  ProtobufCMessage base;
+  uint64_t item;
+  /*
+   * Also lists the locks on the folder's children themselves.
+   */
+  protobuf_c_boolean has_wants_children;
+  protobuf_c_boolean wants_children;
+};
+#define CAIRN__LOCKS_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__locks_query__descriptor) \
+    , 0, 0, 0 }
+
+
+struct  Cairn__LocksAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * At most 1000 items.
+   */
+  size_t n_locks;
+  Cairn__LockInfo **locks;
+};
+#define CAIRN__LOCKS_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__locks_answer__descriptor) \
+    , 0,NULL }
 
 
 struct  Cairn__AncestorInfo
@@ -2162,6 +2205,12 @@ void   cairn__stat_query__init
 /* Cairn__StatAnswer methods */
 void   cairn__stat_answer__init
                      (Cairn__StatAnswer         *message);
+/* Cairn__LocksQuery methods */
+void   cairn__locks_query__init
+                     (Cairn__LocksQuery         *message);
+/* Cairn__LocksAnswer methods */
+void   cairn__locks_answer__init
+                     (Cairn__LocksAnswer         *message);
 /* Cairn__AncestorInfo methods */
 void   cairn__ancestor_info__init
                      (Cairn__AncestorInfo         *message);
@@ -2434,6 +2483,12 @@ typedef void (*Cairn__StatQuery_Closure)
 typedef void (*Cairn__StatAnswer_Closure)
                  (const Cairn__StatAnswer *message,
                   void *closure_data);
+typedef void (*Cairn__LocksQuery_Closure)
+                 (const Cairn__LocksQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__LocksAnswer_Closure)
+                 (const Cairn__LocksAnswer *message,
+                  void *closure_data);
 typedef void (*Cairn__AncestorInfo_Closure)
                  (const Cairn__AncestorInfo *message,
                   void *closure_data);
@@ -2673,6 +2728,8 @@ extern const ProtobufCMessageDescriptor cairn__request_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__request_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__stat_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__stat_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__locks_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__locks_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__ancestor_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__collaborator_list__descriptor;
 extern const ProtobufCMessageDescriptor cairn__collaborator_info__descriptor;

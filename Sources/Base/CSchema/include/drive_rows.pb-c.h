@@ -39,6 +39,7 @@ typedef struct Cairn__GrantRow Cairn__GrantRow;
 typedef struct Cairn__SharedRow Cairn__SharedRow;
 typedef struct Cairn__DeliveryRow Cairn__DeliveryRow;
 typedef struct Cairn__LinkRow Cairn__LinkRow;
+typedef struct Cairn__LockRow Cairn__LockRow;
 typedef struct Cairn__CommentRow Cairn__CommentRow;
 typedef struct Cairn__DeviceRow Cairn__DeviceRow;
 typedef struct Cairn__FeedPosition Cairn__FeedPosition;
@@ -217,6 +218,16 @@ struct  Cairn__DriveRow
    */
   uint32_t upload_count;
   /*
+   * The number of stored locks, including expired ones; absent if there are none.
+   */
+  protobuf_c_boolean has_lock_count;
+  uint32_t lock_count;
+  /*
+   * No lock expires before this time. Absent if there are no locks.
+   */
+  protobuf_c_boolean has_lock_expiry;
+  uint64_t lock_expiry;
+  /*
    * The time of the drive's next background cleanup; absent if none is needed.
    */
   protobuf_c_boolean has_sweep_due;
@@ -301,7 +312,7 @@ struct  Cairn__DriveRow
 };
 #define CAIRN__DRIVE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0 }
 
 
 /*
@@ -1051,6 +1062,35 @@ struct  Cairn__LinkRow
     , 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0, 0, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
+/*
+ * A write lock on an item, as WebDAV defines it.
+ */
+struct  Cairn__LockRow
+{
+  ProtobufCMessage base;
+  /*
+   * The account that holds the lock.
+   */
+  uint64_t user;
+  uint64_t expires;
+  /*
+   * Other shared locks may cover the same items.
+   */
+  protobuf_c_boolean is_shared;
+  /*
+   * The lock also covers everything below its folder.
+   */
+  protobuf_c_boolean is_deep;
+  /*
+   * The client's description of the holder, which is opaque to the drive. At most 1 KiB.
+   */
+  char *owner;
+};
+#define CAIRN__LOCK_ROW__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__lock_row__descriptor) \
+    , 0, 0, 0, 0, NULL }
+
+
 struct  Cairn__CommentRow
 {
   ProtobufCMessage base;
@@ -1351,6 +1391,9 @@ void   cairn__delivery_row__init
 /* Cairn__LinkRow methods */
 void   cairn__link_row__init
                      (Cairn__LinkRow         *message);
+/* Cairn__LockRow methods */
+void   cairn__lock_row__init
+                     (Cairn__LockRow         *message);
 /* Cairn__CommentRow methods */
 void   cairn__comment_row__init
                      (Cairn__CommentRow         *message);
@@ -1449,6 +1492,9 @@ typedef void (*Cairn__DeliveryRow_Closure)
 typedef void (*Cairn__LinkRow_Closure)
                  (const Cairn__LinkRow *message,
                   void *closure_data);
+typedef void (*Cairn__LockRow_Closure)
+                 (const Cairn__LockRow *message,
+                  void *closure_data);
 typedef void (*Cairn__CommentRow_Closure)
                  (const Cairn__CommentRow *message,
                   void *closure_data);
@@ -1510,6 +1556,7 @@ extern const ProtobufCMessageDescriptor cairn__grant_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__shared_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__delivery_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__link_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__lock_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__comment_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__device_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__feed_position__descriptor;

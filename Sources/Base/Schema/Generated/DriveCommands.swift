@@ -81,6 +81,9 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case noLink = 41
     case roleTooHigh = 42
     case linkExhausted = 43
+    case locked = 310
+    case noLock = 311
+    case tooManyLocks = 312
     case noComment = 44
     case tooManyDevices = 45
     case noDevice = 46
@@ -874,10 +877,13 @@ package struct Actor: Message {
     /// The name under which the account has registered the requesting device. It appears in the names
     /// of conflicted copies. At most 64 bytes.
     package var deviceName: String?
+    /// The lock tokens that the request has submitted. At most 64 items.
+    package var locks: [ActorLock]
 
     package init(
         user: UInt64, device: UInt64? = nil, groups: [ActorGroup] = [], domain: String? = nil,
-        link: ActorLink? = nil, address: String? = nil, deviceName: String? = nil
+        link: ActorLink? = nil, address: String? = nil, deviceName: String? = nil,
+        locks: [ActorLock] = []
     ) {
         self.user = user
         self.device = device
@@ -886,6 +892,7 @@ package struct Actor: Message {
         self.link = link
         self.address = address
         self.deviceName = deviceName
+        self.locks = locks
     }
 
     package static let layout = unsafe Layout(cairn__actor__init)
@@ -907,6 +914,9 @@ package struct Actor: Message {
         deviceName =
             unsafe try c.pointee.device_name != nil
             ? readText(c.pointee.device_name, max: 64, "Actor.device_name") : nil
+        locks = unsafe try readList(
+            c.pointee.locks, count: c.pointee.n_locks, max: 64, "Actor.locks"
+        ) { item throws(SchemaError) in unsafe try ActorLock(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -933,6 +943,30 @@ package struct Actor: Message {
         if let deviceName {
             unsafe c.pointee.device_name = try arena.text(deviceName, max: 64, "Actor.device_name")
         }
+        unsafe (c.pointee.locks, c.pointee.n_locks) = try arena.list(locks, max: 64, "Actor.locks")
+        { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__ActorLock.self) }
+        return unsafe Native(c)
+    }
+}
+
+package struct ActorLock: Message {
+    /// Exactly 16 bytes.
+    package var token: FixedBytes<16>
+
+    package init(token: FixedBytes<16>) {
+        self.token = token
+    }
+
+    package static let layout = unsafe Layout(cairn__actor_lock__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ActorLock.self)
+        token = unsafe try readFixedBytes(c.pointee.token, "ActorLock.token")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__actor_lock__init, for: "ActorLock")
+        unsafe c.pointee.token = try arena.bytes(token, "ActorLock.token")
         return unsafe Native(c)
     }
 }
@@ -1039,6 +1073,9 @@ package enum DriveOperationAction: Equatable, Sendable {
     case updateGrant(UpdateGrant)
     case updateLink(UpdateLink)
     case countDownload(CountDownload)
+    case lock(LockItem)
+    case refreshLock(RefreshLock)
+    case unlock(UnlockItem)
     case putComment(PutComment)
     case removeComment(RemoveComment)
     case putDevice(PutDevice)
@@ -1125,6 +1162,12 @@ package struct DriveOperation: Message {
             action = unsafe try .updateLink(UpdateLink(Native(c.pointee.update_link)))
         case 22:
             action = unsafe try .countDownload(CountDownload(Native(c.pointee.count_download)))
+        case 310:
+            action = unsafe try .lock(LockItem(Native(c.pointee.lock)))
+        case 311:
+            action = unsafe try .refreshLock(RefreshLock(Native(c.pointee.refresh_lock)))
+        case 312:
+            action = unsafe try .unlock(UnlockItem(Native(c.pointee.unlock)))
         case 23:
             action = unsafe try .putComment(PutComment(Native(c.pointee.put_comment)))
         case 24:
@@ -1240,6 +1283,15 @@ package struct DriveOperation: Message {
             unsafe c.pointee.action_case = .init(rawValue: 22)
             unsafe c.pointee.count_download = try value.fill(arena).bound(
                 to: Cairn__CountDownload.self)
+        case .lock(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 310)
+            unsafe c.pointee.lock = try value.fill(arena).bound(to: Cairn__LockItem.self)
+        case .refreshLock(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 311)
+            unsafe c.pointee.refresh_lock = try value.fill(arena).bound(to: Cairn__RefreshLock.self)
+        case .unlock(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 312)
+            unsafe c.pointee.unlock = try value.fill(arena).bound(to: Cairn__UnlockItem.self)
         case .putComment(let value):
             unsafe c.pointee.action_case = .init(rawValue: 23)
             unsafe c.pointee.put_comment = try value.fill(arena).bound(to: Cairn__PutComment.self)
@@ -2850,6 +2902,168 @@ package struct CountDownload: Message {
     }
 }
 
+/// Locks an item against changes by requests that don't submit the token.
+package struct LockItem: Message {
+    package var item: ItemReference
+    /// A random value that identifies the lock. Exactly 16 bytes.
+    package var token: FixedBytes<16>
+    package var isShared: Bool
+    package var isDeep: Bool
+    /// The requested lifetime in nanoseconds. The drive may shorten it.
+    package var duration: UInt64
+    /// At most 1 KiB.
+    package var owner: String?
+
+    package init(
+        item: ItemReference, token: FixedBytes<16>, isShared: Bool, isDeep: Bool, duration: UInt64,
+        owner: String? = nil
+    ) {
+        self.item = item
+        self.token = token
+        self.isShared = isShared
+        self.isDeep = isDeep
+        self.duration = duration
+        self.owner = owner
+    }
+
+    package static let layout = unsafe Layout(cairn__lock_item__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__LockItem.self)
+        item = unsafe try ItemReference(Native(c.pointee.item))
+        token = unsafe try readFixedBytes(c.pointee.token, "LockItem.token")
+        isShared = unsafe c.pointee.is_shared != 0
+        isDeep = unsafe c.pointee.is_deep != 0
+        duration = unsafe c.pointee.duration
+        owner =
+            unsafe try c.pointee.owner != nil
+            ? readText(c.pointee.owner, max: 1024, "LockItem.owner") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__lock_item__init, for: "LockItem")
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
+        unsafe c.pointee.token = try arena.bytes(token, "LockItem.token")
+        unsafe c.pointee.is_shared = isShared ? 1 : 0
+        unsafe c.pointee.is_deep = isDeep ? 1 : 0
+        unsafe c.pointee.duration = duration
+        if let owner {
+            unsafe c.pointee.owner = try arena.text(owner, max: 1024, "LockItem.owner")
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Restarts the lifetime of a lock that covers the item, and whose token the actor has submitted.
+package struct RefreshLock: Message {
+    package var item: ItemReference
+    /// The requested lifetime in nanoseconds. The drive may shorten it.
+    package var duration: UInt64
+
+    package init(item: ItemReference, duration: UInt64) {
+        self.item = item
+        self.duration = duration
+    }
+
+    package static let layout = unsafe Layout(cairn__refresh_lock__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__RefreshLock.self)
+        item = unsafe try ItemReference(Native(c.pointee.item))
+        duration = unsafe c.pointee.duration
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__refresh_lock__init, for: "RefreshLock")
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
+        unsafe c.pointee.duration = duration
+        return unsafe Native(c)
+    }
+}
+
+/// Removes locks. Users may remove their own locks, and an item's owners may remove any.
+package struct UnlockItem: Message {
+    package var item: ItemReference
+    /// The lock to remove, which must cover the item. If absent, all locks that cover the item or are
+    /// below it are removed, and the result's `count` says how many. Exactly 16 bytes.
+    package var token: FixedBytes<16>?
+
+    package init(item: ItemReference, token: FixedBytes<16>? = nil) {
+        self.item = item
+        self.token = token
+    }
+
+    package static let layout = unsafe Layout(cairn__unlock_item__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__UnlockItem.self)
+        item = unsafe try ItemReference(Native(c.pointee.item))
+        token =
+            unsafe try c.pointee.has_token != 0
+            ? readFixedBytes(c.pointee.token, "UnlockItem.token") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__unlock_item__init, for: "UnlockItem")
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
+        if let token {
+            unsafe c.pointee.has_token = 1
+            unsafe c.pointee.token = try arena.bytes(token, "UnlockItem.token")
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// A lock, as it applies to one item.
+package struct LockInfo: Message {
+    package var item: UInt64
+    /// How many levels the locked folder is above the item; 0 if the item itself is locked. Folders
+    /// that the actor can't see aren't counted.
+    package var distance: UInt32
+    package var row: LockRow
+    /// The nanoseconds until the lock expires.
+    package var remaining: UInt64
+    /// Only the lock's holder learns its token. Exactly 16 bytes.
+    package var token: FixedBytes<16>?
+
+    package init(
+        item: UInt64, distance: UInt32, row: LockRow, remaining: UInt64,
+        token: FixedBytes<16>? = nil
+    ) {
+        self.item = item
+        self.distance = distance
+        self.row = row
+        self.remaining = remaining
+        self.token = token
+    }
+
+    package static let layout = unsafe Layout(cairn__lock_info__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__LockInfo.self)
+        item = unsafe c.pointee.item
+        distance = unsafe c.pointee.distance
+        row = unsafe try LockRow(Native(c.pointee.row))
+        remaining = unsafe c.pointee.remaining
+        token =
+            unsafe try c.pointee.has_token != 0
+            ? readFixedBytes(c.pointee.token, "LockInfo.token") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__lock_info__init, for: "LockInfo")
+        unsafe c.pointee.item = item
+        unsafe c.pointee.distance = distance
+        unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__LockRow.self)
+        unsafe c.pointee.remaining = remaining
+        if let token {
+            unsafe c.pointee.has_token = 1
+            unsafe c.pointee.token = try arena.bytes(token, "LockInfo.token")
+        }
+        return unsafe Native(c)
+    }
+}
+
 package struct PutComment: Message {
     package var item: ItemReference
     /// The comment to edit; absent for a new comment.
@@ -3147,6 +3361,8 @@ package struct DriveResult: Message {
     package var upload: UInt64?
     package var count: UInt64?
     package var comment: UInt64?
+    /// The lock that was created or refreshed.
+    package var lock: LockInfo?
     /// A `DriveQueryAnswer` that shows the share or the item right after the operation. Absent if the
     /// actor may not see it. At most 65536 bytes.
     package var outcome: [UInt8]?
@@ -3159,8 +3375,9 @@ package struct DriveResult: Message {
     package init(
         item: UInt64? = nil, name: String? = nil, revision: UInt64? = nil, version: UInt64? = nil,
         isConflict: Bool? = nil, isReplacement: Bool? = nil, upload: UInt64? = nil,
-        count: UInt64? = nil, comment: UInt64? = nil, outcome: [UInt8]? = nil,
-        written: WrittenFile? = nil, refused: DriveError? = nil, synced: SyncedItemInfo? = nil
+        count: UInt64? = nil, comment: UInt64? = nil, lock: LockInfo? = nil,
+        outcome: [UInt8]? = nil, written: WrittenFile? = nil, refused: DriveError? = nil,
+        synced: SyncedItemInfo? = nil
     ) {
         self.item = item
         self.name = name
@@ -3171,6 +3388,7 @@ package struct DriveResult: Message {
         self.upload = upload
         self.count = count
         self.comment = comment
+        self.lock = lock
         self.outcome = outcome
         self.written = written
         self.refused = refused
@@ -3193,6 +3411,7 @@ package struct DriveResult: Message {
         upload = unsafe c.pointee.has_upload != 0 ? c.pointee.upload : nil
         count = unsafe c.pointee.has_count != 0 ? c.pointee.count : nil
         comment = unsafe c.pointee.has_comment != 0 ? c.pointee.comment : nil
+        lock = unsafe try c.pointee.lock != nil ? LockInfo(Native(c.pointee.lock)) : nil
         outcome =
             unsafe try c.pointee.has_outcome != 0
             ? readBytes(c.pointee.outcome, max: 65536, "DriveResult.outcome") : nil
@@ -3237,6 +3456,9 @@ package struct DriveResult: Message {
         if let comment {
             unsafe c.pointee.has_comment = 1
             unsafe c.pointee.comment = comment
+        }
+        if let lock {
+            unsafe c.pointee.lock = try lock.fill(arena).bound(to: Cairn__LockInfo.self)
         }
         if let outcome {
             unsafe c.pointee.has_outcome = 1

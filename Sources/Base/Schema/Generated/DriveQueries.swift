@@ -509,6 +509,7 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case mayUpload(BeginUpload)
     case access(AccessQuery)
     case link(LinkQuery)
+    case locks(LocksQuery)
     case comments(CommentsQuery)
     case devices(DevicesQuery)
     case search(SearchQuery)
@@ -576,6 +577,8 @@ package struct DriveQuery: Message {
             question = unsafe try .access(AccessQuery(Native(c.pointee.access)))
         case 12:
             question = unsafe try .link(LinkQuery(Native(c.pointee.link)))
+        case 310:
+            question = unsafe try .locks(LocksQuery(Native(c.pointee.locks)))
         case 13:
             question = unsafe try .comments(CommentsQuery(Native(c.pointee.comments)))
         case 14:
@@ -657,6 +660,9 @@ package struct DriveQuery: Message {
         case .link(let value):
             unsafe c.pointee.question_case = .init(rawValue: 12)
             unsafe c.pointee.link = try value.fill(arena).bound(to: Cairn__LinkQuery.self)
+        case .locks(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 310)
+            unsafe c.pointee.locks = try value.fill(arena).bound(to: Cairn__LocksQuery.self)
         case .comments(let value):
             unsafe c.pointee.question_case = .init(rawValue: 13)
             unsafe c.pointee.comments = try value.fill(arena).bound(to: Cairn__CommentsQuery.self)
@@ -722,6 +728,7 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case upload(UploadAnswer)
     case access(AccessAnswer)
     case link(LinkAnswer)
+    case locks(LocksAnswer)
     case comments(CommentsAnswer)
     case devices(DevicesAnswer)
     case found(SearchAnswer)
@@ -774,6 +781,8 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .access(AccessAnswer(Native(c.pointee.access)))
         case 10:
             answer = unsafe try .link(LinkAnswer(Native(c.pointee.link)))
+        case 310:
+            answer = unsafe try .locks(LocksAnswer(Native(c.pointee.locks)))
         case 11:
             answer = unsafe try .comments(CommentsAnswer(Native(c.pointee.comments)))
         case 12:
@@ -847,6 +856,9 @@ package struct DriveQueryAnswer: Message {
         case .link(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 10)
             unsafe c.pointee.link = try value.fill(arena).bound(to: Cairn__LinkAnswer.self)
+        case .locks(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 310)
+            unsafe c.pointee.locks = try value.fill(arena).bound(to: Cairn__LocksAnswer.self)
         case .comments(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 11)
             unsafe c.pointee.comments = try value.fill(arena).bound(to: Cairn__CommentsAnswer.self)
@@ -1021,6 +1033,8 @@ package struct StatAnswer: Message {
     package var isStarred: Bool
     /// The actor's role on the item.
     package var role: AccessRole
+    /// Set if the drive has any lock. Otherwise a `LocksQuery` would find nothing.
+    package var mayBeLocked: Bool?
     /// The item's ancestor folders, outermost first. They include only those below the nearest
     /// ancestor that the requester may not see. At most 128 items.
     package var ancestors: [AncestorInfo]
@@ -1028,12 +1042,14 @@ package struct StatAnswer: Message {
 
     package init(
         info: ItemInfo, details: DetailsRow, isStarred: Bool, role: AccessRole,
-        ancestors: [AncestorInfo] = [], collaborators: CollaboratorList? = nil
+        mayBeLocked: Bool? = nil, ancestors: [AncestorInfo] = [],
+        collaborators: CollaboratorList? = nil
     ) {
         self.info = info
         self.details = details
         self.isStarred = isStarred
         self.role = role
+        self.mayBeLocked = mayBeLocked
         self.ancestors = ancestors
         self.collaborators = collaborators
     }
@@ -1046,6 +1062,7 @@ package struct StatAnswer: Message {
         details = unsafe try DetailsRow(Native(c.pointee.details))
         isStarred = unsafe c.pointee.is_starred != 0
         role = unsafe try readValue(c.pointee.role.rawValue, "StatAnswer.role")
+        mayBeLocked = unsafe c.pointee.has_may_be_locked != 0 ? c.pointee.may_be_locked != 0 : nil
         ancestors = unsafe try readList(
             c.pointee.ancestors, count: c.pointee.n_ancestors, max: 128, "StatAnswer.ancestors"
         ) { item throws(SchemaError) in unsafe try AncestorInfo(Native(item)) }
@@ -1060,6 +1077,10 @@ package struct StatAnswer: Message {
         unsafe c.pointee.details = try details.fill(arena).bound(to: Cairn__DetailsRow.self)
         unsafe c.pointee.is_starred = isStarred ? 1 : 0
         unsafe c.pointee.role = Cairn__AccessRole(rawValue: role.rawValue)
+        if let mayBeLocked {
+            unsafe c.pointee.has_may_be_locked = 1
+            unsafe c.pointee.may_be_locked = mayBeLocked ? 1 : 0
+        }
         unsafe (c.pointee.ancestors, c.pointee.n_ancestors) = try arena.list(
             ancestors, max: 128, "StatAnswer.ancestors"
         ) { item throws(SchemaError) in
@@ -1068,6 +1089,64 @@ package struct StatAnswer: Message {
         if let collaborators {
             unsafe c.pointee.collaborators = try collaborators.fill(arena).bound(
                 to: Cairn__CollaboratorList.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Lists the unexpired locks that cover an item.
+package struct LocksQuery: Message {
+    package var item: UInt64
+    /// Also lists the locks on the folder's children themselves.
+    package var wantsChildren: Bool?
+
+    package init(item: UInt64, wantsChildren: Bool? = nil) {
+        self.item = item
+        self.wantsChildren = wantsChildren
+    }
+
+    package static let layout = unsafe Layout(cairn__locks_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__LocksQuery.self)
+        item = unsafe c.pointee.item
+        wantsChildren =
+            unsafe c.pointee.has_wants_children != 0 ? c.pointee.wants_children != 0 : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__locks_query__init, for: "LocksQuery")
+        unsafe c.pointee.item = item
+        if let wantsChildren {
+            unsafe c.pointee.has_wants_children = 1
+            unsafe c.pointee.wants_children = wantsChildren ? 1 : 0
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct LocksAnswer: Message {
+    /// At most 1000 items.
+    package var locks: [LockInfo]
+
+    package init(locks: [LockInfo] = []) {
+        self.locks = locks
+    }
+
+    package static let layout = unsafe Layout(cairn__locks_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__LocksAnswer.self)
+        locks = unsafe try readList(
+            c.pointee.locks, count: c.pointee.n_locks, max: 1000, "LocksAnswer.locks"
+        ) { item throws(SchemaError) in unsafe try LockInfo(Native(item)) }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__locks_answer__init, for: "LocksAnswer")
+        unsafe (c.pointee.locks, c.pointee.n_locks) = try arena.list(
+            locks, max: 1000, "LocksAnswer.locks"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__LockInfo.self)
         }
         return unsafe Native(c)
     }

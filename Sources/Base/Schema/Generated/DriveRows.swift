@@ -105,6 +105,10 @@ package struct DriveRow: Message {
     package var itemCount: UInt64
     /// The number of uploads in progress.
     package var uploadCount: UInt32
+    /// The number of stored locks, including expired ones; absent if there are none.
+    package var lockCount: UInt32?
+    /// No lock expires before this time. Absent if there are no locks.
+    package var lockExpiry: UInt64?
     /// The time of the drive's next background cleanup; absent if none is needed.
     package var sweepDue: UInt64?
     /// The number of grants on all items.
@@ -146,14 +150,14 @@ package struct DriveRow: Message {
     package init(
         owner: UInt64, created: UInt64, numberNext: UInt64, changeNext: UInt64, changeFirst: UInt64,
         byteCountMax: UInt64, byteCountUsed: UInt64, byteCountReserved: UInt64, itemCount: UInt64,
-        uploadCount: UInt32, sweepDue: UInt64? = nil, grantCount: UInt64? = nil,
-        deliveryCount: UInt64? = nil, sharedCount: UInt64? = nil, auditNext: UInt64? = nil,
-        auditFirst: UInt64? = nil, noticeNext: UInt64? = nil, noticeFirst: UInt64? = nil,
-        noticeSeen: UInt64? = nil, downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil,
-        requestCount: UInt64? = nil, changeRaised: UInt64? = nil, deleted: UInt64? = nil,
-        fees: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
-        abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil,
-        trimmedTime: UInt64? = nil
+        uploadCount: UInt32, lockCount: UInt32? = nil, lockExpiry: UInt64? = nil,
+        sweepDue: UInt64? = nil, grantCount: UInt64? = nil, deliveryCount: UInt64? = nil,
+        sharedCount: UInt64? = nil, auditNext: UInt64? = nil, auditFirst: UInt64? = nil,
+        noticeNext: UInt64? = nil, noticeFirst: UInt64? = nil, noticeSeen: UInt64? = nil,
+        downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil, requestCount: UInt64? = nil,
+        changeRaised: UInt64? = nil, deleted: UInt64? = nil, fees: UInt64? = nil,
+        abandonedByOwner: AbandonedBytes? = nil, abandonedByOthers: AbandonedBytes? = nil,
+        uploadCheck: [UInt8]? = nil, trimmedTime: UInt64? = nil
     ) {
         self.owner = owner
         self.created = created
@@ -165,6 +169,8 @@ package struct DriveRow: Message {
         self.byteCountReserved = byteCountReserved
         self.itemCount = itemCount
         self.uploadCount = uploadCount
+        self.lockCount = lockCount
+        self.lockExpiry = lockExpiry
         self.sweepDue = sweepDue
         self.grantCount = grantCount
         self.deliveryCount = deliveryCount
@@ -200,6 +206,8 @@ package struct DriveRow: Message {
         byteCountReserved = unsafe c.pointee.byte_count_reserved
         itemCount = unsafe c.pointee.item_count
         uploadCount = unsafe c.pointee.upload_count
+        lockCount = unsafe c.pointee.has_lock_count != 0 ? c.pointee.lock_count : nil
+        lockExpiry = unsafe c.pointee.has_lock_expiry != 0 ? c.pointee.lock_expiry : nil
         sweepDue = unsafe c.pointee.has_sweep_due != 0 ? c.pointee.sweep_due : nil
         grantCount = unsafe c.pointee.has_grant_count != 0 ? c.pointee.grant_count : nil
         deliveryCount = unsafe c.pointee.has_delivery_count != 0 ? c.pointee.delivery_count : nil
@@ -239,6 +247,14 @@ package struct DriveRow: Message {
         unsafe c.pointee.byte_count_reserved = byteCountReserved
         unsafe c.pointee.item_count = itemCount
         unsafe c.pointee.upload_count = uploadCount
+        if let lockCount {
+            unsafe c.pointee.has_lock_count = 1
+            unsafe c.pointee.lock_count = lockCount
+        }
+        if let lockExpiry {
+            unsafe c.pointee.has_lock_expiry = 1
+            unsafe c.pointee.lock_expiry = lockExpiry
+        }
         if let sweepDue {
             unsafe c.pointee.has_sweep_due = 1
             unsafe c.pointee.sweep_due = sweepDue
@@ -1733,6 +1749,53 @@ package struct LinkRow: Message {
         if let uploadCount {
             unsafe c.pointee.has_upload_count = 1
             unsafe c.pointee.upload_count = uploadCount
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// A write lock on an item, as WebDAV defines it.
+package struct LockRow: Message {
+    /// The account that holds the lock.
+    package var user: UInt64
+    package var expires: UInt64
+    /// Other shared locks may cover the same items.
+    package var isShared: Bool
+    /// The lock also covers everything below its folder.
+    package var isDeep: Bool
+    /// The client's description of the holder, which is opaque to the drive. At most 1 KiB.
+    package var owner: String?
+
+    package init(user: UInt64, expires: UInt64, isShared: Bool, isDeep: Bool, owner: String? = nil)
+    {
+        self.user = user
+        self.expires = expires
+        self.isShared = isShared
+        self.isDeep = isDeep
+        self.owner = owner
+    }
+
+    package static let layout = unsafe Layout(cairn__lock_row__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__LockRow.self)
+        user = unsafe c.pointee.user
+        expires = unsafe c.pointee.expires
+        isShared = unsafe c.pointee.is_shared != 0
+        isDeep = unsafe c.pointee.is_deep != 0
+        owner =
+            unsafe try c.pointee.owner != nil
+            ? readText(c.pointee.owner, max: 1024, "LockRow.owner") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__lock_row__init, for: "LockRow")
+        unsafe c.pointee.user = user
+        unsafe c.pointee.expires = expires
+        unsafe c.pointee.is_shared = isShared ? 1 : 0
+        unsafe c.pointee.is_deep = isDeep ? 1 : 0
+        if let owner {
+            unsafe c.pointee.owner = try arena.text(owner, max: 1024, "LockRow.owner")
         }
         return unsafe Native(c)
     }

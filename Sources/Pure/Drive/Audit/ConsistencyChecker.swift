@@ -92,6 +92,7 @@ package final class ConsistencyChecker {
         try auditFeed()
         try auditContent()
         try auditAccess()
+        try auditLocks()
         try auditSearch()
         try auditOutbox()
     }

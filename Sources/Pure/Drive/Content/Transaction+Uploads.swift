@@ -37,6 +37,9 @@ extension Transaction {
     func checkMayBegin(_ begin: BeginUpload) throws(Failure) -> AncestorWalk {
         let walk = try extendable(begin.item)
         if let draft = begin.draft { try checkDestination(of: draft, at: begin.item) }
+        if drive.lockCount != nil, let file = try editableFile(numbered: begin.replaced) {
+            try requireUnlocked(self.walk(from: file.item))
+        }
         // A quarter of the drive's limit on uploads is reserved for the owner.
         let countMax = limits.uploadCountMax - (isOwner ? 0 : limits.uploadCountMax / 4)
         guard drive.uploadCount < countMax else {

@@ -59,8 +59,9 @@ extension Transaction {
     /// Refuses an upload whose save would fail already, before any of its bytes are sent.
     func checkDestination(of draft: FileDraft, at item: ItemReference) throws(Failure) {
         let destination = try destination(item, draft.name)
-        _ = try conflicts(
+        let isConflict = try conflicts(
             destination, with: draft.conditions, mayCopy: draft.copiesOnConflict == true)
+        if case .file(let walk, _) = destination, !isConflict { try requireUnlocked(walk) }
         if case .taken(let name) = destination { throw refusal(.nameTaken, name: name) }
     }
 

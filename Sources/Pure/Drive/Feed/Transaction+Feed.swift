@@ -14,10 +14,12 @@ package import Schema
 //    the time of its change, and a cursor from a discarded history is refused as `rewound`.
 extension Transaction {
     /// Appends a change to the feed. Returns its sequence number, which is the item's new revision.
+    /// It refuses changes that a lock forbids, so it must be called before an item is moved.
     func record(
         _ kind: ChangeKind, _ number: UInt64, _ item: ItemRow, parentBefore: UInt64? = nil,
         version: UInt64? = nil, principal: Principal? = nil
     ) throws(Failure) -> UInt64 {
+        if drive.lockCount != nil { try enforceLocks(on: kind, of: number, item) }
         let sequence = drive.changeNext
         drive.changeNext += 1
         switch kind {

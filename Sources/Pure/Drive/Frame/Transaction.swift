@@ -53,6 +53,8 @@ final class Transaction: TypedRows {
     /// The actor's rights from the grants on single items. The items of a page or a batch have the
     /// same ancestors, whose grants are therefore looked up once.
     var knownRights: [UInt64: ItemRights] = [:]
+    /// The locks on single items, which are looked up once for the same reason.
+    var knownLocks: [UInt64: [StoredLock]] = [:]
 
     /// States of a drive that most commands refuse.
     struct RestrictedDriveStates: OptionSet {
@@ -126,6 +128,7 @@ final class Transaction: TypedRows {
         (changedRowCount, comparedGrantCount) = (0, 0)
         sweepWanted = nil
         knownDigests = [:]
+        knownLocks = [:]
         knownRights = [:]
     }
 

@@ -45,6 +45,7 @@ internal import Schema
 ///    37  typed    | "audio", "image", "video" | 0 | item → nothing
 ///    38  guest answered | user (8) | time (8) | user (8) | id (16) → nothing: others' requests
 ///    39  guest requests | user (8)               → how many requests that user has
+///    42  lock     | each item from the root down | 0 | token (16) → LockRow
 ///   130  checksum | checksum (32) | file | number → nothing: that version has the checksum
 ///   200  pauses                                  → FeedPauses
 ///
@@ -95,6 +96,7 @@ package struct DriveKeys: Sendable {
         case typed = 37
         case guestAnswered = 38
         case guestRequests = 39
+        case lock = 42
         case checksum = 130
         case pauses = 200
     }

@@ -21,6 +21,7 @@ extension Transaction {
             for number in old where hasSweepBudget { _ = try doom(walk(from: number)) }
         }
         try sweepRevokedUploads()
+        try sweepLocks()
         try sweepItems()
         try sweepManifests()
         sweepWanted = nil
@@ -85,6 +86,7 @@ extension Transaction {
         for (time, _) in try timed(keys.table(.aging), countMax: 1, before: .max) {
             due = min(due ?? .max, time)
         }
+        if let expiry = drive.lockExpiry { due = min(due ?? .max, max(expiry, time)) }
         return due
     }
 

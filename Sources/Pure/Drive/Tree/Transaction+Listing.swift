@@ -6,6 +6,7 @@ internal import Schema
 extension Transaction {
     func stat(_ query: StatQuery) throws(Failure) -> StatAnswer {
         var answer = try statWithoutChanges(query)
+        if drive.lockCount != nil { answer.mayBeLocked = true }
         if query.wantsChanges == true, answer.info.entry.kind == .folder {
             var items = [answer.info]
             try raiseChanges(in: &items)

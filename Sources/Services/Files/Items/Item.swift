@@ -68,6 +68,8 @@ package struct Item: Sendable {
     package internal(set) var collaborators: (list: [Collaborator], isComplete: Bool)?
     /// Whether the save that returned this item made a conflicted copy.
     package internal(set) var isConflict = false
+    /// False if the item's drive is known to have no locks, which saves asking for them.
+    package internal(set) var mayBeLocked = true
 
     package var isFolder: Bool { file == nil }
 
@@ -95,6 +97,7 @@ package struct Item: Sendable {
     init(_ answer: StatAnswer, in drive: DriveID) {
         self.init(answer.info, in: drive)
         isStarred = answer.isStarred
+        mayBeLocked = answer.mayBeLocked == true
         details = Details(
             description: answer.details.description, tags: answer.details.tags,
             role: Role(answer.role))

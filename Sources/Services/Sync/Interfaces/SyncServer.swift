@@ -215,6 +215,8 @@ package struct ServerError: Error, Hashable, Sendable, CustomStringConvertible {
         /// The condition of a change didn't hold. The feed has the reason.
         case conflict
         case notFound, forbidden
+        /// A WebDAV client has locked the item or a folder around it. The lock will end.
+        case locked
         /// The quota or the cluster's disks are full.
         case noSpace
         /// The server refuses the request, for example a name. Repeating it won't help.

@@ -81,6 +81,9 @@ struct ItemFailure: Error, Equatable {
         case .forbidden:
             reason = String(reason.prefix { $0 != ";" })
             remedy = "Ask the folder's owner for access, or undo the change."
+        case .locked:
+            reason = String(reason.prefix { $0 != ";" })
+            remedy = "Wait until the other program has closed it, or run `cairn unlock`."
         case .noSpace:
             remedy = "Empty the trash, delete files, or ask for a larger quota."
             // The server's own advice also fits full disks and unfinished uploads.
