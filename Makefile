@@ -10,6 +10,9 @@ THUMBNAIL_PACKAGES = bubblewrap ffmpeg libvips-tools
 # The tests of sync mount a drive, and the whole suite also works with real programs in synced folders.
 SYNC_PACKAGES = fuse3 python3-venv
 WORK_PACKAGES = fio git libreoffice-writer-nogui rsync sqlite3 vim
+# The clients that judge WebDAV and S3. The short run in `make test` needs only the first list.
+CLIENT_PACKAGES = curl litmus nextcloud-desktop-cmd python3-venv rclone
+MORE_CLIENT_PACKAGES = cadaver davfs2 owncloud-client-cmd restic s3cmd
 # The examples in the documents use these.
 DOCS_PACKAGES = curl jq python3
 # The benchmark of syncing compares Cairn with these.
@@ -32,7 +35,7 @@ TESTED_FLAGS = $(SWIFT_FLAGS) --traits Tests -c release --scratch-path .build/te
 	-Xswiftc -no-emit-module-separately-wmo
 
 .PHONY: help deps build cairn test test-slow test-module sim-check fuzz kill sim sim-coverage mutants chaos trial bench up down deb deb-test \
-	mutants-drawn mutants-known web-deps web-test sync-test screenshots deployment-check schema schema-check format lint
+	mutants-drawn mutants-known web-deps web-test sync-test clients-test screenshots deployment-check schema schema-check format lint
 
 help: ## List the commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -53,7 +56,7 @@ cairn: deps
 # These suites repeat at length, with real nodes, what shorter tests and the simulator show.
 SLOW_SUITES = ^cairnTests\.(Chaos|LocalCluster|Storage|Upgrade)SlowTests
 
-test: deps ## Build everything, check the generated code, run the tests, try the web page, sync and the documents
+test: deps ## Build everything, check the generated code, run the tests, try the web page, sync, other apps and the documents
 	@mkdir -p .build && rm -f .build/phase-times
 	@Tests/timed 'build' swift build $(TESTED_FLAGS) --build-tests
 	@Tests/timed 'generated code' \
@@ -61,9 +64,10 @@ test: deps ## Build everything, check the generated code, run the tests, try the
 	@Tests/timed 'Swift tests and simulator' Tests/run $(TESTED) --skip '$(SLOW_SUITES)'
 	@Tests/timed 'mutation tool' Tests/Mutants/run
 	@Tests/timed 'installation of test tools' cluster/deps $(SWIFT_VERSION_MIN) \
-	    $(BROWSER_PACKAGES) $(SYNC_PACKAGES) $(DOCS_PACKAGES)
+	    $(BROWSER_PACKAGES) $(SYNC_PACKAGES) $(CLIENT_PACKAGES) $(DOCS_PACKAGES)
 	@CAIRN=$(TESTED)/cairn Tests/timed 'web page' Tests/Web/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'sync and mount' Tests/Sync/run -m smoke
+	@CAIRN=$(TESTED)/cairn Tests/timed 'WebDAV and S3' Tests/Clients/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'documents' Tests/Docs/run
 	@echo && cat .build/phase-times
 
@@ -88,6 +92,10 @@ web-test: cairn web-deps ## Run all tests of the web page in Chromium (WORDS="-k
 sync-test: cairn ## Run all tests of sync and mount with real processes (WORDS="-k conflict" picks some)
 	@cluster/deps $(SWIFT_VERSION_MIN) $(SYNC_PACKAGES) $(WORK_PACKAGES)
 	@Tests/Sync/run $(WORDS)
+
+clients-test: cairn ## Run all tests of WebDAV and S3 with real clients (WORDS="-k restic" picks some)
+	@cluster/deps $(SWIFT_VERSION_MIN) $(CLIENT_PACKAGES) $(MORE_CLIENT_PACKAGES)
+	@Tests/Clients/run $(WORDS)
 
 screenshots: cairn web-deps ## Take the screenshots in docs/images again
 	@Tests/Web/run screenshots.py
@@ -195,7 +203,7 @@ TRIAL = maintenance-latency
 trial: cairn ## Run a long trial with real nodes (TRIAL=maintenance-latency, full-cluster, losses, hostile, monitoring, proxy or schemathesis)
 	Tests/Trials/$(TRIAL)
 
-bench: deps ## Measure the parts beside their peers (BENCH="loop http" picks some; BENCH=files measures the API, BENCH=sync syncing)
+bench: deps ## Measure the parts beside their peers (BENCH="loop http" picks some; BENCH=files measures the API, BENCH=clients WebDAV and S3, BENCH=sync syncing)
 ifeq ($(firstword $(BENCH)),sync)
 	@cluster/deps $(SWIFT_VERSION_MIN) $(SYNC_BENCH_PACKAGES)
 	$(if $(CAIRN),,$(MAKE) --no-print-directory cairn)
@@ -204,6 +212,10 @@ else ifeq ($(firstword $(BENCH)),files)
 	@cluster/deps $(SWIFT_VERSION_MIN) $(FILES_BENCH_PACKAGES)
 	$(if $(CAIRN),,$(MAKE) --no-print-directory cairn)
 	Tests/Benchmarks/Files/run $(wordlist 2,99,$(BENCH))
+else ifeq ($(firstword $(BENCH)),clients)
+	@cluster/deps $(SWIFT_VERSION_MIN) $(FILES_BENCH_PACKAGES) restic
+	$(if $(CAIRN),,$(MAKE) --no-print-directory cairn)
+	Tests/Benchmarks/Files/clients $(wordlist 2,99,$(BENCH))
 else
 	swift build $(RELEASE_FLAGS) --product cairn-bench
 	.build/release/cairn-bench $(BENCH)

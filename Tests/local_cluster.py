@@ -26,6 +26,10 @@ def cluster(*words, **variables):
 
 def kill_and_restart(node):
     cluster("kill", node)
+    return restart(node)
+
+
+def restart(node):
     for attempt in range(30):
         try:
             return cluster("restart", node)

@@ -229,9 +229,10 @@ def measure_nodes(generator, seconds, scale):
     return figures
 
 
-def fill_folder(drive, number):
+def fill_folder(drive, number, folder=None):
     """Stores 1,000 files whose content is their name, and returns them."""
-    folder, names = drive.make_folder(f"tiny-{number}"), [f"{number:05}-{index:03}.bin" for index in range(1000)]
+    folder = folder or drive.make_folder(f"tiny-{number}")
+    names = [f"{number:05}-{index:03}.bin" for index in range(1000)]
     body = "".join(json.dumps({"name": name, "size": len(name), "parent_folder_id": folder}) + f"\n{name}" for name in names)
     results = drive.api("POST", "files/batch", body.encode())["results"]
     with contextlib.suppress(KeyError):

@@ -341,7 +341,7 @@ class Cairn(Server):
         self.environment |= {"CAIRN_ADMIN_TOKEN": self.cairn("init", "--data", self.folder / "1")["token"],
                              "CAIRN_ADDRESS": f"{HOST}:{self.ports[0] + 2}"}
         for number, port in enumerate(self.ports, 1):
-            flags = [word for offset, name in enumerate(["client", "node", "admin", "storage", "metrics"])
+            flags = [word for offset, name in enumerate(["client", "node", "admin", "storage", "metrics", "s3"])
                      for word in (f"--{name}-listen", f"{HOST}:{port + offset}")]
             if number > 1:
                 flags += ["--join", self.environment["CAIRN_ADDRESS"], "--name", f"node-{number}",

@@ -1,0 +1,106 @@
+"""Clients go on while a node dies, and nothing that happens to the cluster changes an ETag."""
+
+import json
+import time
+
+import pytest
+
+from accounts import MIB, hashes, make_tree, needs
+from local_cluster import cluster, kill_and_restart
+from test_sync_apps import backdate
+
+CLIENTS = [pytest.param(name, marks=[] if name == "aws" else needs(name.split("-")[0])) for name in (
+    "rclone-other", "rclone-nextcloud", "rclone-s3", "aws", "s3cmd", "nextcloudcmd", "owncloudcmd")]
+
+
+def copier(client, account, balancer):
+    """Returns functions that copy a local folder to the folder `tree` of the drive, and back."""
+    if client.startswith("rclone"):
+        rclone = account.rclone(client.removeprefix("rclone-"), balancer.url)
+        return (lambda folder, **options: rclone("sync", folder / "tree", "cairn:tree", **options),
+                lambda folder, **options: rclone("sync", "cairn:tree", folder / "tree", **options))
+    if client.endswith("cloudcmd"):
+        return (lambda folder, **options: account.syncer(client, balancer.url, folder)(**options),) * 2
+    program, words = (account.aws, ["s3"]) if client == "aws" else (account.s3cmd, [])
+    run = program(balancer.url)
+    return (lambda folder, **options: run(*words, "sync", f"{folder}/tree/", "s3://tree/", **options),
+            lambda folder, **options: run(*words, "sync", "s3://tree/", f"{folder}/tree/", **options))
+
+
+@pytest.mark.parametrize("client", CLIENTS)
+def test_the_node_that_serves_a_transfer_is_killed(anna, new_balancer, kill, client):
+    balancer = new_balancer(offset=5 if client in ("rclone-s3", "aws", "s3cmd") else 0)
+    source, back = anna.home / "source", anna.home / "back"
+    backdate(make_tree(source / "tree", large=24 * MIB, count=100))
+    anna.create_folder("tree")
+    (back / "tree").mkdir(parents=True)
+    for copy, folder in zip(copier(client, anna, balancer), (source, back)):
+        balancer.after(12 * MIB, kill)
+        if copy(folder, check=False).returncode != 0 or client.endswith("cloudcmd"):
+            copy(folder)
+        assert kill.dead
+        kill.revive()
+    assert hashes(back) == anna.stored() == hashes(source)
+
+
+@needs("restic")
+def test_restic_survives_the_death_of_its_node(anna, s3_gateway, kill):
+    source, restic = make_tree(anna.home / "source", large=50 * MIB), anna.restic(s3_gateway.url)
+    restic("init")
+    s3_gateway.after(20 * MIB, kill)
+    restic("backup", "source")
+    assert kill.dead
+    restic("check", "--read-data")
+    restic("restore", "latest", "--target", "back")
+    assert hashes(anna.home / "back/source") == hashes(source)
+
+
+@needs("nextcloudcmd")
+def test_an_app_keeps_its_files_while_the_cluster_has_no_quorum(anna, gateway, kill):
+    laptop = backdate(make_tree(anna.home / "laptop"))
+    sync, before = anna.syncer("nextcloudcmd", gateway.url, laptop), hashes(laptop)
+    sync()
+    kill(2), kill(3)
+    assert anna.dav("PROPFIND", headers={"Depth": "1"}).status == 503
+    assert sync(check=False).returncode != 0
+    assert hashes(laptop) == before
+
+
+def all_tags(account, node):
+    """The ETags and ids that WebDAV and S3 show."""
+    body = ('<propfind xmlns="DAV:"><prop><getetag/><id xmlns="http://owncloud.org/ns"/></prop></propfind>')
+    tags, folders = {}, ["/dav/"]
+    for folder in folders:
+        reply = account.request("PROPFIND", folder, body, {"Depth": "1"}, node)
+        assert reply.status == 207
+        for response in reply.xml:
+            href = response.findtext("{DAV:}href")
+            folders += [href] if href.endswith("/") and href not in folders else []
+            tags[href] = [property.text for property in response.find(".//{DAV:}prop")]
+    return tags | {entry["Key"]: entry["ETag"] for entry in account.s3().list_objects_v2(Bucket="tree")["Contents"]}
+
+
+def test_restarts_and_moved_slots_change_no_etag(anna):
+    anna.run("cairn", "put", make_tree(anna.home / "tree", large=5 * MIB), "/")
+    anna.s3().put_object(Bucket="tree", Key="by/s3", Body=b"content")
+    tags = all_tags(anna, 1)
+    assert len(tags) > 50
+    for node in 1, 2, 3:
+        kill_and_restart(str(node))
+        assert all_tags(anna, node) == tags
+    move_slot_of(anna)
+    assert all_tags(anna, 2) == tags
+
+
+def move_slot_of(account):
+    """Moves the account's drive to a new shard. A drive's slot is the upper 12 bits of its id."""
+    def admin(*words):
+        return json.loads(cluster("cairn", "admin", "shard", *words, "--json"))
+
+    slot = int(account.api("GET", "folders/root")["id"].split("-")[0], 16) >> 52
+    shard = admin("add")["shard"]
+    while f'"shard":{shard},"state":"serving"' not in cluster("cairn", "admin", "shard", "list", "--json"):
+        time.sleep(0.2)
+    admin("move", str(slot), "--to", str(shard))
+    while not any(row["shard"] == shard and row["slots"] for row in admin("list")["shards"]):
+        time.sleep(0.2)
