@@ -1,6 +1,7 @@
 """Login, invitations and account settings."""
 
 import base64
+import base64
 import hashlib
 import hmac
 import io
@@ -141,3 +142,27 @@ def test_a_device_is_listed_and_unlinked(open_page, anna):
     page.get_by_role("button", name="Unlink Old laptop").click()
     expect(page.get_by_text("Old laptop")).to_have_count(0)
     assert anna.api("GET", "devices")["items"] == []
+
+
+def test_a_device_is_connected_with_credentials_that_work(open_page):
+    user = User(f"fay-{uuid.uuid4().hex[:8]}")
+    page = open_page("/drive/settings", user=user)
+
+    def connect(kind, name):
+        page.get_by_role("button", name="Connect a device").click()
+        page.get_by_label(kind).check()
+        page.get_by_label("Device name").fill(name)
+        page.keyboard.press("Enter")
+
+    def shown(label):
+        return page.get_by_role("textbox", name=label, exact=True).input_value()
+
+    connect("File manager", "Laptop")
+    basic = base64.b64encode(f"{shown('User name')}:{shown('App password')}".encode()).decode()
+    listing = page.request.fetch(shown("Address"), method="PROPFIND", headers={"Authorization": f"Basic {basic}"})
+    assert listing.status == 207
+    page.keyboard.press("Escape")
+    connect("Backup program", "Nightly")
+    assert shown("Endpoint").endswith("/s3") and shown("Secret access key")
+    page.keyboard.press("Escape")
+    expect(page.get_by_role("listitem").filter(has_text="Nightly")).to_contain_text("S3 access key")

@@ -5,6 +5,7 @@ import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { timeText } from "../base/format.js";
 import { openAuditLog } from "../sharing/audit-log.js";
 import { codeField, sendConfirmed } from "./confirm.js";
+import { openConnectDialog } from "./connect.js";
 import { drawQRCode } from "./qr-code.js";
 import { unfinishedUploadsSection } from "./unfinished-uploads.js";
 
@@ -42,9 +43,15 @@ customElements.define(
                     h(
                         "p.hint",
                         {},
-                        "Scripts and apps use a token instead of your password.",
+                        "Scripts and apps use a token or an access key instead of your password.",
                     ),
                     this.tokens,
+                    h("button.command.outlined", {
+                        type: "button",
+                        onclick: () =>
+                            openConnectDialog(this.host.api, this.host.user, () => this.#load()),
+                    }, "Connect a device"),
+                    " ",
                     h(
                         "button.command.outlined",
                         { type: "button", onclick: () => this.#createToken() },
@@ -275,6 +282,7 @@ customElements.define(
                 `Created ${timeText(item.created_at)}`,
                 item.address && `from ${item.address}`,
                 item.expires_at && `expires ${timeText(item.expires_at)}`,
+                item.kind === "access_key" && "S3 access key",
                 item.is_read_only && "read-only",
             ];
             const revoke = async () => {

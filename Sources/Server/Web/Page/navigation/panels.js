@@ -30,8 +30,17 @@ export function setUpPanels(go) {
             keys: ["Ctrl+,"],
             run: () => go({ kind: "settings" }),
         },
+        connect: { title: "Connect a device", icon: "link", run: connectDevice },
         admin: { title: "Administration", icon: "server", run: () => go({ kind: "admin" }) },
     });
+}
+
+async function connectDevice() {
+    try {
+        (await import("../account/connect.js")).openConnectDialog(api, state.user);
+    } catch {
+        showLoadError("Couldn't load this dialog.");
+    }
 }
 
 async function openByID(id) {

@@ -119,6 +119,7 @@ export function applyTheme() {
 function openAccountMenu() {
     openMenu([
         { title: "Settings", icon: "settings", run: () => run("settings") },
+        { title: "Connect a device", icon: "link", run: () => run("connect") },
         ...(state.user.is_administrator && hasRoute("GET admin/status")
             ? [{ title: placeKinds.admin.title, icon: "server", run: () => run("admin") }]
             : []),

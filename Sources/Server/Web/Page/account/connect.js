@@ -1,0 +1,154 @@
+// "Connect a device": creates credentials for one app, and shows what to enter there. It is loaded
+// on demand.
+import { field, form, openDialog } from "../base/dialogs.js";
+import { h, iconButton } from "../base/dom.js";
+import { announce } from "../base/toasts.js";
+import { sendConfirmed } from "./confirm.js";
+import { drawQRCode } from "./qr-code.js";
+
+const kinds = {
+    nextcloud: {
+        title: "Nextcloud or ownCloud app",
+        hint: "Syncs on Windows, macOS, Linux, Android and iOS.",
+        path: "me/tokens",
+        steps: syncAppSteps,
+    },
+    webdav: {
+        title: "File manager (WebDAV)",
+        hint: "Finder, Windows Explorer, GNOME Files, rclone.",
+        path: "me/tokens",
+        steps: webDAVSteps,
+    },
+    s3: {
+        title: "Backup program (S3)",
+        hint: "restic, rclone, the AWS command line and SDKs.",
+        path: "me/access-keys",
+        steps: s3Steps,
+    },
+};
+
+// `onCreated` is called once the credentials exist.
+export function openConnectDialog(api, user, onCreated = () => {}) {
+    openDialog("Connect a device", (close) =>
+        form(
+            [
+                h(
+                    "div.choices",
+                    { role: "radiogroup", "aria-label": "Kind of app" },
+                    Object.entries(kinds).map(([value, { title, hint }], index) =>
+                        h(
+                            "label.check",
+                            {},
+                            h("input", { type: "radio", name: "kind", value, checked: index === 0 }),
+                            h("span", {}, title, h("span.hint", {}, hint)),
+                        )
+                    ),
+                ),
+                field("Device name", { name: "name", placeholder: "My phone" }),
+                h(
+                    "label.check",
+                    {},
+                    h("input", { type: "checkbox", name: "is_read_only" }),
+                    "Read-only",
+                ),
+            ],
+            "Continue",
+            async ({ kind, name, is_read_only }) => {
+                const { title, path, steps } = kinds[kind];
+                const created = await sendConfirmed(api, "POST", path, {
+                    name: name.trim() || title,
+                    is_read_only: Boolean(is_read_only),
+                });
+                close();
+                onCreated();
+                openDialog(title, [
+                    steps(location.origin, user.name, created),
+                    h(
+                        "p.hint",
+                        {},
+                        "The secret won't be shown again. You can revoke it in Settings.",
+                    ),
+                ], "connect");
+            },
+        ));
+}
+
+function syncAppSteps(origin, name, { token }) {
+    return [
+        h("p", {}, "In the Nextcloud app, enter the server address and choose Log in."),
+        copyable("Server address", origin),
+        h("p", {}, "The ownCloud app asks for these as well:"),
+        copyable("User name", name),
+        copyable("App password", token),
+        phoneLogin(`nc://login/user:${name}&password:${token}&server:${origin}`),
+        snippets({
+            nextcloudcmd: `nextcloudcmd --user ${name} --password ${token} ~/Cairn ${origin}`,
+        }),
+    ];
+}
+
+// A long address doesn't fit into the QR codes that we can draw.
+function phoneLogin(url) {
+    try {
+        return h(
+            "details",
+            {},
+            h("summary", {}, "Log in with a QR code on a phone"),
+            drawQRCode(url, "QR code for the Nextcloud app"),
+        );
+    } catch {
+        return null;
+    }
+}
+
+function webDAVSteps(origin, name, { token }) {
+    const url = `${origin}/dav`;
+    return [
+        copyable("Address", url),
+        copyable("User name", name),
+        copyable("App password", token),
+        snippets({
+            "GNOME Files (Other Locations)": url.replace(/^http(s?):\/\//, `dav$1://${name}@`),
+            "Windows (Command Prompt)": `net use Z: ${url} /user:${name} ${token}`,
+            rclone: `rclone config create cairn webdav vendor=nextcloud user=${name} ` +
+                `pass=${token} url=${origin}/remote.php/dav/files/${name} --obscure`,
+            curl: `curl -u ${name}:${token} -T notes.txt ${url}/`,
+        }),
+    ];
+}
+
+function s3Steps(origin, _name, { access_key_id: id, secret_access_key: secret }) {
+    const url = `${origin}/s3`;
+    const variables = `export AWS_ACCESS_KEY_ID=${id} AWS_SECRET_ACCESS_KEY=${secret}`;
+    return [
+        h("p", {}, "Buckets are the folders at the top of your drive. Any region works."),
+        copyable("Endpoint", url),
+        copyable("Access key ID", id),
+        copyable("Secret access key", secret),
+        snippets({
+            rclone: `rclone config create cairn s3 provider=Other endpoint=${url} ` +
+                `access_key_id=${id} secret_access_key=${secret}`,
+            "AWS CLI": `${variables}; aws --endpoint-url ${url} s3 ls`,
+            restic: `${variables}; restic -r s3:${origin}/backups init`,
+        }),
+    ];
+}
+
+function snippets(lines) {
+    return h(
+        "details",
+        {},
+        h("summary", {}, "Commands to copy"),
+        Object.entries(lines).map(([title, line]) => copyable(title, line)),
+    );
+}
+
+function copyable(label, value) {
+    const part = field(label, { value, readonly: true, onfocus: (event) => event.target.select() });
+    const copy = async () => {
+        part.querySelector("input").select();
+        // Without HTTPS there is no clipboard, and the text stays selected for Ctrl+C.
+        await navigator.clipboard?.writeText(value).then(() => announce("Copied."), () => {});
+    };
+    return h("div.copyable", {}, part, iconButton("copy", `Copy ${label}`, copy));
+}
