@@ -315,6 +315,9 @@ package struct Model {
         case .keepVersion(let keep): return try self.keep(keep)
         case .deleteVersion(let delete): return try self.delete(delete)
         case .trash(let trash): return try self.trash(trash)
+        // `ObjectTests` compares these operations with a model of their own.
+        case .putFolderMarker, .deleteObject, .deleteBucket, .buildKeyIndex:
+            throw Refusal(code: .malformed)
         case .restore(let restore): return try self.restore(restore)
         case .deleteItem(let delete): return try self.delete(delete)
         case .emptyTrash: return try emptyTrash()

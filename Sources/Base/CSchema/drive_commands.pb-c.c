@@ -277,6 +277,30 @@ void   cairn__trash_item__init
   static const Cairn__TrashItem init_value = CAIRN__TRASH_ITEM__INIT;
   *message = init_value;
 }
+void   cairn__put_folder_marker__init
+                     (Cairn__PutFolderMarker         *message)
+{
+  static const Cairn__PutFolderMarker init_value = CAIRN__PUT_FOLDER_MARKER__INIT;
+  *message = init_value;
+}
+void   cairn__delete_object__init
+                     (Cairn__DeleteObject         *message)
+{
+  static const Cairn__DeleteObject init_value = CAIRN__DELETE_OBJECT__INIT;
+  *message = init_value;
+}
+void   cairn__delete_bucket__init
+                     (Cairn__DeleteBucket         *message)
+{
+  static const Cairn__DeleteBucket init_value = CAIRN__DELETE_BUCKET__INIT;
+  *message = init_value;
+}
+void   cairn__build_key_index__init
+                     (Cairn__BuildKeyIndex         *message)
+{
+  static const Cairn__BuildKeyIndex init_value = CAIRN__BUILD_KEY_INDEX__INIT;
+  *message = init_value;
+}
 void   cairn__restore_item__init
                      (Cairn__RestoreItem         *message)
 {
@@ -1871,7 +1895,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[40] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[44] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2353,8 +2377,56 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    330,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, put_folder_marker),
+    &cairn__put_folder_marker__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    331,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, delete_object),
+    &cairn__delete_object__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    332,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, delete_bucket),
+    &cairn__delete_bucket__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    333,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, build_key_index),
+    &cairn__build_key_index__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[9 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[10 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
@@ -2365,17 +2437,18 @@ static const ProtobufCIntRange cairn__drive_operation__number_ranges[9 + 1] =
   { 160, 35 },
   { 300, 36 },
   { 310, 37 },
-  { 0, 40 }
+  { 330, 40 },
+  { 0, 44 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  40,
+  44,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  9,  cairn__drive_operation__number_ranges,
+  10,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3329,7 +3402,7 @@ const ProtobufCMessageDescriptor cairn__set_star__descriptor =
   (ProtobufCMessageInit) cairn__set_star__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[7] =
+static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[8] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3415,24 +3488,37 @@ static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[7] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    330,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__BeginUpload, has_is_object),
+    offsetof(Cairn__BeginUpload, is_object),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__begin_upload__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__begin_upload__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 120, 4 },
   { 130, 5 },
   { 220, 6 },
-  { 0, 7 }
+  { 330, 7 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor cairn__begin_upload__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__BeginUpload),
-  7,
+  8,
   cairn__begin_upload__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__begin_upload__number_ranges,
+  5,  cairn__begin_upload__number_ranges,
   (ProtobufCMessageInit) cairn__begin_upload__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3717,7 +3803,7 @@ const ProtobufCMessageDescriptor cairn__save_file__descriptor =
   (ProtobufCMessageInit) cairn__save_file__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__write_file__field_descriptors[9] =
+static const ProtobufCFieldDescriptor cairn__write_file__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3827,21 +3913,34 @@ static const ProtobufCFieldDescriptor cairn__write_file__field_descriptors[9] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    330,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__WriteFile, has_is_object),
+    offsetof(Cairn__WriteFile, is_object),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__write_file__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__write_file__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 330, 9 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__write_file__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__WriteFile),
-  9,
+  10,
   cairn__write_file__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__write_file__number_ranges,
+  2,  cairn__write_file__number_ranges,
   (ProtobufCMessageInit) cairn__write_file__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4032,6 +4131,158 @@ const ProtobufCMessageDescriptor cairn__trash_item__descriptor =
   NULL, /* CODE_SIZE */
   2,  cairn__trash_item__number_ranges,
   (ProtobufCMessageInit) cairn__trash_item__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__put_folder_marker__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PutFolderMarker, path),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__PutFolderMarker, has_must_be_new),
+    offsetof(Cairn__PutFolderMarker, must_be_new),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__put_folder_marker__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__put_folder_marker__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__PutFolderMarker),
+  2,
+  cairn__put_folder_marker__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__put_folder_marker__number_ranges,
+  (ProtobufCMessageInit) cairn__put_folder_marker__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__delete_object__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DeleteObject, path),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DeleteObject, n_conditions),
+    offsetof(Cairn__DeleteObject, conditions),
+    &cairn__file_condition__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__delete_object__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__delete_object__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__DeleteObject),
+  2,
+  cairn__delete_object__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__delete_object__number_ranges,
+  (ProtobufCMessageInit) cairn__delete_object__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__delete_bucket__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DeleteBucket, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__delete_bucket__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__delete_bucket__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__DeleteBucket),
+  1,
+  cairn__delete_bucket__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__delete_bucket__number_ranges,
+  (ProtobufCMessageInit) cairn__delete_bucket__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__build_key_index__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__BuildKeyIndex, folder),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__build_key_index__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__build_key_index__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__BuildKeyIndex),
+  1,
+  cairn__build_key_index__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__build_key_index__number_ranges,
+  (ProtobufCMessageInit) cairn__build_key_index__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__restore_item__field_descriptors[2] =
@@ -6048,7 +6299,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[76] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[78] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -6126,18 +6377,20 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[7
   { NULL, NULL, 310 }, /* CODE_SIZE */
   { NULL, NULL, 311 }, /* CODE_SIZE */
   { NULL, NULL, 312 }, /* CODE_SIZE */
+  { NULL, NULL, 330 }, /* CODE_SIZE */
+  { NULL, NULL, 331 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{220, 66},{300, 71},{310, 73},{0, 76}
+{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{220, 66},{300, 71},{310, 73},{330, 76},{0, 78}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  76,
+  78,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  10,
+  11,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -205,6 +205,30 @@ void   cairn__look_up_answer__init
   static const Cairn__LookUpAnswer init_value = CAIRN__LOOK_UP_ANSWER__INIT;
   *message = init_value;
 }
+void   cairn__object_query__init
+                     (Cairn__ObjectQuery         *message)
+{
+  static const Cairn__ObjectQuery init_value = CAIRN__OBJECT_QUERY__INIT;
+  *message = init_value;
+}
+void   cairn__objects_query__init
+                     (Cairn__ObjectsQuery         *message)
+{
+  static const Cairn__ObjectsQuery init_value = CAIRN__OBJECTS_QUERY__INIT;
+  *message = init_value;
+}
+void   cairn__objects_answer__init
+                     (Cairn__ObjectsAnswer         *message)
+{
+  static const Cairn__ObjectsAnswer init_value = CAIRN__OBJECTS_ANSWER__INIT;
+  *message = init_value;
+}
+void   cairn__listed_object__init
+                     (Cairn__ListedObject         *message)
+{
+  static const Cairn__ListedObject init_value = CAIRN__LISTED_OBJECT__INIT;
+  *message = init_value;
+}
 void   cairn__trashed_query__init
                      (Cairn__TrashedQuery         *message)
 {
@@ -1248,7 +1272,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[32] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[34] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1634,8 +1658,32 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[32] 
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    330,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, object),
+    &cairn__object_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    331,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, objects),
+    &cairn__objects_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[8 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[9 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
@@ -1645,21 +1693,22 @@ static const ProtobufCIntRange cairn__drive_query__number_ranges[8 + 1] =
   { 200, 26 },
   { 300, 29 },
   { 310, 31 },
-  { 0, 32 }
+  { 330, 32 },
+  { 0, 34 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  32,
+  34,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  8,  cairn__drive_query__number_ranges,
+  9,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[27] =
+static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[28] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1985,8 +2034,20 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    331,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQueryAnswer, answer_case),
+    offsetof(Cairn__DriveQueryAnswer, objects),
+    &cairn__objects_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[6 + 1] =
+static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[7 + 1] =
 {
   { 1, 0 },
   { 20, 15 },
@@ -1994,17 +2055,18 @@ static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[6 + 1] =
   { 200, 21 },
   { 300, 24 },
   { 310, 26 },
-  { 0, 27 }
+  { 331, 27 },
+  { 0, 28 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQueryAnswer),
-  27,
+  28,
   cairn__drive_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  6,  cairn__drive_query_answer__number_ranges,
+  7,  cairn__drive_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3175,6 +3237,230 @@ const ProtobufCMessageDescriptor cairn__look_up_answer__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__look_up_answer__number_ranges,
   (ProtobufCMessageInit) cairn__look_up_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__object_query__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ObjectQuery, path),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__object_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__object_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ObjectQuery),
+  1,
+  cairn__object_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__object_query__number_ranges,
+  (ProtobufCMessageInit) cairn__object_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__objects_query__field_descriptors[5] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ObjectsQuery, folder),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ObjectsQuery, prefix),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__ObjectsQuery, has_delimiter),
+    offsetof(Cairn__ObjectsQuery, delimiter),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ObjectsQuery, start),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ObjectsQuery, count_max),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__objects_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor cairn__objects_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ObjectsQuery),
+  5,
+  cairn__objects_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__objects_query__number_ranges,
+  (ProtobufCMessageInit) cairn__objects_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__objects_answer__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ObjectsAnswer, n_objects),
+    offsetof(Cairn__ObjectsAnswer, objects),
+    &cairn__listed_object__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__ObjectsAnswer, has_next),
+    offsetof(Cairn__ObjectsAnswer, next),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__ObjectsAnswer, has_unindexed_folder),
+    offsetof(Cairn__ObjectsAnswer, unindexed_folder),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__objects_answer__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__objects_answer__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ObjectsAnswer),
+  3,
+  cairn__objects_answer__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__objects_answer__number_ranges,
+  (ProtobufCMessageInit) cairn__objects_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__listed_object__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ListedObject, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ListedObject, entry),
+    &cairn__entry_row__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__ListedObject, has_created),
+    offsetof(Cairn__ListedObject, created),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__listed_object__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__listed_object__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ListedObject),
+  3,
+  cairn__listed_object__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__listed_object__number_ranges,
+  (ProtobufCMessageInit) cairn__listed_object__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__trashed_query__field_descriptors[2] =

@@ -870,7 +870,7 @@ const ProtobufCMessageDescriptor cairn__trash_mark__descriptor =
   (ProtobufCMessageInit) cairn__trash_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[20] =
+static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[21] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1112,26 +1112,39 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[20] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    330,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Cairn__EntryRow, has_origin),
+    offsetof(Cairn__EntryRow, origin),
+    &cairn__folder_origin__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__entry_row__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__entry_row__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 200, 19 },
-  { 0, 20 }
+  { 330, 20 },
+  { 0, 21 }
 };
 const ProtobufCMessageDescriptor cairn__entry_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EntryRow),
-  20,
+  21,
   cairn__entry_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__entry_row__number_ranges,
+  3,  cairn__entry_row__number_ranges,
   (ProtobufCMessageInit) cairn__entry_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__folder_shape__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__folder_shape__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1181,21 +1194,46 @@ static const ProtobufCFieldDescriptor cairn__folder_shape__field_descriptors[4] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    330,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__FolderShape, has_has_key_index),
+    offsetof(Cairn__FolderShape, has_key_index),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    331,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__FolderShape, has_key_index_cursor),
+    offsetof(Cairn__FolderShape, key_index_cursor),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__folder_shape__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__folder_shape__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 330, 4 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__folder_shape__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__FolderShape),
-  4,
+  6,
   cairn__folder_shape__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__folder_shape__number_ranges,
+  2,  cairn__folder_shape__number_ranges,
   (ProtobufCMessageInit) cairn__folder_shape__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3564,6 +3602,25 @@ const ProtobufCEnumDescriptor cairn__item_kind__descriptor =
   0, NULL, /* CODE_SIZE */
   1,
   cairn__item_kind__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCEnumValue cairn__folder_origin__enum_values_by_number[2] =
+{
+  { NULL, NULL, 1 }, /* CODE_SIZE */
+  { NULL, NULL, 2 }, /* CODE_SIZE */
+};
+static const ProtobufCIntRange cairn__folder_origin__value_ranges[] = {
+{1, 0},{0, 2}
+};
+const ProtobufCEnumDescriptor cairn__folder_origin__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  2,
+  cairn__folder_origin__enum_values_by_number,
+  0, NULL, /* CODE_SIZE */
+  1,
+  cairn__folder_origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
 static const ProtobufCEnumValue cairn__change_kind__enum_values_by_number[9] =

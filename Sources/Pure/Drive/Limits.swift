@@ -30,6 +30,8 @@ package struct Limits: Sendable {
     /// A folder with up to this many children is sorted in memory when it is listed. A larger one
     /// has a stored sort index.
     package var unorderedCountMax: UInt32 = 1_000
+    /// The number of children that one command adds to a folder's index of S3 keys.
+    package var indexedCountMax: UInt32 = 2_000
 
     /// The number of changes that may accumulate in the feed before they are propagated to the
     /// ancestor folders of their items.

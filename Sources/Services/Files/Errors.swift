@@ -31,6 +31,8 @@ extension DriveError: ServiceErrorConvertible {
         case .changed, .changedBelow: .preconditionFailed
         case .locked: .locked
         case .noLock, .tooManyLocks: .conflict
+        case .noBucket: .notFound
+        case .bucketNotEmpty: .conflict
         case .requestReused: .keyReused
         case .tooManyUploads: .tooManyRequests
         case .quotaExceeded, .linkByteLimit, .linkFileLimit, .tooManyAbandoned: .quotaExceeded

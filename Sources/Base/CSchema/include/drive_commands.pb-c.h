@@ -61,6 +61,10 @@ typedef struct Cairn__RestoreVersion Cairn__RestoreVersion;
 typedef struct Cairn__KeepVersion Cairn__KeepVersion;
 typedef struct Cairn__DeleteVersion Cairn__DeleteVersion;
 typedef struct Cairn__TrashItem Cairn__TrashItem;
+typedef struct Cairn__PutFolderMarker Cairn__PutFolderMarker;
+typedef struct Cairn__DeleteObject Cairn__DeleteObject;
+typedef struct Cairn__DeleteBucket Cairn__DeleteBucket;
+typedef struct Cairn__BuildKeyIndex Cairn__BuildKeyIndex;
 typedef struct Cairn__RestoreItem Cairn__RestoreItem;
 typedef struct Cairn__DeleteItem Cairn__DeleteItem;
 typedef struct Cairn__EmptyTrash Cairn__EmptyTrash;
@@ -145,6 +149,8 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_DRIVE_EXISTS = 3,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_ITEM = 4,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_REFERENCE = 5,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_BUCKET = 330,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_BUCKET_NOT_EMPTY = 331,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NOT_A_FOLDER = 6,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NOT_A_FILE = 7,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NAME_EMPTY = 8,
@@ -733,6 +739,10 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_KEEP_VERSION = 12,
   CAIRN__DRIVE_OPERATION__ACTION_DELETE_VERSION = 13,
   CAIRN__DRIVE_OPERATION__ACTION_TRASH = 14,
+  CAIRN__DRIVE_OPERATION__ACTION_PUT_FOLDER_MARKER = 330,
+  CAIRN__DRIVE_OPERATION__ACTION_DELETE_OBJECT = 331,
+  CAIRN__DRIVE_OPERATION__ACTION_DELETE_BUCKET = 332,
+  CAIRN__DRIVE_OPERATION__ACTION_BUILD_KEY_INDEX = 333,
   CAIRN__DRIVE_OPERATION__ACTION_RESTORE = 15,
   CAIRN__DRIVE_OPERATION__ACTION_DELETE_ITEM = 16,
   CAIRN__DRIVE_OPERATION__ACTION_EMPTY_TRASH = 17,
@@ -789,6 +799,10 @@ struct  Cairn__DriveOperation
     Cairn__KeepVersion *keep_version;
     Cairn__DeleteVersion *delete_version;
     Cairn__TrashItem *trash;
+    Cairn__PutFolderMarker *put_folder_marker;
+    Cairn__DeleteObject *delete_object;
+    Cairn__DeleteBucket *delete_bucket;
+    Cairn__BuildKeyIndex *build_key_index;
     Cairn__RestoreItem *restore;
     Cairn__DeleteItem *delete_item;
     Cairn__EmptyTrash *empty_trash;
@@ -1182,6 +1196,11 @@ struct  Cairn__BeginUpload
    */
   Cairn__ItemReference *item;
   /*
+   * The file is an S3 object, as in `WriteFile`.
+   */
+  protobuf_c_boolean has_is_object;
+  protobuf_c_boolean is_object;
+  /*
    * A label by which a client finds its upload after a crash. At most 255 bytes.
    */
   char *label;
@@ -1208,7 +1227,7 @@ struct  Cairn__BeginUpload
 };
 #define CAIRN__BEGIN_UPLOAD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__begin_upload__descriptor) \
-    , 0, 0, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, NULL, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -1325,6 +1344,12 @@ struct  Cairn__WriteFile
    */
   Cairn__ItemReference *item;
   /*
+   * The file is an S3 object. The path of `item` begins with a bucket, and its other folders are
+   * created if they are missing.
+   */
+  protobuf_c_boolean has_is_object;
+  protobuf_c_boolean is_object;
+  /*
    * At most 1 KiB.
    */
   char *name;
@@ -1357,7 +1382,7 @@ struct  Cairn__WriteFile
 };
 #define CAIRN__WRITE_FILE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__write_file__descriptor) \
-    , NULL, NULL, NULL, 0, 0, NULL, NULL, 0,NULL, 0, 0, 0, 0 }
+    , NULL, 0, 0, NULL, NULL, 0, 0, NULL, NULL, 0,NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -1416,6 +1441,79 @@ struct  Cairn__TrashItem
 #define CAIRN__TRASH_ITEM__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__trash_item__descriptor) \
     , NULL, 0, 0 }
+
+
+/*
+ * Puts an S3 object whose key ends in a slash: creates the folder, and keeps it when it is emptied.
+ */
+struct  Cairn__PutFolderMarker
+{
+  ProtobufCMessage base;
+  /*
+   * The bucket and the key, joined by a slash. At most 32 KiB.
+   */
+  char *path;
+  /*
+   * Refuses the operation with `changed` if the object exists.
+   */
+  protobuf_c_boolean has_must_be_new;
+  protobuf_c_boolean must_be_new;
+};
+#define CAIRN__PUT_FOLDER_MARKER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__put_folder_marker__descriptor) \
+    , NULL, 0, 0 }
+
+
+/*
+ * Moves an S3 object to the trash, along with the implicit folders that contain nothing else.
+ * Deleting an object that doesn't exist succeeds.
+ */
+struct  Cairn__DeleteObject
+{
+  ProtobufCMessage base;
+  /*
+   * The bucket and the key, joined by a slash. At most 32 KiB.
+   */
+  char *path;
+  /*
+   * At most 2 items.
+   */
+  size_t n_conditions;
+  Cairn__FileCondition **conditions;
+};
+#define CAIRN__DELETE_OBJECT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__delete_object__descriptor) \
+    , NULL, 0,NULL }
+
+
+/*
+ * Moves a top-level folder to the trash, unless it contains files or folder markers.
+ */
+struct  Cairn__DeleteBucket
+{
+  ProtobufCMessage base;
+  /*
+   * At most 1 KiB.
+   */
+  char *name;
+};
+#define CAIRN__DELETE_BUCKET__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__delete_bucket__descriptor) \
+    , NULL }
+
+
+/*
+ * Adds the next batch of a large folder's children to the index that sorts them as S3's keys. The
+ * result's `count` is 1 while batches remain.
+ */
+struct  Cairn__BuildKeyIndex
+{
+  ProtobufCMessage base;
+  uint64_t folder;
+};
+#define CAIRN__BUILD_KEY_INDEX__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__build_key_index__descriptor) \
+    , 0 }
 
 
 /*
@@ -2183,6 +2281,18 @@ void   cairn__delete_version__init
 /* Cairn__TrashItem methods */
 void   cairn__trash_item__init
                      (Cairn__TrashItem         *message);
+/* Cairn__PutFolderMarker methods */
+void   cairn__put_folder_marker__init
+                     (Cairn__PutFolderMarker         *message);
+/* Cairn__DeleteObject methods */
+void   cairn__delete_object__init
+                     (Cairn__DeleteObject         *message);
+/* Cairn__DeleteBucket methods */
+void   cairn__delete_bucket__init
+                     (Cairn__DeleteBucket         *message);
+/* Cairn__BuildKeyIndex methods */
+void   cairn__build_key_index__init
+                     (Cairn__BuildKeyIndex         *message);
 /* Cairn__RestoreItem methods */
 void   cairn__restore_item__init
                      (Cairn__RestoreItem         *message);
@@ -2401,6 +2511,18 @@ typedef void (*Cairn__DeleteVersion_Closure)
 typedef void (*Cairn__TrashItem_Closure)
                  (const Cairn__TrashItem *message,
                   void *closure_data);
+typedef void (*Cairn__PutFolderMarker_Closure)
+                 (const Cairn__PutFolderMarker *message,
+                  void *closure_data);
+typedef void (*Cairn__DeleteObject_Closure)
+                 (const Cairn__DeleteObject *message,
+                  void *closure_data);
+typedef void (*Cairn__DeleteBucket_Closure)
+                 (const Cairn__DeleteBucket *message,
+                  void *closure_data);
+typedef void (*Cairn__BuildKeyIndex_Closure)
+                 (const Cairn__BuildKeyIndex *message,
+                  void *closure_data);
 typedef void (*Cairn__RestoreItem_Closure)
                  (const Cairn__RestoreItem *message,
                   void *closure_data);
@@ -2537,6 +2659,10 @@ extern const ProtobufCMessageDescriptor cairn__restore_version__descriptor;
 extern const ProtobufCMessageDescriptor cairn__keep_version__descriptor;
 extern const ProtobufCMessageDescriptor cairn__delete_version__descriptor;
 extern const ProtobufCMessageDescriptor cairn__trash_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__put_folder_marker__descriptor;
+extern const ProtobufCMessageDescriptor cairn__delete_object__descriptor;
+extern const ProtobufCMessageDescriptor cairn__delete_bucket__descriptor;
+extern const ProtobufCMessageDescriptor cairn__build_key_index__descriptor;
 extern const ProtobufCMessageDescriptor cairn__restore_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__delete_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__empty_trash__descriptor;

@@ -50,6 +50,10 @@ typedef struct Cairn__BrowseAnswer Cairn__BrowseAnswer;
 typedef struct Cairn__BrowsedItem Cairn__BrowsedItem;
 typedef struct Cairn__LookUpQuery Cairn__LookUpQuery;
 typedef struct Cairn__LookUpAnswer Cairn__LookUpAnswer;
+typedef struct Cairn__ObjectQuery Cairn__ObjectQuery;
+typedef struct Cairn__ObjectsQuery Cairn__ObjectsQuery;
+typedef struct Cairn__ObjectsAnswer Cairn__ObjectsAnswer;
+typedef struct Cairn__ListedObject Cairn__ListedObject;
 typedef struct Cairn__TrashedQuery Cairn__TrashedQuery;
 typedef struct Cairn__ChangesQuery Cairn__ChangesQuery;
 typedef struct Cairn__ChangesAnswer Cairn__ChangesAnswer;
@@ -392,6 +396,8 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_LIST = 5,
   CAIRN__DRIVE_QUERY__QUESTION_BROWSE = 300,
   CAIRN__DRIVE_QUERY__QUESTION_LOOK_UP = 301,
+  CAIRN__DRIVE_QUERY__QUESTION_OBJECT = 330,
+  CAIRN__DRIVE_QUERY__QUESTION_OBJECTS = 331,
   CAIRN__DRIVE_QUERY__QUESTION_CHANGES = 6,
   CAIRN__DRIVE_QUERY__QUESTION_DRIVE_STAT = 7,
   CAIRN__DRIVE_QUERY__QUESTION_VERSIONS = 8,
@@ -439,6 +445,8 @@ struct  Cairn__DriveQuery
     Cairn__ListQuery *list;
     Cairn__BrowseQuery *browse;
     Cairn__LookUpQuery *look_up;
+    Cairn__ObjectQuery *object;
+    Cairn__ObjectsQuery *objects;
     Cairn__ChangesQuery *changes;
     Cairn__DriveStatQuery *drive_stat;
     Cairn__VersionsQuery *versions;
@@ -480,6 +488,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_LIST = 3,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_BROWSE = 300,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_LOOK_UP = 301,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_OBJECTS = 331,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_CHANGES = 4,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_DRIVE_STAT = 5,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_VERSIONS = 6,
@@ -515,6 +524,7 @@ struct  Cairn__DriveQueryAnswer
     Cairn__ListAnswer *list;
     Cairn__BrowseAnswer *browse;
     Cairn__LookUpAnswer *look_up;
+    Cairn__ObjectsAnswer *objects;
     Cairn__ChangesAnswer *changes;
     Cairn__DriveStatAnswer *drive_stat;
     Cairn__VersionsAnswer *versions;
@@ -960,6 +970,101 @@ struct  Cairn__LookUpAnswer
 #define CAIRN__LOOK_UP_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__look_up_answer__descriptor) \
     , 0,NULL, 0 }
+
+
+/*
+ * Looks up an S3 object, or a bucket if the key is empty. The answer is a `ManifestAnswer`, which
+ * has only `info` for a folder.
+ */
+struct  Cairn__ObjectQuery
+{
+  ProtobufCMessage base;
+  /*
+   * The bucket and the key, joined by a slash. At most 32 KiB.
+   */
+  char *path;
+};
+#define CAIRN__OBJECT_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__object_query__descriptor) \
+    , NULL }
+
+
+/*
+ * Lists the S3 objects below a folder, in the order of their keys' bytes. All keys in the query and
+ * in its answer are relative to that folder.
+ */
+struct  Cairn__ObjectsQuery
+{
+  ProtobufCMessage base;
+  /*
+   * The folder's path, which begins with a bucket and ends in a slash. It is empty for the drive's
+   * root. At most 32 KiB.
+   */
+  char *folder;
+  /*
+   * The beginning that the names of the folder's listed children have. At most 1 KiB.
+   */
+  ProtobufCBinaryData prefix;
+  /*
+   * Keys that have these bytes after the prefix are listed as common prefixes. At most 1 KiB.
+   */
+  protobuf_c_boolean has_delimiter;
+  ProtobufCBinaryData delimiter;
+  /*
+   * The lowest key to list. At most 32 KiB.
+   */
+  ProtobufCBinaryData start;
+  uint32_t count_max;
+};
+#define CAIRN__OBJECTS_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__objects_query__descriptor) \
+    , NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0 }
+
+
+struct  Cairn__ObjectsAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * A page can be short, or empty. At most 1000 items.
+   */
+  size_t n_objects;
+  Cairn__ListedObject **objects;
+  /*
+   * The `start` of the next page, if there is one. At most 32 KiB.
+   */
+  protobuf_c_boolean has_next;
+  ProtobufCBinaryData next;
+  /*
+   * The folder that needs `BuildKeyIndex` before the listing can continue.
+   */
+  protobuf_c_boolean has_unindexed_folder;
+  uint64_t unindexed_folder;
+};
+#define CAIRN__OBJECTS_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__objects_answer__descriptor) \
+    , 0,NULL, 0, {0,NULL}, 0, 0 }
+
+
+struct  Cairn__ListedObject
+{
+  ProtobufCMessage base;
+  /*
+   * At most 32 KiB.
+   */
+  char *key;
+  /*
+   * Absent for a common prefix.
+   */
+  Cairn__EntryRow *entry;
+  /*
+   * For a common prefix: when the first item with that prefix was created.
+   */
+  protobuf_c_boolean has_created;
+  uint64_t created;
+};
+#define CAIRN__LISTED_OBJECT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__listed_object__descriptor) \
+    , NULL, NULL, 0, 0 }
 
 
 /*
@@ -2247,6 +2352,18 @@ void   cairn__look_up_query__init
 /* Cairn__LookUpAnswer methods */
 void   cairn__look_up_answer__init
                      (Cairn__LookUpAnswer         *message);
+/* Cairn__ObjectQuery methods */
+void   cairn__object_query__init
+                     (Cairn__ObjectQuery         *message);
+/* Cairn__ObjectsQuery methods */
+void   cairn__objects_query__init
+                     (Cairn__ObjectsQuery         *message);
+/* Cairn__ObjectsAnswer methods */
+void   cairn__objects_answer__init
+                     (Cairn__ObjectsAnswer         *message);
+/* Cairn__ListedObject methods */
+void   cairn__listed_object__init
+                     (Cairn__ListedObject         *message);
 /* Cairn__TrashedQuery methods */
 void   cairn__trashed_query__init
                      (Cairn__TrashedQuery         *message);
@@ -2525,6 +2642,18 @@ typedef void (*Cairn__LookUpQuery_Closure)
 typedef void (*Cairn__LookUpAnswer_Closure)
                  (const Cairn__LookUpAnswer *message,
                   void *closure_data);
+typedef void (*Cairn__ObjectQuery_Closure)
+                 (const Cairn__ObjectQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__ObjectsQuery_Closure)
+                 (const Cairn__ObjectsQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__ObjectsAnswer_Closure)
+                 (const Cairn__ObjectsAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__ListedObject_Closure)
+                 (const Cairn__ListedObject *message,
+                  void *closure_data);
 typedef void (*Cairn__TrashedQuery_Closure)
                  (const Cairn__TrashedQuery *message,
                   void *closure_data);
@@ -2742,6 +2871,10 @@ extern const ProtobufCMessageDescriptor cairn__browse_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__browsed_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__look_up_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__look_up_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__object_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__objects_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__objects_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__listed_object__descriptor;
 extern const ProtobufCMessageDescriptor cairn__trashed_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__changes_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__changes_answer__descriptor;

@@ -57,6 +57,17 @@ typedef enum _Cairn__ItemKind {
   CAIRN__ITEM_KIND__ITEM_KIND_FILE = 2
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__ITEM_KIND)
 } Cairn__ItemKind;
+typedef enum _Cairn__FolderOrigin {
+  /*
+   * The folder exists only for the objects in it, and is removed with the last one.
+   */
+  CAIRN__FOLDER_ORIGIN__FOLDER_ORIGIN_IMPLICIT = 1,
+  /*
+   * The folder was put as an object, whose key ends in a slash.
+   */
+  CAIRN__FOLDER_ORIGIN__FOLDER_ORIGIN_MARKER = 2
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__FOLDER_ORIGIN)
+} Cairn__FolderOrigin;
 typedef enum _Cairn__ChangeKind {
   CAIRN__CHANGE_KIND__CHANGE_KIND_CREATED = 1,
   /*
@@ -453,6 +464,11 @@ struct  Cairn__EntryRow
    */
   Cairn__FolderShape *folder;
   /*
+   * How an S3 client made the folder. Absent for files, and for folders from other protocols.
+   */
+  protobuf_c_boolean has_origin;
+  Cairn__FolderOrigin origin;
+  /*
    * The time at which a file's oldest version expires; absent if no version will.
    */
   protobuf_c_boolean has_aging;
@@ -502,7 +518,7 @@ struct  Cairn__EntryRow
 };
 #define CAIRN__ENTRY_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__entry_row__descriptor) \
-    , 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, {0,NULL} }
+    , 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, CAIRN__FOLDER_ORIGIN__FOLDER_ORIGIN_IMPLICIT, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, {0,NULL} }
 
 
 struct  Cairn__FolderShape
@@ -519,6 +535,17 @@ struct  Cairn__FolderShape
    */
   protobuf_c_boolean is_ordered;
   /*
+   * Whether the folder has an index that sorts its children as S3's keys.
+   */
+  protobuf_c_boolean has_has_key_index;
+  protobuf_c_boolean has_key_index;
+  /*
+   * Set while that index is incomplete: the name key of the last child that it was built for.
+   * At most 2 KiB.
+   */
+  protobuf_c_boolean has_key_index_cursor;
+  ProtobufCBinaryData key_index_cursor;
+  /*
    * The sequence number of the latest change inside the folder, at any depth; absent if there is
    * none. Changes propagate to ancestors lazily, so recent ones may be missing.
    */
@@ -527,7 +554,7 @@ struct  Cairn__FolderShape
 };
 #define CAIRN__FOLDER_SHAPE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__folder_shape__descriptor) \
-    , 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0 }
 
 
 /*
@@ -1526,6 +1553,7 @@ typedef void (*Cairn__NoticeRow_Closure)
 /* --- descriptors --- */
 
 extern const ProtobufCEnumDescriptor    cairn__item_kind__descriptor;
+extern const ProtobufCEnumDescriptor    cairn__folder_origin__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__change_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__principal_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__access_role__descriptor;

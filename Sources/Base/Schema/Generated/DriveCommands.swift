@@ -40,6 +40,8 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case driveExists = 3
     case noItem = 4
     case noReference = 5
+    case noBucket = 330
+    case bucketNotEmpty = 331
     case notAFolder = 6
     case notAFile = 7
     case nameEmpty = 8
@@ -1063,6 +1065,10 @@ package enum DriveOperationAction: Equatable, Sendable {
     case keepVersion(KeepVersion)
     case deleteVersion(DeleteVersion)
     case trash(TrashItem)
+    case putFolderMarker(PutFolderMarker)
+    case deleteObject(DeleteObject)
+    case deleteBucket(DeleteBucket)
+    case buildKeyIndex(BuildKeyIndex)
     case restore(RestoreItem)
     case deleteItem(DeleteItem)
     case emptyTrash(EmptyTrash)
@@ -1142,6 +1148,15 @@ package struct DriveOperation: Message {
             action = unsafe try .deleteVersion(DeleteVersion(Native(c.pointee.delete_version)))
         case 14:
             action = unsafe try .trash(TrashItem(Native(c.pointee.trash)))
+        case 330:
+            action = unsafe try .putFolderMarker(
+                PutFolderMarker(Native(c.pointee.put_folder_marker)))
+        case 331:
+            action = unsafe try .deleteObject(DeleteObject(Native(c.pointee.delete_object)))
+        case 332:
+            action = unsafe try .deleteBucket(DeleteBucket(Native(c.pointee.delete_bucket)))
+        case 333:
+            action = unsafe try .buildKeyIndex(BuildKeyIndex(Native(c.pointee.build_key_index)))
         case 15:
             action = unsafe try .restore(RestoreItem(Native(c.pointee.restore)))
         case 16:
@@ -1251,6 +1266,22 @@ package struct DriveOperation: Message {
         case .trash(let value):
             unsafe c.pointee.action_case = .init(rawValue: 14)
             unsafe c.pointee.trash = try value.fill(arena).bound(to: Cairn__TrashItem.self)
+        case .putFolderMarker(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 330)
+            unsafe c.pointee.put_folder_marker = try value.fill(arena).bound(
+                to: Cairn__PutFolderMarker.self)
+        case .deleteObject(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 331)
+            unsafe c.pointee.delete_object = try value.fill(arena).bound(
+                to: Cairn__DeleteObject.self)
+        case .deleteBucket(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 332)
+            unsafe c.pointee.delete_bucket = try value.fill(arena).bound(
+                to: Cairn__DeleteBucket.self)
+        case .buildKeyIndex(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 333)
+            unsafe c.pointee.build_key_index = try value.fill(arena).bound(
+                to: Cairn__BuildKeyIndex.self)
         case .restore(let value):
             unsafe c.pointee.action_case = .init(rawValue: 15)
             unsafe c.pointee.restore = try value.fill(arena).bound(to: Cairn__RestoreItem.self)
@@ -1995,6 +2026,8 @@ package struct BeginUpload: Message {
     package var byteCount: UInt64?
     /// The upload's target folder or file.
     package var item: ItemReference
+    /// The file is an S3 object, as in `WriteFile`.
+    package var isObject: Bool?
     /// A label by which a client finds its upload after a crash. At most 255 bytes.
     package var label: String?
     /// The file's metadata, stored until the upload is completed.
@@ -2008,12 +2041,13 @@ package struct BeginUpload: Message {
     package var replaced: UInt64?
 
     package init(
-        byteCount: UInt64? = nil, item: ItemReference, label: String? = nil,
+        byteCount: UInt64? = nil, item: ItemReference, isObject: Bool? = nil, label: String? = nil,
         draft: FileDraft? = nil, declaresChunks: Bool? = nil, byteCountStored: UInt64? = nil,
         replaced: UInt64? = nil
     ) {
         self.byteCount = byteCount
         self.item = item
+        self.isObject = isObject
         self.label = label
         self.draft = draft
         self.declaresChunks = declaresChunks
@@ -2027,6 +2061,7 @@ package struct BeginUpload: Message {
         let c = unsafe native.bound(to: Cairn__BeginUpload.self)
         byteCount = unsafe c.pointee.has_byte_count != 0 ? c.pointee.byte_count : nil
         item = unsafe try ItemReference(Native(c.pointee.item))
+        isObject = unsafe c.pointee.has_is_object != 0 ? c.pointee.is_object != 0 : nil
         label =
             unsafe try c.pointee.label != nil
             ? readText(c.pointee.label, max: 255, "BeginUpload.label") : nil
@@ -2045,6 +2080,10 @@ package struct BeginUpload: Message {
             unsafe c.pointee.byte_count = byteCount
         }
         unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
+        if let isObject {
+            unsafe c.pointee.has_is_object = 1
+            unsafe c.pointee.is_object = isObject ? 1 : 0
+        }
         if let label {
             unsafe c.pointee.label = try arena.text(label, max: 255, "BeginUpload.label")
         }
@@ -2247,6 +2286,9 @@ package struct SaveFile: Message {
 package struct WriteFile: Message {
     /// The parent folder if `name` is set, and otherwise the file to write.
     package var item: ItemReference
+    /// The file is an S3 object. The path of `item` begins with a bucket, and its other folders are
+    /// created if they are missing.
+    package var isObject: Bool?
     /// At most 1 KiB.
     package var name: String?
     package var content: Content
@@ -2263,11 +2305,12 @@ package struct WriteFile: Message {
     package var mode: UInt32?
 
     package init(
-        item: ItemReference, name: String? = nil, content: Content, modified: UInt64? = nil,
-        type: String? = nil, defaultType: String? = nil, conditions: [FileCondition] = [],
-        copiesOnConflict: Bool? = nil, mode: UInt32? = nil
+        item: ItemReference, isObject: Bool? = nil, name: String? = nil, content: Content,
+        modified: UInt64? = nil, type: String? = nil, defaultType: String? = nil,
+        conditions: [FileCondition] = [], copiesOnConflict: Bool? = nil, mode: UInt32? = nil
     ) {
         self.item = item
+        self.isObject = isObject
         self.name = name
         self.content = content
         self.modified = modified
@@ -2283,6 +2326,7 @@ package struct WriteFile: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__WriteFile.self)
         item = unsafe try ItemReference(Native(c.pointee.item))
+        isObject = unsafe c.pointee.has_is_object != 0 ? c.pointee.is_object != 0 : nil
         name =
             unsafe try c.pointee.name != nil
             ? readText(c.pointee.name, max: 1024, "WriteFile.name") : nil
@@ -2305,6 +2349,10 @@ package struct WriteFile: Message {
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__write_file__init, for: "WriteFile")
         unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
+        if let isObject {
+            unsafe c.pointee.has_is_object = 1
+            unsafe c.pointee.is_object = isObject ? 1 : 0
+        }
         if let name {
             unsafe c.pointee.name = try arena.text(name, max: 1024, "WriteFile.name")
         }
@@ -2445,6 +2493,118 @@ package struct TrashItem: Message {
             unsafe c.pointee.has_accepts_trashed = 1
             unsafe c.pointee.accepts_trashed = acceptsTrashed ? 1 : 0
         }
+        return unsafe Native(c)
+    }
+}
+
+/// Puts an S3 object whose key ends in a slash: creates the folder, and keeps it when it is emptied.
+package struct PutFolderMarker: Message {
+    /// The bucket and the key, joined by a slash. At most 32 KiB.
+    package var path: String
+    /// Refuses the operation with `changed` if the object exists.
+    package var mustBeNew: Bool?
+
+    package init(path: String, mustBeNew: Bool? = nil) {
+        self.path = path
+        self.mustBeNew = mustBeNew
+    }
+
+    package static let layout = unsafe Layout(cairn__put_folder_marker__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__PutFolderMarker.self)
+        path = unsafe try readText(c.pointee.path, max: 32768, "PutFolderMarker.path")
+        mustBeNew = unsafe c.pointee.has_must_be_new != 0 ? c.pointee.must_be_new != 0 : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__put_folder_marker__init, for: "PutFolderMarker")
+        unsafe c.pointee.path = try arena.text(path, max: 32768, "PutFolderMarker.path")
+        if let mustBeNew {
+            unsafe c.pointee.has_must_be_new = 1
+            unsafe c.pointee.must_be_new = mustBeNew ? 1 : 0
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Moves an S3 object to the trash, along with the implicit folders that contain nothing else.
+/// Deleting an object that doesn't exist succeeds.
+package struct DeleteObject: Message {
+    /// The bucket and the key, joined by a slash. At most 32 KiB.
+    package var path: String
+    /// At most 2 items.
+    package var conditions: [FileCondition]
+
+    package init(path: String, conditions: [FileCondition] = []) {
+        self.path = path
+        self.conditions = conditions
+    }
+
+    package static let layout = unsafe Layout(cairn__delete_object__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__DeleteObject.self)
+        path = unsafe try readText(c.pointee.path, max: 32768, "DeleteObject.path")
+        conditions = unsafe try readList(
+            c.pointee.conditions, count: c.pointee.n_conditions, max: 2, "DeleteObject.conditions"
+        ) { item throws(SchemaError) in unsafe try FileCondition(Native(item)) }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__delete_object__init, for: "DeleteObject")
+        unsafe c.pointee.path = try arena.text(path, max: 32768, "DeleteObject.path")
+        unsafe (c.pointee.conditions, c.pointee.n_conditions) = try arena.list(
+            conditions, max: 2, "DeleteObject.conditions"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__FileCondition.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Moves a top-level folder to the trash, unless it contains files or folder markers.
+package struct DeleteBucket: Message {
+    /// At most 1 KiB.
+    package var name: String
+
+    package init(name: String) {
+        self.name = name
+    }
+
+    package static let layout = unsafe Layout(cairn__delete_bucket__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__DeleteBucket.self)
+        name = unsafe try readText(c.pointee.name, max: 1024, "DeleteBucket.name")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__delete_bucket__init, for: "DeleteBucket")
+        unsafe c.pointee.name = try arena.text(name, max: 1024, "DeleteBucket.name")
+        return unsafe Native(c)
+    }
+}
+
+/// Adds the next batch of a large folder's children to the index that sorts them as S3's keys. The
+/// result's `count` is 1 while batches remain.
+package struct BuildKeyIndex: Message {
+    package var folder: UInt64
+
+    package init(folder: UInt64) {
+        self.folder = folder
+    }
+
+    package static let layout = unsafe Layout(cairn__build_key_index__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__BuildKeyIndex.self)
+        folder = unsafe c.pointee.folder
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__build_key_index__init, for: "BuildKeyIndex")
+        unsafe c.pointee.folder = folder
         return unsafe Native(c)
     }
 }

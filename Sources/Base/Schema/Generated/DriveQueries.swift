@@ -500,6 +500,8 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case list(ListQuery)
     case browse(BrowseQuery)
     case lookUp(LookUpQuery)
+    case object(ObjectQuery)
+    case objects(ObjectsQuery)
     case changes(ChangesQuery)
     case driveStat(DriveStatQuery)
     case versions(VersionsQuery)
@@ -561,6 +563,10 @@ package struct DriveQuery: Message {
             question = unsafe try .browse(BrowseQuery(Native(c.pointee.browse)))
         case 301:
             question = unsafe try .lookUp(LookUpQuery(Native(c.pointee.look_up)))
+        case 330:
+            question = unsafe try .object(ObjectQuery(Native(c.pointee.object)))
+        case 331:
+            question = unsafe try .objects(ObjectsQuery(Native(c.pointee.objects)))
         case 6:
             question = unsafe try .changes(ChangesQuery(Native(c.pointee.changes)))
         case 7:
@@ -635,6 +641,12 @@ package struct DriveQuery: Message {
         case .lookUp(let value):
             unsafe c.pointee.question_case = .init(rawValue: 301)
             unsafe c.pointee.look_up = try value.fill(arena).bound(to: Cairn__LookUpQuery.self)
+        case .object(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 330)
+            unsafe c.pointee.object = try value.fill(arena).bound(to: Cairn__ObjectQuery.self)
+        case .objects(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 331)
+            unsafe c.pointee.objects = try value.fill(arena).bound(to: Cairn__ObjectsQuery.self)
         case .changes(let value):
             unsafe c.pointee.question_case = .init(rawValue: 6)
             unsafe c.pointee.changes = try value.fill(arena).bound(to: Cairn__ChangesQuery.self)
@@ -721,6 +733,7 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case list(ListAnswer)
     case browse(BrowseAnswer)
     case lookUp(LookUpAnswer)
+    case objects(ObjectsAnswer)
     case changes(ChangesAnswer)
     case driveStat(DriveStatAnswer)
     case versions(VersionsAnswer)
@@ -767,6 +780,8 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .browse(BrowseAnswer(Native(c.pointee.browse)))
         case 301:
             answer = unsafe try .lookUp(LookUpAnswer(Native(c.pointee.look_up)))
+        case 331:
+            answer = unsafe try .objects(ObjectsAnswer(Native(c.pointee.objects)))
         case 4:
             answer = unsafe try .changes(ChangesAnswer(Native(c.pointee.changes)))
         case 5:
@@ -834,6 +849,9 @@ package struct DriveQueryAnswer: Message {
         case .lookUp(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 301)
             unsafe c.pointee.look_up = try value.fill(arena).bound(to: Cairn__LookUpAnswer.self)
+        case .objects(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 331)
+            unsafe c.pointee.objects = try value.fill(arena).bound(to: Cairn__ObjectsAnswer.self)
         case .changes(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 4)
             unsafe c.pointee.changes = try value.fill(arena).bound(to: Cairn__ChangesAnswer.self)
@@ -1714,6 +1732,167 @@ package struct LookUpAnswer: Message {
             unsafe try item.fill(arena).bound(to: Cairn__BrowsedItem.self)
         }
         unsafe c.pointee.examined_count = examinedCount
+        return unsafe Native(c)
+    }
+}
+
+/// Looks up an S3 object, or a bucket if the key is empty. The answer is a `ManifestAnswer`, which
+/// has only `info` for a folder.
+package struct ObjectQuery: Message {
+    /// The bucket and the key, joined by a slash. At most 32 KiB.
+    package var path: String
+
+    package init(path: String) {
+        self.path = path
+    }
+
+    package static let layout = unsafe Layout(cairn__object_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ObjectQuery.self)
+        path = unsafe try readText(c.pointee.path, max: 32768, "ObjectQuery.path")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__object_query__init, for: "ObjectQuery")
+        unsafe c.pointee.path = try arena.text(path, max: 32768, "ObjectQuery.path")
+        return unsafe Native(c)
+    }
+}
+
+/// Lists the S3 objects below a folder, in the order of their keys' bytes. All keys in the query and
+/// in its answer are relative to that folder.
+package struct ObjectsQuery: Message {
+    /// The folder's path, which begins with a bucket and ends in a slash. It is empty for the drive's
+    /// root. At most 32 KiB.
+    package var folder: String
+    /// The beginning that the names of the folder's listed children have. At most 1 KiB.
+    package var prefix: [UInt8]
+    /// Keys that have these bytes after the prefix are listed as common prefixes. At most 1 KiB.
+    package var delimiter: [UInt8]?
+    /// The lowest key to list. At most 32 KiB.
+    package var start: [UInt8]
+    package var countMax: UInt32
+
+    package init(
+        folder: String, prefix: [UInt8], delimiter: [UInt8]? = nil, start: [UInt8], countMax: UInt32
+    ) {
+        self.folder = folder
+        self.prefix = prefix
+        self.delimiter = delimiter
+        self.start = start
+        self.countMax = countMax
+    }
+
+    package static let layout = unsafe Layout(cairn__objects_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ObjectsQuery.self)
+        folder = unsafe try readText(c.pointee.folder, max: 32768, "ObjectsQuery.folder")
+        prefix = unsafe try readBytes(c.pointee.prefix, max: 1024, "ObjectsQuery.prefix")
+        delimiter =
+            unsafe try c.pointee.has_delimiter != 0
+            ? readBytes(c.pointee.delimiter, max: 1024, "ObjectsQuery.delimiter") : nil
+        start = unsafe try readBytes(c.pointee.start, max: 32768, "ObjectsQuery.start")
+        countMax = unsafe c.pointee.count_max
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__objects_query__init, for: "ObjectsQuery")
+        unsafe c.pointee.folder = try arena.text(folder, max: 32768, "ObjectsQuery.folder")
+        unsafe c.pointee.prefix = try arena.bytes(prefix, max: 1024, "ObjectsQuery.prefix")
+        if let delimiter {
+            unsafe c.pointee.has_delimiter = 1
+            unsafe c.pointee.delimiter = try arena.bytes(
+                delimiter, max: 1024, "ObjectsQuery.delimiter")
+        }
+        unsafe c.pointee.start = try arena.bytes(start, max: 32768, "ObjectsQuery.start")
+        unsafe c.pointee.count_max = countMax
+        return unsafe Native(c)
+    }
+}
+
+package struct ObjectsAnswer: Message {
+    /// A page can be short, or empty. At most 1000 items.
+    package var objects: [ListedObject]
+    /// The `start` of the next page, if there is one. At most 32 KiB.
+    package var next: [UInt8]?
+    /// The folder that needs `BuildKeyIndex` before the listing can continue.
+    package var unindexedFolder: UInt64?
+
+    package init(objects: [ListedObject] = [], next: [UInt8]? = nil, unindexedFolder: UInt64? = nil)
+    {
+        self.objects = objects
+        self.next = next
+        self.unindexedFolder = unindexedFolder
+    }
+
+    package static let layout = unsafe Layout(cairn__objects_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ObjectsAnswer.self)
+        objects = unsafe try readList(
+            c.pointee.objects, count: c.pointee.n_objects, max: 1000, "ObjectsAnswer.objects"
+        ) { item throws(SchemaError) in unsafe try ListedObject(Native(item)) }
+        next =
+            unsafe try c.pointee.has_next != 0
+            ? readBytes(c.pointee.next, max: 32768, "ObjectsAnswer.next") : nil
+        unindexedFolder =
+            unsafe c.pointee.has_unindexed_folder != 0 ? c.pointee.unindexed_folder : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__objects_answer__init, for: "ObjectsAnswer")
+        unsafe (c.pointee.objects, c.pointee.n_objects) = try arena.list(
+            objects, max: 1000, "ObjectsAnswer.objects"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ListedObject.self)
+        }
+        if let next {
+            unsafe c.pointee.has_next = 1
+            unsafe c.pointee.next = try arena.bytes(next, max: 32768, "ObjectsAnswer.next")
+        }
+        if let unindexedFolder {
+            unsafe c.pointee.has_unindexed_folder = 1
+            unsafe c.pointee.unindexed_folder = unindexedFolder
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct ListedObject: Message {
+    /// At most 32 KiB.
+    package var key: String
+    /// Absent for a common prefix.
+    package var entry: EntryRow?
+    /// For a common prefix: when the first item with that prefix was created.
+    package var created: UInt64?
+
+    package init(key: String, entry: EntryRow? = nil, created: UInt64? = nil) {
+        self.key = key
+        self.entry = entry
+        self.created = created
+    }
+
+    package static let layout = unsafe Layout(cairn__listed_object__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ListedObject.self)
+        key = unsafe try readText(c.pointee.key, max: 32768, "ListedObject.key")
+        entry = unsafe try c.pointee.entry != nil ? EntryRow(Native(c.pointee.entry)) : nil
+        created = unsafe c.pointee.has_created != 0 ? c.pointee.created : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__listed_object__init, for: "ListedObject")
+        unsafe c.pointee.key = try arena.text(key, max: 32768, "ListedObject.key")
+        if let entry {
+            unsafe c.pointee.entry = try entry.fill(arena).bound(to: Cairn__EntryRow.self)
+        }
+        if let created {
+            unsafe c.pointee.has_created = 1
+            unsafe c.pointee.created = created
+        }
         return unsafe Native(c)
     }
 }

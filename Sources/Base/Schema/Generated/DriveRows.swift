@@ -8,6 +8,13 @@ package enum ItemKind: UInt32, CaseIterable, Sendable {
     case file = 2
 }
 
+package enum FolderOrigin: UInt32, CaseIterable, Sendable {
+    /// The folder exists only for the objects in it, and is removed with the last one.
+    case implicit = 1
+    /// The folder was put as an object, whose key ends in a slash.
+    case marker = 2
+}
+
 package enum ChangeKind: UInt32, CaseIterable, Sendable {
     case created = 1
     /// The item was moved, renamed, or both.
@@ -524,6 +531,8 @@ package struct EntryRow: Message {
     package var type: String?
     /// Set only for folders.
     package var folder: FolderShape?
+    /// How an S3 client made the folder. Absent for files, and for folders from other protocols.
+    package var origin: FolderOrigin?
     /// The time at which a file's oldest version expires; absent if no version will.
     package var aging: UInt64?
     /// Whether the item has a details row, and whether it has stars. Absent means no, which saves a
@@ -548,10 +557,10 @@ package struct EntryRow: Message {
     package init(
         item: UInt64, kind: ItemKind, created: UInt64, modified: UInt64, user: UInt64,
         revision: UInt64, byteCount: UInt64? = nil, version: UInt64? = nil, type: String? = nil,
-        folder: FolderShape? = nil, aging: UInt64? = nil, hasDetails: Bool? = nil,
-        hasStars: Bool? = nil, commentCount: UInt32? = nil, hasAccess: Bool? = nil,
-        blurHash: String? = nil, checksum: FixedBytes<32>? = nil, saved: UInt64? = nil,
-        mode: UInt32? = nil, digest: FixedBytes<32>? = nil
+        folder: FolderShape? = nil, origin: FolderOrigin? = nil, aging: UInt64? = nil,
+        hasDetails: Bool? = nil, hasStars: Bool? = nil, commentCount: UInt32? = nil,
+        hasAccess: Bool? = nil, blurHash: String? = nil, checksum: FixedBytes<32>? = nil,
+        saved: UInt64? = nil, mode: UInt32? = nil, digest: FixedBytes<32>? = nil
     ) {
         self.item = item
         self.kind = kind
@@ -563,6 +572,7 @@ package struct EntryRow: Message {
         self.version = version
         self.type = type
         self.folder = folder
+        self.origin = origin
         self.aging = aging
         self.hasDetails = hasDetails
         self.hasStars = hasStars
@@ -591,6 +601,9 @@ package struct EntryRow: Message {
             unsafe try c.pointee.type != nil
             ? readText(c.pointee.type, max: 127, "EntryRow.type") : nil
         folder = unsafe try c.pointee.folder != nil ? FolderShape(Native(c.pointee.folder)) : nil
+        origin =
+            unsafe try c.pointee.has_origin != 0
+            ? readValue(c.pointee.origin.rawValue, "EntryRow.origin") : nil
         aging = unsafe c.pointee.has_aging != 0 ? c.pointee.aging : nil
         hasDetails = unsafe c.pointee.has_has_details != 0 ? c.pointee.has_details != 0 : nil
         hasStars = unsafe c.pointee.has_has_stars != 0 ? c.pointee.has_stars != 0 : nil
@@ -630,6 +643,10 @@ package struct EntryRow: Message {
         }
         if let folder {
             unsafe c.pointee.folder = try folder.fill(arena).bound(to: Cairn__FolderShape.self)
+        }
+        if let origin {
+            unsafe c.pointee.has_origin = 1
+            unsafe c.pointee.origin = Cairn__FolderOrigin(rawValue: origin.rawValue)
         }
         if let aging {
             unsafe c.pointee.has_aging = 1
@@ -681,14 +698,24 @@ package struct FolderShape: Message {
     package var height: UInt32
     /// Whether the folder's children have index rows for sorted listings.
     package var isOrdered: Bool
+    /// Whether the folder has an index that sorts its children as S3's keys.
+    package var hasKeyIndex: Bool?
+    /// Set while that index is incomplete: the name key of the last child that it was built for.
+    /// At most 2 KiB.
+    package var keyIndexCursor: [UInt8]?
     /// The sequence number of the latest change inside the folder, at any depth; absent if there is
     /// none. Changes propagate to ancestors lazily, so recent ones may be missing.
     package var changeLast: UInt64?
 
-    package init(childCount: UInt32, height: UInt32, isOrdered: Bool, changeLast: UInt64? = nil) {
+    package init(
+        childCount: UInt32, height: UInt32, isOrdered: Bool, hasKeyIndex: Bool? = nil,
+        keyIndexCursor: [UInt8]? = nil, changeLast: UInt64? = nil
+    ) {
         self.childCount = childCount
         self.height = height
         self.isOrdered = isOrdered
+        self.hasKeyIndex = hasKeyIndex
+        self.keyIndexCursor = keyIndexCursor
         self.changeLast = changeLast
     }
 
@@ -699,6 +726,10 @@ package struct FolderShape: Message {
         childCount = unsafe c.pointee.child_count
         height = unsafe c.pointee.height
         isOrdered = unsafe c.pointee.is_ordered != 0
+        hasKeyIndex = unsafe c.pointee.has_has_key_index != 0 ? c.pointee.has_key_index != 0 : nil
+        keyIndexCursor =
+            unsafe try c.pointee.has_key_index_cursor != 0
+            ? readBytes(c.pointee.key_index_cursor, max: 2048, "FolderShape.key_index_cursor") : nil
         changeLast = unsafe c.pointee.has_change_last != 0 ? c.pointee.change_last : nil
     }
 
@@ -707,6 +738,15 @@ package struct FolderShape: Message {
         unsafe c.pointee.child_count = childCount
         unsafe c.pointee.height = height
         unsafe c.pointee.is_ordered = isOrdered ? 1 : 0
+        if let hasKeyIndex {
+            unsafe c.pointee.has_has_key_index = 1
+            unsafe c.pointee.has_key_index = hasKeyIndex ? 1 : 0
+        }
+        if let keyIndexCursor {
+            unsafe c.pointee.has_key_index_cursor = 1
+            unsafe c.pointee.key_index_cursor = try arena.bytes(
+                keyIndexCursor, max: 2048, "FolderShape.key_index_cursor")
+        }
         if let changeLast {
             unsafe c.pointee.has_change_last = 1
             unsafe c.pointee.change_last = changeLast

@@ -13,6 +13,7 @@ extension ConsistencyChecker {
         }
         if itemCount != entryCount { report("\(itemCount) items, \(entryCount) entries") }
         try auditOrderRows()
+        try auditKeyIndex()
     }
 
     private func auditItems() throws(Failure) -> UInt64 {

@@ -35,8 +35,9 @@ extension Transaction {
     /// Checks an upload's permissions, preconditions and quota. Returns the upload's target.
     @discardableResult
     func checkMayBegin(_ begin: BeginUpload) throws(Failure) -> AncestorWalk {
-        let walk = try extendable(begin.item)
-        if let draft = begin.draft { try checkDestination(of: draft, at: begin.item) }
+        let isObject = begin.isObject == true
+        let walk = try isObject ? checkObjectDestination(of: begin) : extendable(begin.item)
+        if let draft = begin.draft, !isObject { try checkDestination(of: draft, at: begin.item) }
         if drive.lockCount != nil, let file = try editableFile(numbered: begin.replaced) {
             try requireUnlocked(self.walk(from: file.item))
         }

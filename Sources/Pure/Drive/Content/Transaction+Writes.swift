@@ -18,6 +18,7 @@ extension Transaction {
     }
 
     func write(_ write: WriteFile) throws(Failure) -> DriveResult {
+        if write.isObject == true { return try writeObject(write) }
         let destination = try destination(write.item, write.name)
         let isConflict = try conflicts(
             destination, with: write.conditions, mayCopy: write.copiesOnConflict == true)

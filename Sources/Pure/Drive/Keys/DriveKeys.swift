@@ -46,6 +46,7 @@ internal import Schema
 ///    38  guest answered | user (8) | time (8) | user (8) | id (16) → nothing: others' requests
 ///    39  guest requests | user (8)               → how many requests that user has
 ///    42  lock     | each item from the root down | 0 | token (16) → LockRow
+///    46  key index | parent | name | "/" for a folder | 0 → nothing
 ///   130  checksum | checksum (32) | file | number → nothing: that version has the checksum
 ///   200  pauses                                  → FeedPauses
 ///
@@ -97,6 +98,7 @@ package struct DriveKeys: Sendable {
         case guestAnswered = 38
         case guestRequests = 39
         case lock = 42
+        case keyIndex = 46
         case checksum = 130
         case pauses = 200
     }
@@ -133,6 +135,8 @@ package struct DriveKeys: Sendable {
         key.append(order.keyByte)
         return key
     }
+
+    func keyIndex(of parent: UInt64) -> [UInt8] { key(.keyIndex, parent) }
 
     func details(_ item: UInt64) -> [UInt8] { key(.details, item) }
 

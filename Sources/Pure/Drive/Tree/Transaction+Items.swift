@@ -112,6 +112,7 @@ extension Transaction {
         try index(number, item, newItem)
         if newItem.parent == item.parent {
             try replaceOrderRows(of: number, item, entry, with: newItem, newEntry)
+            try renameInKeyIndex(item, to: newItem, entry)
         } else {
             try leaveFolder(number, item, entry)
             try enterFolder(number, newItem, newEntry)
@@ -139,6 +140,7 @@ extension Transaction {
                 throw refusal(.folderFull, item: item.parent, limit: UInt64(limits.childCountMax))
             }
             folder.childCount += 1
+            if folder.hasKeyIndex == true { try addToKeyIndex(item, entry) }
             if folder.isOrdered {
                 try putOrderRows(in: item.parent, nameKey(of: number, item), entry)
             } else if folder.childCount > limits.unorderedCountMax {
@@ -155,6 +157,7 @@ extension Transaction {
     ) throws(Failure) {
         try changeFolder(item.parent) { (folder) throws(Failure) in
             folder.childCount -= 1
+            if folder.hasKeyIndex == true { try removeFromKeyIndex(item, entry) }
             if folder.isOrdered {
                 try removeOrderRows(in: item.parent, nameKey(of: number, item), entry)
             }

@@ -12,17 +12,41 @@ package struct UploadRequest: Sendable {
         case name(String, in: ItemID)
         /// A new version of this file.
         case file(ItemID)
+        /// A path below a folder. Its last name is the file's, and its folders must exist.
+        case path([String], in: ItemID)
+        /// An S3 object. The save creates the folders below the bucket that are missing.
+        case object(ObjectKey, in: DriveID)
 
-        /// The target folder, or the target file itself.
+        /// The target file itself, or the folder that the name or path is relative to.
         var item: ItemID {
             switch self {
-            case .name(_, let folder): folder
+            case .name(_, let folder), .path(_, let folder): folder
             case .file(let item): item
+            case .object(_, let drive): .root(of: drive)
+            }
+        }
+
+        /// The file's folder if the target has a `name`, and otherwise the file.
+        var reference: ItemReference {
+            switch self {
+            case .path(let names, let folder) where names.count > 1:
+                ItemReference(number: folder.number, path: names.dropLast().joined(separator: "/"))
+            case .object(let key, _): ItemReference(number: item.number, path: key.folderPath)
+            default: item.reference
             }
         }
 
         var name: String? {
-            if case .name(let name, _) = self { name } else { nil }
+            switch self {
+            case .name(let name, _): name
+            case .file: nil
+            case .path(let names, _): names.last
+            case .object(let key, _): key.name
+            }
+        }
+
+        var isObject: Bool {
+            if case .object = self { true } else { false }
         }
     }
 
@@ -53,6 +77,7 @@ package struct UploadRequest: Sendable {
     /// command. The shard checks all other names.
     func check(for caller: Caller) throws {
         try MediaType.check(mediaType, from: caller)
+        if case .object(let key, _) = target { try key.checkMayPut() }
         guard let length = target.name?.utf8.count, length > 1 << 10 else { return }
         throw DriveError(
             code: .nameTooLong, value: UInt64(length), limit: UInt64(Limits.nameByteCountMax))
@@ -65,7 +90,8 @@ package struct UploadRequest: Sendable {
             checksum: checksum?.fixed, conditions: precondition.conditions,
             copiesOnConflict: copiesOnConflict ? true : nil, mode: mode)
         return BeginUpload(
-            byteCount: byteCount.map { UInt64($0) }, item: target.item.reference, draft: draft)
+            byteCount: byteCount.map { UInt64($0) }, item: target.reference,
+            isObject: target.isObject ? true : nil, draft: draft)
     }
 
     /// Adds the content's checksum and a form's fields to the request's digest. They are known only
@@ -82,7 +108,8 @@ package struct UploadRequest: Sendable {
 
     func write(_ content: Content) -> DriveOperation {
         let write = WriteFile(
-            item: target.item.reference, name: target.name, content: content,
+            item: target.reference, isObject: target.isObject ? true : nil, name: target.name,
+            content: content,
             modified: modified?.stored, type: MediaType.specific(mediaType),
             defaultType: target.name.flatMap(MediaType.of),
             conditions: earlierConditions + precondition.conditions,

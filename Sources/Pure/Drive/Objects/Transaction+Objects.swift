@@ -1,0 +1,206 @@
+internal import KeyValue
+internal import Names
+internal import Schema
+
+/// The result of following the path of an S3 object from the drive's root.
+struct ObjectLookup {
+    /// The items along the path that exist, beginning with the bucket.
+    var found: [EntryRow]
+    /// The names after the last item that exists.
+    var missing: ArraySlice<String>
+    /// Whether the path ends in a slash.
+    let isFolder: Bool
+
+    var last: EntryRow { found[found.count - 1] }
+
+    /// The item at the path, if it is of the kind that the path asks for.
+    var item: EntryRow? { missing.isEmpty && (last.kind == .folder) == isFolder ? last : nil }
+
+    /// The item at the path, if it counts as an object. A bucket doesn't.
+    var object: EntryRow? { found.count > 1 && last.isObject ? item : nil }
+}
+
+extension EntryRow {
+    /// Whether S3 shows the item under a key of its own (invariant 2).
+    var isObject: Bool { (folder?.childCount ?? 0) == 0 || origin == .marker }
+}
+
+// The tree as S3 sees it.
+//
+// 1. A bucket is a folder in the drive's root, and a key is a path below it. Only the drive's owner
+//    uses buckets, so no item is hidden.
+// 2. Each file is an object. A folder is an object with the key "name/" if it is empty, or if it
+//    was put under that key. So each folder has at least one key in or below it.
+// 3. A put creates the folders that its key needs. They are *implicit*, and go to the trash along
+//    with their last object. A folder stays if a user has shared or otherwise annotated it.
+extension Transaction {
+    /// Refuses the path unless its bucket exists.
+    func lookUpObject(at path: String) throws(Failure) -> ObjectLookup {
+        guard isOwner else { throw refusal(.noDrive) }
+        var names = path.utf8.split(
+            separator: UInt8(ascii: "/"), maxSplits: Int(limits.depthMax) + 1,
+            omittingEmptySubsequences: false
+        ).map { String(Substring($0)) }
+        let isFolder = names.count > 1 && names[names.count - 1].isEmpty
+        if isFolder { names.removeLast() }
+        var lookup = ObjectLookup(found: [], missing: names[...], isFolder: isFolder)
+        var folder = WellKnownItem.root
+        // Normalising a run of combining marks takes quadratic time, so the length is checked first.
+        while let name = lookup.missing.first, name.utf8.count <= Limits.rawNameByteCountMax,
+            let entry = try child(of: folder, named: Names.normalized(name))
+        {
+            lookup.found.append(entry)
+            lookup.missing.removeFirst()
+            guard entry.kind == .folder else { break }
+            folder = entry.item
+        }
+        try countLookups(lookup.found.count)
+        guard lookup.found.first?.kind == .folder else { throw refusal(.noBucket) }
+        return lookup
+    }
+
+    func object(_ query: ObjectQuery) throws(Failure) -> ManifestAnswer {
+        let lookup = try lookUpObject(at: query.path)
+        guard let entry = lookup.found.count == 1 ? lookup.item : lookup.object else {
+            throw refusal(.noItem)
+        }
+        if entry.kind == .file { return try manifest(ManifestQuery(item: entry.item, page: 0)) }
+        let item = try walk(from: entry.item).item
+        return ManifestAnswer(
+            version: 0, byteCount: 0, chunks: [], pageCount: 0, page: 0, start: 0,
+            info: info(item.parent, item.name, entry))
+    }
+
+    // MARK: Putting
+
+    func writeObject(_ write: WriteFile) throws(Failure) -> DriveResult {
+        var write = write
+        let lookup = try lookUpFolders(write.item)
+        write.item = ItemReference(number: try addMissingFolders(of: lookup, last: .implicit))
+        write.isObject = nil
+        return try self.write(write)
+    }
+
+    /// Refuses the upload of an object whose save would fail already. Returns the bucket, which is
+    /// the upload's target, because the folders below it may come and go until the save.
+    func checkObjectDestination(of begin: BeginUpload) throws(Failure) -> AncestorWalk {
+        guard let draft = begin.draft, let name = draft.name, begin.declaresChunks != true else {
+            throw refusal(.malformed)
+        }
+        let lookup = try lookUpFolders(begin.item)
+        if lookup.missing.isEmpty {
+            try checkDestination(of: draft, at: ItemReference(number: lookup.last.item))
+        } else {
+            try checkDepth(
+                below: walk(from: lookup.last.item), height: UInt32(lookup.missing.count))
+            for name in lookup.missing + [name] { _ = try checkedKeyPart(name) }
+            guard draft.conditions.allSatisfy(\.isNegated) else {
+                throw refusal(.changed, name: name)
+            }
+        }
+        return try walk(from: lookup.found[0].item)
+    }
+
+    func putFolderMarker(_ put: PutFolderMarker) throws(Failure) -> DriveResult {
+        let lookup = try lookUpFolders(ItemReference(number: WellKnownItem.root, path: put.path))
+        guard lookup.isFolder, lookup.found.count + lookup.missing.count > 1 else {
+            throw refusal(.malformed)
+        }
+        if put.mustBeNew == true, let existing = lookup.object {
+            throw refusal(.changed, item: existing.item)
+        }
+        guard lookup.missing.isEmpty else {
+            return DriveResult(item: try addMissingFolders(of: lookup, last: .marker))
+        }
+        return try setOrigin(.marker, of: lookup.last)
+    }
+
+    /// Follows a path that consists of folders, which may be missing.
+    private func lookUpFolders(_ reference: ItemReference) throws(Failure) -> ObjectLookup {
+        guard reference.number == WellKnownItem.root, let path = reference.path else {
+            throw refusal(.malformed)
+        }
+        let lookup = try lookUpObject(at: path)
+        _ = try folderShape(lookup.last.item, lookup.last)
+        return lookup
+    }
+
+    /// Returns the number of the path's last folder.
+    private func addMissingFolders(
+        of lookup: ObjectLookup, last origin: FolderOrigin
+    ) throws(Failure) -> UInt64 {
+        try addKeyIndexIfDue(to: lookup.last)
+        var parent = lookup.last.item
+        guard !lookup.missing.isEmpty else { return parent }
+        try checkDepth(below: walk(from: parent), height: UInt32(lookup.missing.count - 1))
+        for index in lookup.missing.indices {
+            let item = ItemRow(parent: parent, name: try checkedKeyPart(lookup.missing[index]))
+            var entry = EntryRow(
+                item: takeNumber(), kind: .folder, created: time, modified: time, user: actor.user,
+                revision: 0, folder: .empty)
+            entry.origin = index == lookup.missing.endIndex - 1 ? origin : .implicit
+            _ = try add(item, entry)
+            parent = entry.item
+        }
+        return parent
+    }
+
+    private func checkedKeyPart(_ name: String) throws(Failure) -> String {
+        guard name.utf8.count <= Limits.rawNameByteCountMax else {
+            throw refusal(
+                .nameTooLong, value: UInt64(name.utf8.count), limit: UInt64(Names.byteCountMax))
+        }
+        return try Names.checked(name)
+    }
+
+    /// Other protocols don't show a folder's origin, so the feed doesn't record this change.
+    private func setOrigin(_ origin: FolderOrigin, of entry: EntryRow) throws(Failure)
+        -> DriveResult
+    {
+        var changed = entry
+        changed.origin = origin
+        if changed != entry { try putEntry(changed, walk(from: entry.item).item) }
+        return DriveResult(item: entry.item)
+    }
+
+    // MARK: Deleting
+
+    func delete(_ delete: DeleteObject) throws(Failure) -> DriveResult {
+        let lookup = try lookUpObject(at: delete.path)
+        guard let entry = lookup.object else { return DriveResult() }
+        guard delete.conditions.allSatisfy({ $0.holds(for: entry) }) else {
+            throw refusal(.changed, item: entry.item)
+        }
+        guard entry.folder?.childCount ?? 0 == 0 else { return try setOrigin(.implicit, of: entry) }
+        // The object stays inside the folders that go with it, so restoring them restores its key.
+        var top = entry
+        for folder in lookup.found.dropFirst().dropLast().reversed() {
+            guard try goesWithLastChild(folder) else { break }
+            top = folder
+        }
+        _ = try trash(TrashItem(item: ItemReference(number: top.item)))
+        return DriveResult(item: entry.item)
+    }
+
+    /// Whether the folder is implicit, has one child, and is of no other use (invariant 3).
+    private func goesWithLastChild(_ folder: EntryRow) throws(Failure) -> Bool {
+        folder.origin == .implicit && folder.folder?.childCount == 1 && folder.hasAccess != true
+            && folder.hasDetails != true && folder.hasStars != true && folder.commentCount == nil
+    }
+
+    /// Empty folders from other protocols don't prevent the deletion. They become objects only when
+    /// their files are deleted, so a client that has deleted all keys doesn't know of them.
+    func delete(_ delete: DeleteBucket) throws(Failure) -> DriveResult {
+        let lookup = try lookUpObject(at: delete.name)
+        guard lookup.found.count == 1, lookup.missing.isEmpty else { throw refusal(.noBucket) }
+        var (waiting, folderCount) = (lookup.found, 0)
+        while let entry = waiting.popLast() {
+            folderCount += Int(entry.folder?.childCount ?? 0)
+            guard entry.kind == .folder, folderCount <= limits.copiedCountMax,
+                entry.origin != .marker || entry.item == lookup.last.item
+            else { throw refusal(.bucketNotEmpty, item: lookup.last.item) }
+            waiting += try children(of: entry.item).map(\.entry)
+        }
+        return try trash(TrashItem(item: ItemReference(number: lookup.last.item)))
+    }
+}
