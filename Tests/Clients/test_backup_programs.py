@@ -94,7 +94,7 @@ def test_s3cmd_syncs_in_both_directions(anna, s3_gateway):
 @both_schemes
 def test_restic_backs_up_prunes_and_restores(anna, new_balancer, is_plain):
     source = make_tree(anna.home / "source", large=20 * MIB)
-    restic = anna.restic(new_balancer(offset=5, is_plain=is_plain).url)
+    restic = anna.restic(new_balancer(is_plain=is_plain).url)
     restic("init")
     restic("backup", "source")
     change(source)

@@ -1,7 +1,6 @@
 """Login, invitations and account settings."""
 
 import base64
-import base64
 import hashlib
 import hmac
 import io
@@ -163,6 +162,6 @@ def test_a_device_is_connected_with_credentials_that_work(open_page):
     assert listing.status == 207
     page.keyboard.press("Escape")
     connect("Backup program", "Nightly")
-    assert shown("Endpoint").endswith("/s3") and shown("Secret access key")
+    assert page.url.startswith(shown("Endpoint")) and shown("Secret access key")
     page.keyboard.press("Escape")
     expect(page.get_by_role("listitem").filter(has_text="Nightly")).to_contain_text("S3 access key")

@@ -38,9 +38,11 @@ package final class HTTPService: Sendable {
             authenticator, isDrained: { node.readiness.obstacle == Readiness.drained })
         let monitor = RequestMonitor(
             admitter, history, registry: registry, log: log, logsAccess: settings.logsAccess)
-        let tables = try Self.services(of: node, folder, admitter, history)
+        let services = try Self.services(of: node, folder, admitter, history)
+        var onlyS3 = services
+        onlyS3.servesOnlyS3 = true
         let listeners: [(Endpoint, ServiceTable)] =
-            settings.listen.map { ($0, tables.main) } + settings.s3Listen.map { ($0, tables.s3) }
+            settings.listen.map { ($0, services) } + settings.s3Listen.map { ($0, onlyS3) }
         let page = WebPageSource(
             folder: settings.webFolder, on: try EventLoop(name: "page", mayBlock: true))
         mainServerCount = loops.count * settings.listen.count
@@ -148,7 +150,7 @@ package final class HTTPService: Sendable {
     private static func services(
         of node: NodeServer, _ folder: DataFolder, _ admitter: RequestAdmitter,
         _ history: ActivityHistory
-    ) throws -> (main: ServiceTable, s3: ServiceTable) {
+    ) throws -> ServiceTable {
         let authenticator = admitter.authenticator
         let lanes = try (0..<EventLoop.coreCount).map {
             try EventLoop(name: "hashing-\($0)", mayBlock: true)
@@ -172,11 +174,10 @@ package final class HTTPService: Sendable {
                         $0.samples = history.samples(ofLast: period == .day ? 24 * 60 : 60)
                     }
                 }))
-        let dav = DAVService(files, admitter, thumbnails)
-        return (
-            .byPath(rest, dav, S3Service(files, admitter, prefix: ServiceTable.s3Prefix)),
-            .s3(S3Service(files, admitter, prefix: ""))
-        )
+        return ServiceTable(
+            rest: rest, dav: DAVService(files, admitter, thumbnails),
+            s3: S3Service(files, admitter, prefix: ServiceTable.s3Prefix),
+            rootS3: S3Service(files, admitter, prefix: ""))
     }
 }
 

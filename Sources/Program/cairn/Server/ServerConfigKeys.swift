@@ -98,8 +98,7 @@ enum ServerConfigKeys {
         help: "Addresses for the web page and the API (HTTPS).")
     static let s3Listen = Key(
         optional: "s3-listen", .list(of: .endpoint),
-        help: "Further addresses that serve only S3 (HTTPS), for clients whose endpoint can't "
-            + "have a path. S3 is always at /s3 of --client-listen.")
+        help: "Further addresses that serve only S3 (HTTPS). --client-listen serves S3 as well.")
     static let nodeListen = Key(
         "node-listen", .endpoint, default: Endpoint(host: "127.0.0.1", port: 7401),
         help: "Address for replication between nodes.")

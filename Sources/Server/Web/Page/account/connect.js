@@ -117,8 +117,7 @@ function webDAVSteps(origin, name, { token }) {
     ];
 }
 
-function s3Steps(origin, _name, { access_key_id: id, secret_access_key: secret }) {
-    const url = `${origin}/s3`;
+function s3Steps(url, _name, { access_key_id: id, secret_access_key: secret }) {
     const variables = `export AWS_ACCESS_KEY_ID=${id} AWS_SECRET_ACCESS_KEY=${secret}`;
     return [
         h("p", {}, "Buckets are the folders at the top of your drive. Any region works."),
@@ -129,7 +128,7 @@ function s3Steps(origin, _name, { access_key_id: id, secret_access_key: secret }
             rclone: `rclone config create cairn s3 provider=Other endpoint=${url} ` +
                 `access_key_id=${id} secret_access_key=${secret}`,
             "AWS CLI": `${variables}; aws --endpoint-url ${url} s3 ls`,
-            restic: `${variables}; restic -r s3:${origin}/backups init`,
+            restic: `${variables}; restic -r s3:${url}/backups init`,
         }),
     ];
 }
