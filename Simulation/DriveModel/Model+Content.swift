@@ -69,6 +69,7 @@ extension Model {
             version.chunks = Self.ids(of: inline.chunks)
             describe(&version, pages: [inline.chunks], manifest: 0)
             try requireRoom(charge(of: version, after: earlier[...]))
+        case .version: preconditionFailure("the model has no content that refers to a version")
         case .upload(let reference):
             let upload = try upload(reference.number)
             guard upload.missing.allSatisfy(\.isEmpty) else { throw Refusal(code: .chunksMissing) }

@@ -302,6 +302,7 @@ package struct Model {
             return result(number)
         case .beginUpload(let begin): return try self.begin(begin)
         case .addChunks(let add): return try self.add(add)
+        case .multipart: preconditionFailure("the model has no multipart uploads")
         case .receiveChunk(let receive): return try self.receive(receive)
         case .reserveSpace(let request): return try reserve(request)
         case .cancelUpload(let cancel):

@@ -241,6 +241,36 @@ void   cairn__cancel_upload__init
   static const Cairn__CancelUpload init_value = CAIRN__CANCEL_UPLOAD__INIT;
   *message = init_value;
 }
+void   cairn__multipart_change__init
+                     (Cairn__MultipartChange         *message)
+{
+  static const Cairn__MultipartChange init_value = CAIRN__MULTIPART_CHANGE__INIT;
+  *message = init_value;
+}
+void   cairn__begin_multipart__init
+                     (Cairn__BeginMultipart         *message)
+{
+  static const Cairn__BeginMultipart init_value = CAIRN__BEGIN_MULTIPART__INIT;
+  *message = init_value;
+}
+void   cairn__put_part__init
+                     (Cairn__PutPart         *message)
+{
+  static const Cairn__PutPart init_value = CAIRN__PUT_PART__INIT;
+  *message = init_value;
+}
+void   cairn__remove_part__init
+                     (Cairn__RemovePart         *message)
+{
+  static const Cairn__RemovePart init_value = CAIRN__REMOVE_PART__INIT;
+  *message = init_value;
+}
+void   cairn__finish_multipart__init
+                     (Cairn__FinishMultipart         *message)
+{
+  static const Cairn__FinishMultipart init_value = CAIRN__FINISH_MULTIPART__INIT;
+  *message = init_value;
+}
 void   cairn__save_file__init
                      (Cairn__SaveFile         *message)
 {
@@ -1895,7 +1925,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[44] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[45] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2379,6 +2409,18 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    320,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, multipart),
+    &cairn__multipart_change__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     330,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2426,7 +2468,7 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[10 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[11 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
@@ -2437,18 +2479,19 @@ static const ProtobufCIntRange cairn__drive_operation__number_ranges[10 + 1] =
   { 160, 35 },
   { 300, 36 },
   { 310, 37 },
-  { 330, 40 },
-  { 0, 44 }
+  { 320, 40 },
+  { 330, 41 },
+  { 0, 45 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  44,
+  45,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  10,  cairn__drive_operation__number_ranges,
+  11,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2719,7 +2762,7 @@ const ProtobufCMessageDescriptor cairn__create_item__descriptor =
   (ProtobufCMessageInit) cairn__create_item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__content__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__content__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2769,21 +2812,58 @@ static const ProtobufCFieldDescriptor cairn__content__field_descriptors[4] =
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    320,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__Content, hashes),
+    &cairn__version_hashes__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    321,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__Content, n_headers),
+    offsetof(Cairn__Content, headers),
+    &cairn__version_header__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    322,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__Content, source_case),
+    offsetof(Cairn__Content, version),
+    &cairn__version_reference__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__content__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__content__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 320, 4 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__content__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__Content),
-  4,
+  7,
   cairn__content__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__content__number_ranges,
+  2,  cairn__content__number_ranges,
   (ProtobufCMessageInit) cairn__content__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3402,7 +3482,7 @@ const ProtobufCMessageDescriptor cairn__set_star__descriptor =
   (ProtobufCMessageInit) cairn__set_star__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[9] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3490,6 +3570,18 @@ static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[8] 
   },
   {
     NULL, /* CODE_SIZE */
+    320,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__BeginUpload, has_multipart),
+    offsetof(Cairn__BeginUpload, multipart),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     330,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_BOOL,
@@ -3501,24 +3593,25 @@ static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[8] 
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__begin_upload__number_ranges[5 + 1] =
+static const ProtobufCIntRange cairn__begin_upload__number_ranges[6 + 1] =
 {
   { 1, 0 },
   { 120, 4 },
   { 130, 5 },
   { 220, 6 },
-  { 330, 7 },
-  { 0, 8 }
+  { 320, 7 },
+  { 330, 8 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor cairn__begin_upload__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__BeginUpload),
-  8,
+  9,
   cairn__begin_upload__field_descriptors,
   NULL, /* CODE_SIZE */
-  5,  cairn__begin_upload__number_ranges,
+  6,  cairn__begin_upload__number_ranges,
   (ProtobufCMessageInit) cairn__begin_upload__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3733,6 +3826,334 @@ const ProtobufCMessageDescriptor cairn__cancel_upload__descriptor =
   NULL, /* CODE_SIZE */
   2,  cairn__cancel_upload__number_ranges,
   (ProtobufCMessageInit) cairn__cancel_upload__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__multipart_change__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__MultipartChange, step_case),
+    offsetof(Cairn__MultipartChange, begin),
+    &cairn__begin_multipart__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__MultipartChange, step_case),
+    offsetof(Cairn__MultipartChange, put),
+    &cairn__put_part__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__MultipartChange, step_case),
+    offsetof(Cairn__MultipartChange, remove),
+    &cairn__remove_part__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__MultipartChange, step_case),
+    offsetof(Cairn__MultipartChange, finish),
+    &cairn__finish_multipart__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__multipart_change__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__multipart_change__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__MultipartChange),
+  4,
+  cairn__multipart_change__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__multipart_change__number_ranges,
+  (ProtobufCMessageInit) cairn__multipart_change__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__begin_multipart__field_descriptors[5] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__BeginMultipart, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__BeginMultipart, is_unique),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__BeginMultipart, has_byte_count),
+    offsetof(Cairn__BeginMultipart, byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__BeginMultipart, draft),
+    &cairn__file_draft__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__BeginMultipart, n_headers),
+    offsetof(Cairn__BeginMultipart, headers),
+    &cairn__version_header__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__begin_multipart__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor cairn__begin_multipart__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__BeginMultipart),
+  5,
+  cairn__begin_multipart__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__begin_multipart__number_ranges,
+  (ProtobufCMessageInit) cairn__begin_multipart__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__put_part__field_descriptors[5] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PutPart, upload),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PutPart, number),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PutPart, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__PutPart, has_tag),
+    offsetof(Cairn__PutPart, tag),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PutPart, content),
+    &cairn__content__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__put_part__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor cairn__put_part__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__PutPart),
+  5,
+  cairn__put_part__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__put_part__number_ranges,
+  (ProtobufCMessageInit) cairn__put_part__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__remove_part__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RemovePart, upload),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RemovePart, number),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__remove_part__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__remove_part__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__RemovePart),
+  2,
+  cairn__remove_part__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__remove_part__number_ranges,
+  (ProtobufCMessageInit) cairn__remove_part__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__finish_multipart__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FinishMultipart, upload),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FinishMultipart, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FinishMultipart, byte_count_saved),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__finish_multipart__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__finish_multipart__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FinishMultipart),
+  3,
+  cairn__finish_multipart__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__finish_multipart__number_ranges,
+  (ProtobufCMessageInit) cairn__finish_multipart__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__save_file__field_descriptors[4] =
@@ -6001,7 +6422,7 @@ const ProtobufCMessageDescriptor cairn__synced_item_info__descriptor =
   (ProtobufCMessageInit) cairn__synced_item_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[9] =
+static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -6111,22 +6532,35 @@ static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[9] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    320,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__WrittenFile, hashes),
+    &cairn__version_hashes__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__written_file__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__written_file__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 200, 8 },
-  { 0, 9 }
+  { 320, 9 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__written_file__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__WrittenFile),
-  9,
+  10,
   cairn__written_file__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__written_file__number_ranges,
+  3,  cairn__written_file__number_ranges,
   (ProtobufCMessageInit) cairn__written_file__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -6299,7 +6733,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[78] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[82] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -6377,20 +6811,24 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[7
   { NULL, NULL, 310 }, /* CODE_SIZE */
   { NULL, NULL, 311 }, /* CODE_SIZE */
   { NULL, NULL, 312 }, /* CODE_SIZE */
+  { NULL, NULL, 320 }, /* CODE_SIZE */
+  { NULL, NULL, 321 }, /* CODE_SIZE */
+  { NULL, NULL, 322 }, /* CODE_SIZE */
+  { NULL, NULL, 323 }, /* CODE_SIZE */
   { NULL, NULL, 330 }, /* CODE_SIZE */
   { NULL, NULL, 331 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{220, 66},{300, 71},{310, 73},{330, 76},{0, 78}
+{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{220, 66},{300, 71},{310, 73},{320, 76},{330, 80},{0, 82}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  78,
+  82,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  11,
+  12,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

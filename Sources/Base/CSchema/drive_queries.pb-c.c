@@ -373,6 +373,36 @@ void   cairn__upload_answer__init
   static const Cairn__UploadAnswer init_value = CAIRN__UPLOAD_ANSWER__INIT;
   *message = init_value;
 }
+void   cairn__multiparts_query__init
+                     (Cairn__MultipartsQuery         *message)
+{
+  static const Cairn__MultipartsQuery init_value = CAIRN__MULTIPARTS_QUERY__INIT;
+  *message = init_value;
+}
+void   cairn__multiparts_answer__init
+                     (Cairn__MultipartsAnswer         *message)
+{
+  static const Cairn__MultipartsAnswer init_value = CAIRN__MULTIPARTS_ANSWER__INIT;
+  *message = init_value;
+}
+void   cairn__parts_query__init
+                     (Cairn__PartsQuery         *message)
+{
+  static const Cairn__PartsQuery init_value = CAIRN__PARTS_QUERY__INIT;
+  *message = init_value;
+}
+void   cairn__parts_answer__init
+                     (Cairn__PartsAnswer         *message)
+{
+  static const Cairn__PartsAnswer init_value = CAIRN__PARTS_ANSWER__INIT;
+  *message = init_value;
+}
+void   cairn__part_info__init
+                     (Cairn__PartInfo         *message)
+{
+  static const Cairn__PartInfo init_value = CAIRN__PART_INFO__INIT;
+  *message = init_value;
+}
 void   cairn__chunk_place__init
                      (Cairn__ChunkPlace         *message)
 {
@@ -1272,7 +1302,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[34] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[36] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1660,6 +1690,30 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[34] 
   },
   {
     NULL, /* CODE_SIZE */
+    320,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, multiparts),
+    &cairn__multiparts_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    321,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, parts),
+    &cairn__parts_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     330,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1683,7 +1737,7 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[34] 
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[9 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[10 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
@@ -1693,22 +1747,23 @@ static const ProtobufCIntRange cairn__drive_query__number_ranges[9 + 1] =
   { 200, 26 },
   { 300, 29 },
   { 310, 31 },
-  { 330, 32 },
-  { 0, 34 }
+  { 320, 32 },
+  { 330, 34 },
+  { 0, 36 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  34,
+  36,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  9,  cairn__drive_query__number_ranges,
+  10,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[28] =
+static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[30] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2036,6 +2091,30 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
   },
   {
     NULL, /* CODE_SIZE */
+    320,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQueryAnswer, answer_case),
+    offsetof(Cairn__DriveQueryAnswer, multiparts),
+    &cairn__multiparts_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    321,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQueryAnswer, answer_case),
+    offsetof(Cairn__DriveQueryAnswer, parts),
+    &cairn__parts_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     331,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2047,7 +2126,7 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[7 + 1] =
+static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[8 + 1] =
 {
   { 1, 0 },
   { 20, 15 },
@@ -2055,18 +2134,19 @@ static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[7 + 1] =
   { 200, 21 },
   { 300, 24 },
   { 310, 26 },
-  { 331, 27 },
-  { 0, 28 }
+  { 320, 27 },
+  { 331, 29 },
+  { 0, 30 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQueryAnswer),
-  28,
+  30,
   cairn__drive_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  7,  cairn__drive_query_answer__number_ranges,
+  8,  cairn__drive_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4625,7 +4705,7 @@ const ProtobufCMessageDescriptor cairn__manifest_query__descriptor =
   (ProtobufCMessageInit) cairn__manifest_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[10] =
+static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[12] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4747,21 +4827,46 @@ static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    320,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ManifestAnswer, hashes),
+    &cairn__version_hashes__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    321,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ManifestAnswer, n_headers),
+    offsetof(Cairn__ManifestAnswer, headers),
+    &cairn__version_header__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__manifest_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__manifest_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 320, 10 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor cairn__manifest_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ManifestAnswer),
-  10,
+  12,
   cairn__manifest_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__manifest_answer__number_ranges,
+  2,  cairn__manifest_answer__number_ranges,
   (ProtobufCMessageInit) cairn__manifest_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4901,6 +5006,322 @@ const ProtobufCMessageDescriptor cairn__upload_answer__descriptor =
   NULL, /* CODE_SIZE */
   2,  cairn__upload_answer__number_ranges,
   (ProtobufCMessageInit) cairn__upload_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__multiparts_query__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__MultipartsQuery, prefix),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__MultipartsQuery, has_after_name),
+    offsetof(Cairn__MultipartsQuery, after_name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__MultipartsQuery, has_after_upload),
+    offsetof(Cairn__MultipartsQuery, after_upload),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__MultipartsQuery, count_max),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__multiparts_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__multiparts_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__MultipartsQuery),
+  4,
+  cairn__multiparts_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__multiparts_query__number_ranges,
+  (ProtobufCMessageInit) cairn__multiparts_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__multiparts_answer__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__MultipartsAnswer, n_uploads),
+    offsetof(Cairn__MultipartsAnswer, uploads),
+    &cairn__upload_info__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__MultipartsAnswer, has_more),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__multiparts_answer__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__multiparts_answer__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__MultipartsAnswer),
+  2,
+  cairn__multiparts_answer__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__multiparts_answer__number_ranges,
+  (ProtobufCMessageInit) cairn__multiparts_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__parts_query__field_descriptors[5] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__PartsQuery, has_upload),
+    offsetof(Cairn__PartsQuery, upload),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PartsQuery, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PartsQuery, first),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PartsQuery, count_max),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__PartsQuery, has_page),
+    offsetof(Cairn__PartsQuery, page),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__parts_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor cairn__parts_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__PartsQuery),
+  5,
+  cairn__parts_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__parts_query__number_ranges,
+  (ProtobufCMessageInit) cairn__parts_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__parts_answer__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PartsAnswer, upload),
+    &cairn__upload_info__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__PartsAnswer, n_parts),
+    offsetof(Cairn__PartsAnswer, parts),
+    &cairn__part_info__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PartsAnswer, has_more),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__parts_answer__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__parts_answer__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__PartsAnswer),
+  3,
+  cairn__parts_answer__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__parts_answer__number_ranges,
+  (ProtobufCMessageInit) cairn__parts_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__part_info__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PartInfo, number),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PartInfo, row),
+    &cairn__part_row__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__PartInfo, has_chunks),
+    offsetof(Cairn__PartInfo, chunks),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__PartInfo, has_page_count),
+    offsetof(Cairn__PartInfo, page_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__part_info__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__part_info__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__PartInfo),
+  4,
+  cairn__part_info__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__part_info__number_ranges,
+  (ProtobufCMessageInit) cairn__part_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__chunk_place__field_descriptors[4] =

@@ -79,6 +79,18 @@ void   cairn__version_row__init
   static const Cairn__VersionRow init_value = CAIRN__VERSION_ROW__INIT;
   *message = init_value;
 }
+void   cairn__version_hashes__init
+                     (Cairn__VersionHashes         *message)
+{
+  static const Cairn__VersionHashes init_value = CAIRN__VERSION_HASHES__INIT;
+  *message = init_value;
+}
+void   cairn__version_header__init
+                     (Cairn__VersionHeader         *message)
+{
+  static const Cairn__VersionHeader init_value = CAIRN__VERSION_HEADER__INIT;
+  *message = init_value;
+}
 void   cairn__manifest_row__init
                      (Cairn__ManifestRow         *message)
 {
@@ -89,6 +101,18 @@ void   cairn__upload_mark__init
                      (Cairn__UploadMark         *message)
 {
   static const Cairn__UploadMark init_value = CAIRN__UPLOAD_MARK__INIT;
+  *message = init_value;
+}
+void   cairn__multipart_mark__init
+                     (Cairn__MultipartMark         *message)
+{
+  static const Cairn__MultipartMark init_value = CAIRN__MULTIPART_MARK__INIT;
+  *message = init_value;
+}
+void   cairn__part_row__init
+                     (Cairn__PartRow         *message)
+{
+  static const Cairn__PartRow init_value = CAIRN__PART_ROW__INIT;
   *message = init_value;
 }
 void   cairn__file_draft__init
@@ -870,7 +894,7 @@ const ProtobufCMessageDescriptor cairn__trash_mark__descriptor =
   (ProtobufCMessageInit) cairn__trash_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[21] =
+static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[22] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1114,6 +1138,18 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[21] =
   },
   {
     NULL, /* CODE_SIZE */
+    320,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__EntryRow, hashes),
+    &cairn__version_hashes__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     330,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_ENUM,
@@ -1125,22 +1161,23 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[21] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__entry_row__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__entry_row__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 200, 19 },
-  { 330, 20 },
-  { 0, 21 }
+  { 320, 20 },
+  { 330, 21 },
+  { 0, 22 }
 };
 const ProtobufCMessageDescriptor cairn__entry_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EntryRow),
-  21,
+  22,
   cairn__entry_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__entry_row__number_ranges,
+  4,  cairn__entry_row__number_ranges,
   (ProtobufCMessageInit) cairn__entry_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1503,7 +1540,7 @@ const ProtobufCMessageDescriptor cairn__change_row__descriptor =
   (ProtobufCMessageInit) cairn__change_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[11] =
+static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[13] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1637,27 +1674,152 @@ static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[11] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    320,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VersionRow, hashes),
+    &cairn__version_hashes__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    321,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__VersionRow, n_headers),
+    offsetof(Cairn__VersionRow, headers),
+    &cairn__version_header__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__version_row__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__version_row__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 120, 8 },
   { 200, 10 },
-  { 0, 11 }
+  { 320, 11 },
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor cairn__version_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__VersionRow),
-  11,
+  13,
   cairn__version_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__version_row__number_ranges,
+  4,  cairn__version_row__number_ranges,
   (ProtobufCMessageInit) cairn__version_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__manifest_row__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__version_hashes__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__VersionHashes, has_md5),
+    offsetof(Cairn__VersionHashes, md5),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__VersionHashes, has_part_count),
+    offsetof(Cairn__VersionHashes, part_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__VersionHashes, has_sha1),
+    offsetof(Cairn__VersionHashes, sha1),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__version_hashes__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__version_hashes__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__VersionHashes),
+  3,
+  cairn__version_hashes__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__version_hashes__number_ranges,
+  (ProtobufCMessageInit) cairn__version_hashes__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__version_header__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VersionHeader, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VersionHeader, value),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__version_header__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__version_header__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__VersionHeader),
+  2,
+  cairn__version_header__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__version_header__number_ranges,
+  (ProtobufCMessageInit) cairn__version_header__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__manifest_row__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1719,26 +1881,39 @@ static const ProtobufCFieldDescriptor cairn__manifest_row__field_descriptors[5] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    320,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__ManifestRow, has_part_count),
+    offsetof(Cairn__ManifestRow, part_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__manifest_row__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__manifest_row__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 220, 4 },
-  { 0, 5 }
+  { 320, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__manifest_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ManifestRow),
-  5,
+  6,
   cairn__manifest_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__manifest_row__number_ranges,
+  3,  cairn__manifest_row__number_ranges,
   (ProtobufCMessageInit) cairn__manifest_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[17] =
+static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[18] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1944,25 +2119,210 @@ static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[17] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    320,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__UploadMark, multipart),
+    &cairn__multipart_mark__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__upload_mark__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__upload_mark__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 120, 9 },
   { 130, 10 },
   { 220, 16 },
-  { 0, 17 }
+  { 320, 17 },
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor cairn__upload_mark__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__UploadMark),
-  17,
+  18,
   cairn__upload_mark__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__upload_mark__number_ranges,
+  5,  cairn__upload_mark__number_ranges,
   (ProtobufCMessageInit) cairn__upload_mark__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__multipart_mark__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__MultipartMark, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__MultipartMark, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__MultipartMark, fee),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__MultipartMark, n_headers),
+    offsetof(Cairn__MultipartMark, headers),
+    &cairn__version_header__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__multipart_mark__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__multipart_mark__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__MultipartMark),
+  4,
+  cairn__multipart_mark__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__multipart_mark__number_ranges,
+  (ProtobufCMessageInit) cairn__multipart_mark__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__part_row__field_descriptors[7] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PartRow, byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PartRow, created),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PartRow, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__PartRow, has_tag),
+    offsetof(Cairn__PartRow, tag),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__PartRow, has_chunks),
+    offsetof(Cairn__PartRow, chunks),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__PartRow, has_manifest),
+    offsetof(Cairn__PartRow, manifest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PartRow, fee),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__part_row__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor cairn__part_row__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__PartRow),
+  7,
+  cairn__part_row__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__part_row__number_ranges,
+  (ProtobufCMessageInit) cairn__part_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__file_draft__field_descriptors[7] =

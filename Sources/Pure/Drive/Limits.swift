@@ -142,6 +142,16 @@ package struct Limits: Sendable {
     /// Nanoseconds without progress after which an upload loses the quota reserved for bytes that
     /// it hasn't stored yet.
     package var reservationTime: UInt64 = Limits.hour / 12
+    /// The maximum number of parts of a multipart upload. Exceeding the limit fails with
+    /// `tooManyParts`.
+    package var partCountMax: UInt32 = 10_000
+    /// Nanoseconds without a change of its parts after which a multipart upload expires. It may
+    /// expire up to a 48th earlier.
+    package var multipartTime: UInt64 { 2 * uploadTime }
+    /// The maximum number of a version's headers, and the bytes of their names and values.
+    /// Exceeding a limit fails with `headersTooLarge`.
+    package static let headerCountMax = 64
+    package static let headersByteCountMax = 8 << 10
     /// The maximum number of uploads that one query examines.
     package var examinedUploadCountMax = 1_000
     /// Within `abandonedTime` nanoseconds, failed uploads and removed versions may leave behind

@@ -33,6 +33,8 @@ extension DriveError: ServiceErrorConvertible {
         case .noLock, .tooManyLocks: .conflict
         case .noBucket: .notFound
         case .bucketNotEmpty: .conflict
+        case .noPart: .notFound
+        case .partsChanged: .unavailable
         case .requestReused: .keyReused
         case .tooManyUploads: .tooManyRequests
         case .quotaExceeded, .linkByteLimit, .linkFileLimit, .tooManyAbandoned: .quotaExceeded

@@ -55,6 +55,11 @@ typedef struct Cairn__AddChunks Cairn__AddChunks;
 typedef struct Cairn__ReserveSpace Cairn__ReserveSpace;
 typedef struct Cairn__ReceiveChunk Cairn__ReceiveChunk;
 typedef struct Cairn__CancelUpload Cairn__CancelUpload;
+typedef struct Cairn__MultipartChange Cairn__MultipartChange;
+typedef struct Cairn__BeginMultipart Cairn__BeginMultipart;
+typedef struct Cairn__PutPart Cairn__PutPart;
+typedef struct Cairn__RemovePart Cairn__RemovePart;
+typedef struct Cairn__FinishMultipart Cairn__FinishMultipart;
 typedef struct Cairn__SaveFile Cairn__SaveFile;
 typedef struct Cairn__WriteFile Cairn__WriteFile;
 typedef struct Cairn__RestoreVersion Cairn__RestoreVersion;
@@ -206,6 +211,10 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_COMMENTS = 52,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_CHECK_TOO_OLD = 53,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_CHUNKS_MISSING = 54,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_PARTS = 320,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_PARTS_CHANGED = 321,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_PART = 322,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_HEADERS_TOO_LARGE = 323,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_SLOT_FROZEN = 60,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_SLOT_MOVED = 61,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_SLOT_ELSEWHERE = 62,
@@ -733,6 +742,7 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_SET_STAR = 6,
   CAIRN__DRIVE_OPERATION__ACTION_BEGIN_UPLOAD = 7,
   CAIRN__DRIVE_OPERATION__ACTION_ADD_CHUNKS = 8,
+  CAIRN__DRIVE_OPERATION__ACTION_MULTIPART = 320,
   CAIRN__DRIVE_OPERATION__ACTION_CANCEL_UPLOAD = 9,
   CAIRN__DRIVE_OPERATION__ACTION_SAVE = 10,
   CAIRN__DRIVE_OPERATION__ACTION_RESTORE_VERSION = 11,
@@ -793,6 +803,7 @@ struct  Cairn__DriveOperation
     Cairn__SetStar *set_star;
     Cairn__BeginUpload *begin_upload;
     Cairn__AddChunks *add_chunks;
+    Cairn__MultipartChange *multipart;
     Cairn__CancelUpload *cancel_upload;
     Cairn__SaveFile *save;
     Cairn__RestoreVersion *restore_version;
@@ -931,7 +942,8 @@ typedef enum {
   CAIRN__CONTENT__SOURCE__NOT_SET = 0,
   CAIRN__CONTENT__SOURCE_INLINE_CHUNKS = 2,
   CAIRN__CONTENT__SOURCE_UPLOAD = 3,
-  CAIRN__CONTENT__SOURCE_SMALL = 4
+  CAIRN__CONTENT__SOURCE_SMALL = 4,
+  CAIRN__CONTENT__SOURCE_VERSION = 322
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CONTENT__SOURCE__CASE)
 } Cairn__Content__SourceCase;
 
@@ -946,16 +958,26 @@ struct  Cairn__Content
    */
   protobuf_c_boolean has_checksum;
   ProtobufCBinaryData checksum;
+  Cairn__VersionHashes *hashes;
+  /*
+   * At most 64 items.
+   */
+  size_t n_headers;
+  Cairn__VersionHeader **headers;
   Cairn__Content__SourceCase source_case;
   union {
     Cairn__ShortContent *inline_chunks;
     Cairn__UploadReference *upload;
     Cairn__SmallContent *small;
+    /*
+     * The content, checksum and hashes of a version that the actor may read.
+     */
+    Cairn__VersionReference *version;
   };
 };
 #define CAIRN__CONTENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__content__descriptor) \
-    , 0, {0,NULL}, CAIRN__CONTENT__SOURCE__NOT_SET, {0} }
+    , 0, {0,NULL}, NULL, 0,NULL, CAIRN__CONTENT__SOURCE__NOT_SET, {0} }
 
 
 /*
@@ -1220,6 +1242,11 @@ struct  Cairn__BeginUpload
   protobuf_c_boolean has_byte_count_stored;
   uint64_t byte_count_stored;
   /*
+   * The multipart upload whose chunks this upload will list. That one holds the quota for them.
+   */
+  protobuf_c_boolean has_multipart;
+  uint64_t multipart;
+  /*
    * For an upload that a commit completes: the file that it will probably replace.
    */
   protobuf_c_boolean has_replaced;
@@ -1227,7 +1254,7 @@ struct  Cairn__BeginUpload
 };
 #define CAIRN__BEGIN_UPLOAD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__begin_upload__descriptor) \
-    , 0, 0, NULL, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, NULL, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -1307,6 +1334,124 @@ struct  Cairn__CancelUpload
 };
 #define CAIRN__CANCEL_UPLOAD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__cancel_upload__descriptor) \
+    , 0, 0, 0 }
+
+
+typedef enum {
+  CAIRN__MULTIPART_CHANGE__STEP__NOT_SET = 0,
+  CAIRN__MULTIPART_CHANGE__STEP_BEGIN = 1,
+  CAIRN__MULTIPART_CHANGE__STEP_PUT = 2,
+  CAIRN__MULTIPART_CHANGE__STEP_REMOVE = 3,
+  CAIRN__MULTIPART_CHANGE__STEP_FINISH = 4
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__MULTIPART_CHANGE__STEP__CASE)
+} Cairn__MultipartChange__StepCase;
+
+/*
+ * Changes a multipart upload, which only the drive's owner can have. `CancelUpload` aborts it.
+ */
+struct  Cairn__MultipartChange
+{
+  ProtobufCMessage base;
+  Cairn__MultipartChange__StepCase step_case;
+  union {
+    Cairn__BeginMultipart *begin;
+    Cairn__PutPart *put;
+    Cairn__RemovePart *remove;
+    Cairn__FinishMultipart *finish;
+  };
+};
+#define CAIRN__MULTIPART_CHANGE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__multipart_change__descriptor) \
+    , CAIRN__MULTIPART_CHANGE__STEP__NOT_SET, {0} }
+
+
+struct  Cairn__BeginMultipart
+{
+  ProtobufCMessage base;
+  /*
+   * At most 2 KiB.
+   */
+  char *name;
+  /*
+   * If true, the operation fails with `name_taken` if another multipart upload has the name.
+   */
+  protobuf_c_boolean is_unique;
+  /*
+   * The expected size. It has to fit into the quota now, but it isn't reserved.
+   */
+  protobuf_c_boolean has_byte_count;
+  uint64_t byte_count;
+  /*
+   * The metadata of the future file, which is only stored.
+   */
+  Cairn__FileDraft *draft;
+  /*
+   * At most 64 items.
+   */
+  size_t n_headers;
+  Cairn__VersionHeader **headers;
+};
+#define CAIRN__BEGIN_MULTIPART__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__begin_multipart__descriptor) \
+    , NULL, 0, 0, 0, NULL, 0,NULL }
+
+
+/*
+ * Adds a part, or replaces the part with the same number.
+ */
+struct  Cairn__PutPart
+{
+  ProtobufCMessage base;
+  uint64_t upload;
+  uint64_t number;
+  /*
+   * At most 255 bytes.
+   */
+  char *name;
+  /*
+   * Exactly 16 bytes.
+   */
+  protobuf_c_boolean has_tag;
+  ProtobufCBinaryData tag;
+  /*
+   * The source must be inline chunks or an upload.
+   */
+  Cairn__Content *content;
+};
+#define CAIRN__PUT_PART__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__put_part__descriptor) \
+    , 0, 0, NULL, 0, {0,NULL}, NULL }
+
+
+struct  Cairn__RemovePart
+{
+  ProtobufCMessage base;
+  uint64_t upload;
+  uint64_t number;
+};
+#define CAIRN__REMOVE_PART__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__remove_part__descriptor) \
+    , 0, 0 }
+
+
+/*
+ * Ends a multipart upload whose parts become a file.
+ */
+struct  Cairn__FinishMultipart
+{
+  ProtobufCMessage base;
+  uint64_t upload;
+  /*
+   * The operation fails with `parts_changed` unless the upload has this revision.
+   */
+  uint64_t revision;
+  /*
+   * The bytes of the parts that the file uses. The others count as abandoned.
+   */
+  uint64_t byte_count_saved;
+};
+#define CAIRN__FINISH_MULTIPART__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__finish_multipart__descriptor) \
     , 0, 0, 0 }
 
 
@@ -2101,10 +2246,11 @@ struct  Cairn__WrittenFile
    */
   protobuf_c_boolean has_digest;
   ProtobufCBinaryData digest;
+  Cairn__VersionHashes *hashes;
 };
 #define CAIRN__WRITTEN_FILE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__written_file__descriptor) \
-    , 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0, 0, {0,NULL} }
+    , 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0, 0, {0,NULL}, NULL }
 
 
 /*
@@ -2263,6 +2409,21 @@ void   cairn__receive_chunk__init
 /* Cairn__CancelUpload methods */
 void   cairn__cancel_upload__init
                      (Cairn__CancelUpload         *message);
+/* Cairn__MultipartChange methods */
+void   cairn__multipart_change__init
+                     (Cairn__MultipartChange         *message);
+/* Cairn__BeginMultipart methods */
+void   cairn__begin_multipart__init
+                     (Cairn__BeginMultipart         *message);
+/* Cairn__PutPart methods */
+void   cairn__put_part__init
+                     (Cairn__PutPart         *message);
+/* Cairn__RemovePart methods */
+void   cairn__remove_part__init
+                     (Cairn__RemovePart         *message);
+/* Cairn__FinishMultipart methods */
+void   cairn__finish_multipart__init
+                     (Cairn__FinishMultipart         *message);
 /* Cairn__SaveFile methods */
 void   cairn__save_file__init
                      (Cairn__SaveFile         *message);
@@ -2493,6 +2654,21 @@ typedef void (*Cairn__ReceiveChunk_Closure)
 typedef void (*Cairn__CancelUpload_Closure)
                  (const Cairn__CancelUpload *message,
                   void *closure_data);
+typedef void (*Cairn__MultipartChange_Closure)
+                 (const Cairn__MultipartChange *message,
+                  void *closure_data);
+typedef void (*Cairn__BeginMultipart_Closure)
+                 (const Cairn__BeginMultipart *message,
+                  void *closure_data);
+typedef void (*Cairn__PutPart_Closure)
+                 (const Cairn__PutPart *message,
+                  void *closure_data);
+typedef void (*Cairn__RemovePart_Closure)
+                 (const Cairn__RemovePart *message,
+                  void *closure_data);
+typedef void (*Cairn__FinishMultipart_Closure)
+                 (const Cairn__FinishMultipart *message,
+                  void *closure_data);
 typedef void (*Cairn__SaveFile_Closure)
                  (const Cairn__SaveFile *message,
                   void *closure_data);
@@ -2653,6 +2829,11 @@ extern const ProtobufCMessageDescriptor cairn__add_chunks__descriptor;
 extern const ProtobufCMessageDescriptor cairn__reserve_space__descriptor;
 extern const ProtobufCMessageDescriptor cairn__receive_chunk__descriptor;
 extern const ProtobufCMessageDescriptor cairn__cancel_upload__descriptor;
+extern const ProtobufCMessageDescriptor cairn__multipart_change__descriptor;
+extern const ProtobufCMessageDescriptor cairn__begin_multipart__descriptor;
+extern const ProtobufCMessageDescriptor cairn__put_part__descriptor;
+extern const ProtobufCMessageDescriptor cairn__remove_part__descriptor;
+extern const ProtobufCMessageDescriptor cairn__finish_multipart__descriptor;
 extern const ProtobufCMessageDescriptor cairn__save_file__descriptor;
 extern const ProtobufCMessageDescriptor cairn__write_file__descriptor;
 extern const ProtobufCMessageDescriptor cairn__restore_version__descriptor;

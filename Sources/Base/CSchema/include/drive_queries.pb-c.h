@@ -78,6 +78,11 @@ typedef struct Cairn__ManifestQuery Cairn__ManifestQuery;
 typedef struct Cairn__ManifestAnswer Cairn__ManifestAnswer;
 typedef struct Cairn__UploadQuery Cairn__UploadQuery;
 typedef struct Cairn__UploadAnswer Cairn__UploadAnswer;
+typedef struct Cairn__MultipartsQuery Cairn__MultipartsQuery;
+typedef struct Cairn__MultipartsAnswer Cairn__MultipartsAnswer;
+typedef struct Cairn__PartsQuery Cairn__PartsQuery;
+typedef struct Cairn__PartsAnswer Cairn__PartsAnswer;
+typedef struct Cairn__PartInfo Cairn__PartInfo;
 typedef struct Cairn__ChunkPlace Cairn__ChunkPlace;
 typedef struct Cairn__KnownChunksQuery Cairn__KnownChunksQuery;
 typedef struct Cairn__KnownChunksAnswer Cairn__KnownChunksAnswer;
@@ -403,6 +408,8 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_VERSIONS = 8,
   CAIRN__DRIVE_QUERY__QUESTION_MANIFEST = 9,
   CAIRN__DRIVE_QUERY__QUESTION_UPLOAD = 10,
+  CAIRN__DRIVE_QUERY__QUESTION_MULTIPARTS = 320,
+  CAIRN__DRIVE_QUERY__QUESTION_PARTS = 321,
   CAIRN__DRIVE_QUERY__QUESTION_MAY_UPLOAD = 130,
   CAIRN__DRIVE_QUERY__QUESTION_ACCESS = 11,
   CAIRN__DRIVE_QUERY__QUESTION_LINK = 12,
@@ -452,6 +459,8 @@ struct  Cairn__DriveQuery
     Cairn__VersionsQuery *versions;
     Cairn__ManifestQuery *manifest;
     Cairn__UploadQuery *upload;
+    Cairn__MultipartsQuery *multiparts;
+    Cairn__PartsQuery *parts;
     /*
      * Asks whether the upload could begin. The answer is an empty list of uploads, or a refusal.
      */
@@ -494,6 +503,8 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_VERSIONS = 6,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_MANIFEST = 7,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_UPLOAD = 8,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_MULTIPARTS = 320,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_PARTS = 321,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_ACCESS = 9,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_LINK = 10,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_LOCKS = 310,
@@ -530,6 +541,8 @@ struct  Cairn__DriveQueryAnswer
     Cairn__VersionsAnswer *versions;
     Cairn__ManifestAnswer *manifest;
     Cairn__UploadAnswer *upload;
+    Cairn__MultipartsAnswer *multiparts;
+    Cairn__PartsAnswer *parts;
     Cairn__AccessAnswer *access;
     Cairn__LinkAnswer *link;
     Cairn__LocksAnswer *locks;
@@ -1518,10 +1531,16 @@ struct  Cairn__ManifestAnswer
    */
   protobuf_c_boolean has_saved;
   uint64_t saved;
+  Cairn__VersionHashes *hashes;
+  /*
+   * The version's headers, which are returned with `info`. At most 64 items.
+   */
+  size_t n_headers;
+  Cairn__VersionHeader **headers;
 };
 #define CAIRN__MANIFEST_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__manifest_answer__descriptor) \
-    , 0, 0, {0,NULL}, 0, 0, 0, 0, {0,NULL}, NULL, 0, {0,NULL}, 0, 0 }
+    , 0, 0, {0,NULL}, 0, 0, 0, 0, {0,NULL}, NULL, 0, {0,NULL}, 0, 0, NULL, 0,NULL }
 
 
 struct  Cairn__UploadQuery
@@ -1571,6 +1590,122 @@ struct  Cairn__UploadAnswer
 #define CAIRN__UPLOAD_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__upload_answer__descriptor) \
     , NULL, 0, {0,NULL}, 0, {0,NULL}, 0, 0, NULL }
+
+
+/*
+ * Lists the owner's multipart uploads in the byte order of their names, and then oldest first.
+ */
+struct  Cairn__MultipartsQuery
+{
+  ProtobufCMessage base;
+  /*
+   * Lists only names that begin with these bytes. At most 2 KiB.
+   */
+  ProtobufCBinaryData prefix;
+  /*
+   * Lists only later names. At most 2 KiB.
+   */
+  protobuf_c_boolean has_after_name;
+  ProtobufCBinaryData after_name;
+  /*
+   * Also lists the later uploads that have the name `after_name`.
+   */
+  protobuf_c_boolean has_after_upload;
+  uint64_t after_upload;
+  uint32_t count_max;
+};
+#define CAIRN__MULTIPARTS_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__multiparts_query__descriptor) \
+    , {0,NULL}, 0, {0,NULL}, 0, 0, 0 }
+
+
+/*
+ * The uploads come without their headers. A page can be shorter than requested.
+ */
+struct  Cairn__MultipartsAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * At most 1000 items.
+   */
+  size_t n_uploads;
+  Cairn__UploadInfo **uploads;
+  protobuf_c_boolean has_more;
+};
+#define CAIRN__MULTIPARTS_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__multiparts_answer__descriptor) \
+    , 0,NULL, 0 }
+
+
+/*
+ * Looks up a multipart upload, and lists its parts by number.
+ */
+struct  Cairn__PartsQuery
+{
+  ProtobufCMessage base;
+  /*
+   * The upload's number. If it is absent, the oldest upload with the name `name` is used.
+   */
+  protobuf_c_boolean has_upload;
+  uint64_t upload;
+  /*
+   * At most 2 KiB.
+   */
+  char *name;
+  /*
+   * The lowest part number to list.
+   */
+  uint64_t first;
+  /*
+   * With zero, no parts are listed.
+   */
+  uint32_t count_max;
+  /*
+   * Requests this page of each part's chunk list, counted from 0.
+   */
+  protobuf_c_boolean has_page;
+  uint32_t page;
+};
+#define CAIRN__PARTS_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__parts_query__descriptor) \
+    , 0, 0, NULL, 0, 0, 0, 0 }
+
+
+/*
+ * A page can be shorter than requested.
+ */
+struct  Cairn__PartsAnswer
+{
+  ProtobufCMessage base;
+  Cairn__UploadInfo *upload;
+  /*
+   * At most 1000 items.
+   */
+  size_t n_parts;
+  Cairn__PartInfo **parts;
+  protobuf_c_boolean has_more;
+};
+#define CAIRN__PARTS_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__parts_answer__descriptor) \
+    , NULL, 0,NULL, 0 }
+
+
+struct  Cairn__PartInfo
+{
+  ProtobufCMessage base;
+  uint64_t number;
+  Cairn__PartRow *row;
+  /*
+   * The requested page of the part's chunk list, and the number of pages. At most 36864 bytes.
+   */
+  protobuf_c_boolean has_chunks;
+  ProtobufCBinaryData chunks;
+  protobuf_c_boolean has_page_count;
+  uint32_t page_count;
+};
+#define CAIRN__PART_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__part_info__descriptor) \
+    , 0, NULL, 0, {0,NULL}, 0, 0 }
 
 
 struct  Cairn__ChunkPlace
@@ -2436,6 +2571,21 @@ void   cairn__upload_query__init
 /* Cairn__UploadAnswer methods */
 void   cairn__upload_answer__init
                      (Cairn__UploadAnswer         *message);
+/* Cairn__MultipartsQuery methods */
+void   cairn__multiparts_query__init
+                     (Cairn__MultipartsQuery         *message);
+/* Cairn__MultipartsAnswer methods */
+void   cairn__multiparts_answer__init
+                     (Cairn__MultipartsAnswer         *message);
+/* Cairn__PartsQuery methods */
+void   cairn__parts_query__init
+                     (Cairn__PartsQuery         *message);
+/* Cairn__PartsAnswer methods */
+void   cairn__parts_answer__init
+                     (Cairn__PartsAnswer         *message);
+/* Cairn__PartInfo methods */
+void   cairn__part_info__init
+                     (Cairn__PartInfo         *message);
 /* Cairn__ChunkPlace methods */
 void   cairn__chunk_place__init
                      (Cairn__ChunkPlace         *message);
@@ -2726,6 +2876,21 @@ typedef void (*Cairn__UploadQuery_Closure)
 typedef void (*Cairn__UploadAnswer_Closure)
                  (const Cairn__UploadAnswer *message,
                   void *closure_data);
+typedef void (*Cairn__MultipartsQuery_Closure)
+                 (const Cairn__MultipartsQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__MultipartsAnswer_Closure)
+                 (const Cairn__MultipartsAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__PartsQuery_Closure)
+                 (const Cairn__PartsQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__PartsAnswer_Closure)
+                 (const Cairn__PartsAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__PartInfo_Closure)
+                 (const Cairn__PartInfo *message,
+                  void *closure_data);
 typedef void (*Cairn__ChunkPlace_Closure)
                  (const Cairn__ChunkPlace *message,
                   void *closure_data);
@@ -2899,6 +3064,11 @@ extern const ProtobufCMessageDescriptor cairn__manifest_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__manifest_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__upload_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__upload_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__multiparts_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__multiparts_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__parts_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__parts_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__part_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_place__descriptor;
 extern const ProtobufCMessageDescriptor cairn__known_chunks_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__known_chunks_answer__descriptor;

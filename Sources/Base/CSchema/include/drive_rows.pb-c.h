@@ -27,8 +27,12 @@ typedef struct Cairn__DetailsRow Cairn__DetailsRow;
 typedef struct Cairn__Property Cairn__Property;
 typedef struct Cairn__ChangeRow Cairn__ChangeRow;
 typedef struct Cairn__VersionRow Cairn__VersionRow;
+typedef struct Cairn__VersionHashes Cairn__VersionHashes;
+typedef struct Cairn__VersionHeader Cairn__VersionHeader;
 typedef struct Cairn__ManifestRow Cairn__ManifestRow;
 typedef struct Cairn__UploadMark Cairn__UploadMark;
+typedef struct Cairn__MultipartMark Cairn__MultipartMark;
+typedef struct Cairn__PartRow Cairn__PartRow;
 typedef struct Cairn__FileDraft Cairn__FileDraft;
 typedef struct Cairn__FileCondition Cairn__FileCondition;
 typedef struct Cairn__FileTag Cairn__FileTag;
@@ -501,6 +505,10 @@ struct  Cairn__EntryRow
   protobuf_c_boolean has_checksum;
   ProtobufCBinaryData checksum;
   /*
+   * The other hashes of a file's current version, repeated here for listings.
+   */
+  Cairn__VersionHashes *hashes;
+  /*
    * When a file's current version was saved. It is repeated here because it is part of the ETag.
    */
   protobuf_c_boolean has_saved;
@@ -518,7 +526,7 @@ struct  Cairn__EntryRow
 };
 #define CAIRN__ENTRY_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__entry_row__descriptor) \
-    , 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, CAIRN__FOLDER_ORIGIN__FOLDER_ORIGIN_IMPLICIT, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, {0,NULL} }
+    , 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, CAIRN__FOLDER_ORIGIN__FOLDER_ORIGIN_IMPLICIT, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, NULL, 0, 0, 0, 0, 0, {0,NULL} }
 
 
 struct  Cairn__FolderShape
@@ -700,10 +708,60 @@ struct  Cairn__VersionRow
    */
   protobuf_c_boolean has_digest;
   ProtobufCBinaryData digest;
+  Cairn__VersionHashes *hashes;
+  /*
+   * At most 64 items.
+   */
+  size_t n_headers;
+  Cairn__VersionHeader **headers;
 };
 #define CAIRN__VERSION_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__version_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, {0,NULL} }
+    , 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, NULL, 0,NULL }
+
+
+/*
+ * The hashes that clients of other protocols compare. A gateway has computed them from the bytes.
+ */
+struct  Cairn__VersionHashes
+{
+  ProtobufCMessage base;
+  /*
+   * With `part_count`, this is the MD5 of the parts' tags, as in S3. Exactly 16 bytes.
+   */
+  protobuf_c_boolean has_md5;
+  ProtobufCBinaryData md5;
+  protobuf_c_boolean has_part_count;
+  uint32_t part_count;
+  /*
+   * Exactly 20 bytes.
+   */
+  protobuf_c_boolean has_sha1;
+  ProtobufCBinaryData sha1;
+};
+#define CAIRN__VERSION_HASHES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__version_hashes__descriptor) \
+    , 0, {0,NULL}, 0, 0, 0, {0,NULL} }
+
+
+/*
+ * An HTTP header that was saved with a version, and that is returned with its content.
+ */
+struct  Cairn__VersionHeader
+{
+  ProtobufCMessage base;
+  /*
+   * At most 256 bytes.
+   */
+  char *name;
+  /*
+   * At most 8 KiB.
+   */
+  char *value;
+};
+#define CAIRN__VERSION_HEADER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__version_header__descriptor) \
+    , NULL, NULL }
 
 
 /*
@@ -728,10 +786,15 @@ struct  Cairn__ManifestRow
    */
   protobuf_c_boolean has_committed_by;
   uint64_t committed_by;
+  /*
+   * The number of `PartRow`s of a multipart upload. They are swept after the upload has ended.
+   */
+  protobuf_c_boolean has_part_count;
+  uint32_t part_count;
 };
 #define CAIRN__MANIFEST_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__manifest_row__descriptor) \
-    , 0, 0, 0, NULL, 0, 0 }
+    , 0, 0, 0, NULL, 0, 0, 0, 0 }
 
 
 struct  Cairn__UploadMark
@@ -808,10 +871,77 @@ struct  Cairn__UploadMark
    */
   protobuf_c_boolean has_replaced;
   uint64_t replaced;
+  /*
+   * Set if the upload has parts instead of pages.
+   */
+  Cairn__MultipartMark *multipart;
 };
 #define CAIRN__UPLOAD_MARK__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__upload_mark__descriptor) \
-    , 0, 0, 0, 0, {0,NULL}, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, {0,NULL}, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0, 0, 0, NULL }
+
+
+struct  Cairn__MultipartMark
+{
+  ProtobufCMessage base;
+  /*
+   * The name by which a client finds the upload. At most 2 KiB.
+   */
+  char *name;
+  /*
+   * Counts the changes of the upload's parts.
+   */
+  uint64_t revision;
+  /*
+   * The quota that the name, the headers and the rows of the parts cost, in bytes.
+   */
+  uint64_t fee;
+  /*
+   * The headers of the future file. At most 64 items.
+   */
+  size_t n_headers;
+  Cairn__VersionHeader **headers;
+};
+#define CAIRN__MULTIPART_MARK__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__multipart_mark__descriptor) \
+    , NULL, 0, 0, 0,NULL }
+
+
+/*
+ * One part of a multipart upload. Its chunks are stored.
+ */
+struct  Cairn__PartRow
+{
+  ProtobufCMessage base;
+  uint64_t byte_count;
+  uint64_t created;
+  /*
+   * The client's name for the part. At most 255 bytes.
+   */
+  char *name;
+  /*
+   * Identifies the part's content for the client, usually by its MD5. Exactly 16 bytes.
+   */
+  protobuf_c_boolean has_tag;
+  ProtobufCBinaryData tag;
+  /*
+   * A short chunk list, as in `VersionRow`. At most 288 bytes.
+   */
+  protobuf_c_boolean has_chunks;
+  ProtobufCBinaryData chunks;
+  /*
+   * The number of the `ManifestRow` with a longer chunk list. The part counts as its one version.
+   */
+  protobuf_c_boolean has_manifest;
+  uint64_t manifest;
+  /*
+   * The part's share of `MultipartMark.fee`.
+   */
+  uint64_t fee;
+};
+#define CAIRN__PART_ROW__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__part_row__descriptor) \
+    , 0, 0, NULL, 0, {0,NULL}, 0, {0,NULL}, 0, 0, 0 }
 
 
 /*
@@ -1382,12 +1512,24 @@ void   cairn__change_row__init
 /* Cairn__VersionRow methods */
 void   cairn__version_row__init
                      (Cairn__VersionRow         *message);
+/* Cairn__VersionHashes methods */
+void   cairn__version_hashes__init
+                     (Cairn__VersionHashes         *message);
+/* Cairn__VersionHeader methods */
+void   cairn__version_header__init
+                     (Cairn__VersionHeader         *message);
 /* Cairn__ManifestRow methods */
 void   cairn__manifest_row__init
                      (Cairn__ManifestRow         *message);
 /* Cairn__UploadMark methods */
 void   cairn__upload_mark__init
                      (Cairn__UploadMark         *message);
+/* Cairn__MultipartMark methods */
+void   cairn__multipart_mark__init
+                     (Cairn__MultipartMark         *message);
+/* Cairn__PartRow methods */
+void   cairn__part_row__init
+                     (Cairn__PartRow         *message);
 /* Cairn__FileDraft methods */
 void   cairn__file_draft__init
                      (Cairn__FileDraft         *message);
@@ -1483,11 +1625,23 @@ typedef void (*Cairn__ChangeRow_Closure)
 typedef void (*Cairn__VersionRow_Closure)
                  (const Cairn__VersionRow *message,
                   void *closure_data);
+typedef void (*Cairn__VersionHashes_Closure)
+                 (const Cairn__VersionHashes *message,
+                  void *closure_data);
+typedef void (*Cairn__VersionHeader_Closure)
+                 (const Cairn__VersionHeader *message,
+                  void *closure_data);
 typedef void (*Cairn__ManifestRow_Closure)
                  (const Cairn__ManifestRow *message,
                   void *closure_data);
 typedef void (*Cairn__UploadMark_Closure)
                  (const Cairn__UploadMark *message,
+                  void *closure_data);
+typedef void (*Cairn__MultipartMark_Closure)
+                 (const Cairn__MultipartMark *message,
+                  void *closure_data);
+typedef void (*Cairn__PartRow_Closure)
+                 (const Cairn__PartRow *message,
                   void *closure_data);
 typedef void (*Cairn__FileDraft_Closure)
                  (const Cairn__FileDraft *message,
@@ -1572,8 +1726,12 @@ extern const ProtobufCMessageDescriptor cairn__details_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__property__descriptor;
 extern const ProtobufCMessageDescriptor cairn__change_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__version_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__version_hashes__descriptor;
+extern const ProtobufCMessageDescriptor cairn__version_header__descriptor;
 extern const ProtobufCMessageDescriptor cairn__manifest_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__upload_mark__descriptor;
+extern const ProtobufCMessageDescriptor cairn__multipart_mark__descriptor;
+extern const ProtobufCMessageDescriptor cairn__part_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__file_draft__descriptor;
 extern const ProtobufCMessageDescriptor cairn__file_condition__descriptor;
 extern const ProtobufCMessageDescriptor cairn__file_tag__descriptor;

@@ -97,6 +97,10 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case tooManyComments = 52
     case checkTooOld = 53
     case chunksMissing = 54
+    case tooManyParts = 320
+    case partsChanged = 321
+    case noPart = 322
+    case headersTooLarge = 323
     case slotFrozen = 60
     case slotMoved = 61
     case slotElsewhere = 62
@@ -1059,6 +1063,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case setStar(SetStar)
     case beginUpload(BeginUpload)
     case addChunks(AddChunks)
+    case multipart(MultipartChange)
     case cancelUpload(CancelUpload)
     case save(SaveFile)
     case restoreVersion(RestoreVersion)
@@ -1136,6 +1141,8 @@ package struct DriveOperation: Message {
             action = unsafe try .beginUpload(BeginUpload(Native(c.pointee.begin_upload)))
         case 8:
             action = unsafe try .addChunks(AddChunks(Native(c.pointee.add_chunks)))
+        case 320:
+            action = unsafe try .multipart(MultipartChange(Native(c.pointee.multipart)))
         case 9:
             action = unsafe try .cancelUpload(CancelUpload(Native(c.pointee.cancel_upload)))
         case 10:
@@ -1245,6 +1252,10 @@ package struct DriveOperation: Message {
         case .addChunks(let value):
             unsafe c.pointee.action_case = .init(rawValue: 8)
             unsafe c.pointee.add_chunks = try value.fill(arena).bound(to: Cairn__AddChunks.self)
+        case .multipart(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 320)
+            unsafe c.pointee.multipart = try value.fill(arena).bound(
+                to: Cairn__MultipartChange.self)
         case .cancelUpload(let value):
             unsafe c.pointee.action_case = .init(rawValue: 9)
             unsafe c.pointee.cancel_upload = try value.fill(arena).bound(
@@ -1550,16 +1561,26 @@ package enum ContentSource: Equatable, Sendable {
     case inlineChunks(ShortContent)
     case upload(UploadReference)
     case small(SmallContent)
+    /// The content, checksum and hashes of a version that the actor may read.
+    case version(VersionReference)
 }
 
 /// The content of a file. Its chunks must already be stored.
 package struct Content: Message {
     /// SHA-256 of the whole content. Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
+    package var hashes: VersionHashes?
+    /// At most 64 items.
+    package var headers: [VersionHeader]
     package var source: ContentSource
 
-    package init(checksum: FixedBytes<32>? = nil, source: ContentSource) {
+    package init(
+        checksum: FixedBytes<32>? = nil, hashes: VersionHashes? = nil,
+        headers: [VersionHeader] = [], source: ContentSource
+    ) {
         self.checksum = checksum
+        self.hashes = hashes
+        self.headers = headers
         self.source = source
     }
 
@@ -1570,6 +1591,10 @@ package struct Content: Message {
         checksum =
             unsafe try c.pointee.has_checksum != 0
             ? readFixedBytes(c.pointee.checksum, "Content.checksum") : nil
+        hashes = unsafe try c.pointee.hashes != nil ? VersionHashes(Native(c.pointee.hashes)) : nil
+        headers = unsafe try readList(
+            c.pointee.headers, count: c.pointee.n_headers, max: 64, "Content.headers"
+        ) { item throws(SchemaError) in unsafe try VersionHeader(Native(item)) }
         switch unsafe c.pointee.source_case.rawValue {
         case 2:
             source = unsafe try .inlineChunks(ShortContent(Native(c.pointee.inline_chunks)))
@@ -1577,6 +1602,8 @@ package struct Content: Message {
             source = unsafe try .upload(UploadReference(Native(c.pointee.upload)))
         case 4:
             source = unsafe try .small(SmallContent(Native(c.pointee.small)))
+        case 322:
+            source = unsafe try .version(VersionReference(Native(c.pointee.version)))
         default: throw .missing(field: "Content.source")
         }
     }
@@ -1586,6 +1613,14 @@ package struct Content: Message {
         if let checksum {
             unsafe c.pointee.has_checksum = 1
             unsafe c.pointee.checksum = try arena.bytes(checksum, "Content.checksum")
+        }
+        if let hashes {
+            unsafe c.pointee.hashes = try hashes.fill(arena).bound(to: Cairn__VersionHashes.self)
+        }
+        unsafe (c.pointee.headers, c.pointee.n_headers) = try arena.list(
+            headers, max: 64, "Content.headers"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__VersionHeader.self)
         }
         switch source {
         case .inlineChunks(let value):
@@ -1598,6 +1633,9 @@ package struct Content: Message {
         case .small(let value):
             unsafe c.pointee.source_case = .init(rawValue: 4)
             unsafe c.pointee.small = try value.fill(arena).bound(to: Cairn__SmallContent.self)
+        case .version(let value):
+            unsafe c.pointee.source_case = .init(rawValue: 322)
+            unsafe c.pointee.version = try value.fill(arena).bound(to: Cairn__VersionReference.self)
         }
         return unsafe Native(c)
     }
@@ -2037,13 +2075,15 @@ package struct BeginUpload: Message {
     package var declaresChunks: Bool?
     /// The bytes that the gateway has received and is about to store.
     package var byteCountStored: UInt64?
+    /// The multipart upload whose chunks this upload will list. That one holds the quota for them.
+    package var multipart: UInt64?
     /// For an upload that a commit completes: the file that it will probably replace.
     package var replaced: UInt64?
 
     package init(
         byteCount: UInt64? = nil, item: ItemReference, isObject: Bool? = nil, label: String? = nil,
         draft: FileDraft? = nil, declaresChunks: Bool? = nil, byteCountStored: UInt64? = nil,
-        replaced: UInt64? = nil
+        multipart: UInt64? = nil, replaced: UInt64? = nil
     ) {
         self.byteCount = byteCount
         self.item = item
@@ -2052,6 +2092,7 @@ package struct BeginUpload: Message {
         self.draft = draft
         self.declaresChunks = declaresChunks
         self.byteCountStored = byteCountStored
+        self.multipart = multipart
         self.replaced = replaced
     }
 
@@ -2070,6 +2111,7 @@ package struct BeginUpload: Message {
             unsafe c.pointee.has_declares_chunks != 0 ? c.pointee.declares_chunks != 0 : nil
         byteCountStored =
             unsafe c.pointee.has_byte_count_stored != 0 ? c.pointee.byte_count_stored : nil
+        multipart = unsafe c.pointee.has_multipart != 0 ? c.pointee.multipart : nil
         replaced = unsafe c.pointee.has_replaced != 0 ? c.pointee.replaced : nil
     }
 
@@ -2097,6 +2139,10 @@ package struct BeginUpload: Message {
         if let byteCountStored {
             unsafe c.pointee.has_byte_count_stored = 1
             unsafe c.pointee.byte_count_stored = byteCountStored
+        }
+        if let multipart {
+            unsafe c.pointee.has_multipart = 1
+            unsafe c.pointee.multipart = multipart
         }
         if let replaced {
             unsafe c.pointee.has_replaced = 1
@@ -2235,6 +2281,222 @@ package struct CancelUpload: Message {
             unsafe c.pointee.has_is_saved = 1
             unsafe c.pointee.is_saved = isSaved ? 1 : 0
         }
+        return unsafe Native(c)
+    }
+}
+
+package enum MultipartChangeStep: Equatable, Sendable {
+    case begin(BeginMultipart)
+    case put(PutPart)
+    case remove(RemovePart)
+    case finish(FinishMultipart)
+}
+
+/// Changes a multipart upload, which only the drive's owner can have. `CancelUpload` aborts it.
+package struct MultipartChange: Message {
+    package var step: MultipartChangeStep
+
+    package init(step: MultipartChangeStep) {
+        self.step = step
+    }
+
+    package static let layout = unsafe Layout(cairn__multipart_change__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__MultipartChange.self)
+        switch unsafe c.pointee.step_case.rawValue {
+        case 1:
+            step = unsafe try .begin(BeginMultipart(Native(c.pointee.begin)))
+        case 2:
+            step = unsafe try .put(PutPart(Native(c.pointee.put)))
+        case 3:
+            step = unsafe try .remove(RemovePart(Native(c.pointee.remove)))
+        case 4:
+            step = unsafe try .finish(FinishMultipart(Native(c.pointee.finish)))
+        default: throw .missing(field: "MultipartChange.step")
+        }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__multipart_change__init, for: "MultipartChange")
+        switch step {
+        case .begin(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 1)
+            unsafe c.pointee.begin = try value.fill(arena).bound(to: Cairn__BeginMultipart.self)
+        case .put(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 2)
+            unsafe c.pointee.put = try value.fill(arena).bound(to: Cairn__PutPart.self)
+        case .remove(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 3)
+            unsafe c.pointee.remove = try value.fill(arena).bound(to: Cairn__RemovePart.self)
+        case .finish(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 4)
+            unsafe c.pointee.finish = try value.fill(arena).bound(to: Cairn__FinishMultipart.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct BeginMultipart: Message {
+    /// At most 2 KiB.
+    package var name: String
+    /// If true, the operation fails with `name_taken` if another multipart upload has the name.
+    package var isUnique: Bool
+    /// The expected size. It has to fit into the quota now, but it isn't reserved.
+    package var byteCount: UInt64?
+    /// The metadata of the future file, which is only stored.
+    package var draft: FileDraft?
+    /// At most 64 items.
+    package var headers: [VersionHeader]
+
+    package init(
+        name: String, isUnique: Bool, byteCount: UInt64? = nil, draft: FileDraft? = nil,
+        headers: [VersionHeader] = []
+    ) {
+        self.name = name
+        self.isUnique = isUnique
+        self.byteCount = byteCount
+        self.draft = draft
+        self.headers = headers
+    }
+
+    package static let layout = unsafe Layout(cairn__begin_multipart__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__BeginMultipart.self)
+        name = unsafe try readText(c.pointee.name, max: 2048, "BeginMultipart.name")
+        isUnique = unsafe c.pointee.is_unique != 0
+        byteCount = unsafe c.pointee.has_byte_count != 0 ? c.pointee.byte_count : nil
+        draft = unsafe try c.pointee.draft != nil ? FileDraft(Native(c.pointee.draft)) : nil
+        headers = unsafe try readList(
+            c.pointee.headers, count: c.pointee.n_headers, max: 64, "BeginMultipart.headers"
+        ) { item throws(SchemaError) in unsafe try VersionHeader(Native(item)) }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__begin_multipart__init, for: "BeginMultipart")
+        unsafe c.pointee.name = try arena.text(name, max: 2048, "BeginMultipart.name")
+        unsafe c.pointee.is_unique = isUnique ? 1 : 0
+        if let byteCount {
+            unsafe c.pointee.has_byte_count = 1
+            unsafe c.pointee.byte_count = byteCount
+        }
+        if let draft {
+            unsafe c.pointee.draft = try draft.fill(arena).bound(to: Cairn__FileDraft.self)
+        }
+        unsafe (c.pointee.headers, c.pointee.n_headers) = try arena.list(
+            headers, max: 64, "BeginMultipart.headers"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__VersionHeader.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Adds a part, or replaces the part with the same number.
+package struct PutPart: Message {
+    package var upload: UInt64
+    package var number: UInt64
+    /// At most 255 bytes.
+    package var name: String?
+    /// Exactly 16 bytes.
+    package var tag: FixedBytes<16>?
+    /// The source must be inline chunks or an upload.
+    package var content: Content
+
+    package init(
+        upload: UInt64, number: UInt64, name: String? = nil, tag: FixedBytes<16>? = nil,
+        content: Content
+    ) {
+        self.upload = upload
+        self.number = number
+        self.name = name
+        self.tag = tag
+        self.content = content
+    }
+
+    package static let layout = unsafe Layout(cairn__put_part__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__PutPart.self)
+        upload = unsafe c.pointee.upload
+        number = unsafe c.pointee.number
+        name =
+            unsafe try c.pointee.name != nil
+            ? readText(c.pointee.name, max: 255, "PutPart.name") : nil
+        tag = unsafe try c.pointee.has_tag != 0 ? readFixedBytes(c.pointee.tag, "PutPart.tag") : nil
+        content = unsafe try Content(Native(c.pointee.content))
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__put_part__init, for: "PutPart")
+        unsafe c.pointee.upload = upload
+        unsafe c.pointee.number = number
+        if let name {
+            unsafe c.pointee.name = try arena.text(name, max: 255, "PutPart.name")
+        }
+        if let tag {
+            unsafe c.pointee.has_tag = 1
+            unsafe c.pointee.tag = try arena.bytes(tag, "PutPart.tag")
+        }
+        unsafe c.pointee.content = try content.fill(arena).bound(to: Cairn__Content.self)
+        return unsafe Native(c)
+    }
+}
+
+package struct RemovePart: Message {
+    package var upload: UInt64
+    package var number: UInt64
+
+    package init(upload: UInt64, number: UInt64) {
+        self.upload = upload
+        self.number = number
+    }
+
+    package static let layout = unsafe Layout(cairn__remove_part__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__RemovePart.self)
+        upload = unsafe c.pointee.upload
+        number = unsafe c.pointee.number
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__remove_part__init, for: "RemovePart")
+        unsafe c.pointee.upload = upload
+        unsafe c.pointee.number = number
+        return unsafe Native(c)
+    }
+}
+
+/// Ends a multipart upload whose parts become a file.
+package struct FinishMultipart: Message {
+    package var upload: UInt64
+    /// The operation fails with `parts_changed` unless the upload has this revision.
+    package var revision: UInt64
+    /// The bytes of the parts that the file uses. The others count as abandoned.
+    package var byteCountSaved: UInt64
+
+    package init(upload: UInt64, revision: UInt64, byteCountSaved: UInt64) {
+        self.upload = upload
+        self.revision = revision
+        self.byteCountSaved = byteCountSaved
+    }
+
+    package static let layout = unsafe Layout(cairn__finish_multipart__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FinishMultipart.self)
+        upload = unsafe c.pointee.upload
+        revision = unsafe c.pointee.revision
+        byteCountSaved = unsafe c.pointee.byte_count_saved
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__finish_multipart__init, for: "FinishMultipart")
+        unsafe c.pointee.upload = upload
+        unsafe c.pointee.revision = revision
+        unsafe c.pointee.byte_count_saved = byteCountSaved
         return unsafe Native(c)
     }
 }
@@ -3751,11 +4013,12 @@ package struct WrittenFile: Message {
     package var mode: UInt32?
     /// Exactly 32 bytes.
     package var digest: FixedBytes<32>?
+    package var hashes: VersionHashes?
 
     package init(
         parent: UInt64, created: UInt64, modified: UInt64, byteCount: UInt64, type: String? = nil,
         checksum: FixedBytes<32>? = nil, saved: UInt64, mode: UInt32? = nil,
-        digest: FixedBytes<32>? = nil
+        digest: FixedBytes<32>? = nil, hashes: VersionHashes? = nil
     ) {
         self.parent = parent
         self.created = created
@@ -3766,6 +4029,7 @@ package struct WrittenFile: Message {
         self.saved = saved
         self.mode = mode
         self.digest = digest
+        self.hashes = hashes
     }
 
     package static let layout = unsafe Layout(cairn__written_file__init)
@@ -3787,6 +4051,7 @@ package struct WrittenFile: Message {
         digest =
             unsafe try c.pointee.has_digest != 0
             ? readFixedBytes(c.pointee.digest, "WrittenFile.digest") : nil
+        hashes = unsafe try c.pointee.hashes != nil ? VersionHashes(Native(c.pointee.hashes)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -3810,6 +4075,9 @@ package struct WrittenFile: Message {
         if let digest {
             unsafe c.pointee.has_digest = 1
             unsafe c.pointee.digest = try arena.bytes(digest, "WrittenFile.digest")
+        }
+        if let hashes {
+            unsafe c.pointee.hashes = try hashes.fill(arena).bound(to: Cairn__VersionHashes.self)
         }
         return unsafe Native(c)
     }

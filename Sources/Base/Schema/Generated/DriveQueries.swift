@@ -507,6 +507,8 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case versions(VersionsQuery)
     case manifest(ManifestQuery)
     case upload(UploadQuery)
+    case multiparts(MultipartsQuery)
+    case parts(PartsQuery)
     /// Asks whether the upload could begin. The answer is an empty list of uploads, or a refusal.
     case mayUpload(BeginUpload)
     case access(AccessQuery)
@@ -577,6 +579,10 @@ package struct DriveQuery: Message {
             question = unsafe try .manifest(ManifestQuery(Native(c.pointee.manifest)))
         case 10:
             question = unsafe try .upload(UploadQuery(Native(c.pointee.upload)))
+        case 320:
+            question = unsafe try .multiparts(MultipartsQuery(Native(c.pointee.multiparts)))
+        case 321:
+            question = unsafe try .parts(PartsQuery(Native(c.pointee.parts)))
         case 130:
             question = unsafe try .mayUpload(BeginUpload(Native(c.pointee.may_upload)))
         case 11:
@@ -663,6 +669,13 @@ package struct DriveQuery: Message {
         case .upload(let value):
             unsafe c.pointee.question_case = .init(rawValue: 10)
             unsafe c.pointee.upload = try value.fill(arena).bound(to: Cairn__UploadQuery.self)
+        case .multiparts(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 320)
+            unsafe c.pointee.multiparts = try value.fill(arena).bound(
+                to: Cairn__MultipartsQuery.self)
+        case .parts(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 321)
+            unsafe c.pointee.parts = try value.fill(arena).bound(to: Cairn__PartsQuery.self)
         case .mayUpload(let value):
             unsafe c.pointee.question_case = .init(rawValue: 130)
             unsafe c.pointee.may_upload = try value.fill(arena).bound(to: Cairn__BeginUpload.self)
@@ -739,6 +752,8 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case versions(VersionsAnswer)
     case manifest(ManifestAnswer)
     case upload(UploadAnswer)
+    case multiparts(MultipartsAnswer)
+    case parts(PartsAnswer)
     case access(AccessAnswer)
     case link(LinkAnswer)
     case locks(LocksAnswer)
@@ -792,6 +807,10 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .manifest(ManifestAnswer(Native(c.pointee.manifest)))
         case 8:
             answer = unsafe try .upload(UploadAnswer(Native(c.pointee.upload)))
+        case 320:
+            answer = unsafe try .multiparts(MultipartsAnswer(Native(c.pointee.multiparts)))
+        case 321:
+            answer = unsafe try .parts(PartsAnswer(Native(c.pointee.parts)))
         case 9:
             answer = unsafe try .access(AccessAnswer(Native(c.pointee.access)))
         case 10:
@@ -868,6 +887,13 @@ package struct DriveQueryAnswer: Message {
         case .upload(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 8)
             unsafe c.pointee.upload = try value.fill(arena).bound(to: Cairn__UploadAnswer.self)
+        case .multiparts(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 320)
+            unsafe c.pointee.multiparts = try value.fill(arena).bound(
+                to: Cairn__MultipartsAnswer.self)
+        case .parts(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 321)
+            unsafe c.pointee.parts = try value.fill(arena).bound(to: Cairn__PartsAnswer.self)
         case .access(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 9)
             unsafe c.pointee.access = try value.fill(arena).bound(to: Cairn__AccessAnswer.self)
@@ -2702,11 +2728,14 @@ package struct ManifestAnswer: Message {
     package var checksum: FixedBytes<32>?
     /// When the version was saved.
     package var saved: UInt64?
+    package var hashes: VersionHashes?
+    /// The version's headers, which are returned with `info`. At most 64 items.
+    package var headers: [VersionHeader]
 
     package init(
         version: UInt64, byteCount: UInt64, chunks: [UInt8], pageCount: UInt32, page: UInt32,
         start: UInt64, data: [UInt8]? = nil, info: ItemInfo? = nil, checksum: FixedBytes<32>? = nil,
-        saved: UInt64? = nil
+        saved: UInt64? = nil, hashes: VersionHashes? = nil, headers: [VersionHeader] = []
     ) {
         self.version = version
         self.byteCount = byteCount
@@ -2718,6 +2747,8 @@ package struct ManifestAnswer: Message {
         self.info = info
         self.checksum = checksum
         self.saved = saved
+        self.hashes = hashes
+        self.headers = headers
     }
 
     package static let layout = unsafe Layout(cairn__manifest_answer__init)
@@ -2738,6 +2769,10 @@ package struct ManifestAnswer: Message {
             unsafe try c.pointee.has_checksum != 0
             ? readFixedBytes(c.pointee.checksum, "ManifestAnswer.checksum") : nil
         saved = unsafe c.pointee.has_saved != 0 ? c.pointee.saved : nil
+        hashes = unsafe try c.pointee.hashes != nil ? VersionHashes(Native(c.pointee.hashes)) : nil
+        headers = unsafe try readList(
+            c.pointee.headers, count: c.pointee.n_headers, max: 64, "ManifestAnswer.headers"
+        ) { item throws(SchemaError) in unsafe try VersionHeader(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2762,6 +2797,14 @@ package struct ManifestAnswer: Message {
         if let saved {
             unsafe c.pointee.has_saved = 1
             unsafe c.pointee.saved = saved
+        }
+        if let hashes {
+            unsafe c.pointee.hashes = try hashes.fill(arena).bound(to: Cairn__VersionHashes.self)
+        }
+        unsafe (c.pointee.headers, c.pointee.n_headers) = try arena.list(
+            headers, max: 64, "ManifestAnswer.headers"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__VersionHeader.self)
         }
         return unsafe Native(c)
     }
@@ -2860,6 +2903,221 @@ package struct UploadAnswer: Message {
         }
         if let found {
             unsafe c.pointee.found = try found.fill(arena).bound(to: Cairn__ChunkPlace.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Lists the owner's multipart uploads in the byte order of their names, and then oldest first.
+package struct MultipartsQuery: Message {
+    /// Lists only names that begin with these bytes. At most 2 KiB.
+    package var prefix: [UInt8]
+    /// Lists only later names. At most 2 KiB.
+    package var afterName: [UInt8]?
+    /// Also lists the later uploads that have the name `after_name`.
+    package var afterUpload: UInt64?
+    package var countMax: UInt32
+
+    package init(
+        prefix: [UInt8], afterName: [UInt8]? = nil, afterUpload: UInt64? = nil, countMax: UInt32
+    ) {
+        self.prefix = prefix
+        self.afterName = afterName
+        self.afterUpload = afterUpload
+        self.countMax = countMax
+    }
+
+    package static let layout = unsafe Layout(cairn__multiparts_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__MultipartsQuery.self)
+        prefix = unsafe try readBytes(c.pointee.prefix, max: 2048, "MultipartsQuery.prefix")
+        afterName =
+            unsafe try c.pointee.has_after_name != 0
+            ? readBytes(c.pointee.after_name, max: 2048, "MultipartsQuery.after_name") : nil
+        afterUpload = unsafe c.pointee.has_after_upload != 0 ? c.pointee.after_upload : nil
+        countMax = unsafe c.pointee.count_max
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__multiparts_query__init, for: "MultipartsQuery")
+        unsafe c.pointee.prefix = try arena.bytes(prefix, max: 2048, "MultipartsQuery.prefix")
+        if let afterName {
+            unsafe c.pointee.has_after_name = 1
+            unsafe c.pointee.after_name = try arena.bytes(
+                afterName, max: 2048, "MultipartsQuery.after_name")
+        }
+        if let afterUpload {
+            unsafe c.pointee.has_after_upload = 1
+            unsafe c.pointee.after_upload = afterUpload
+        }
+        unsafe c.pointee.count_max = countMax
+        return unsafe Native(c)
+    }
+}
+
+/// The uploads come without their headers. A page can be shorter than requested.
+package struct MultipartsAnswer: Message {
+    /// At most 1000 items.
+    package var uploads: [UploadInfo]
+    package var hasMore: Bool
+
+    package init(uploads: [UploadInfo] = [], hasMore: Bool) {
+        self.uploads = uploads
+        self.hasMore = hasMore
+    }
+
+    package static let layout = unsafe Layout(cairn__multiparts_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__MultipartsAnswer.self)
+        uploads = unsafe try readList(
+            c.pointee.uploads, count: c.pointee.n_uploads, max: 1000, "MultipartsAnswer.uploads"
+        ) { item throws(SchemaError) in unsafe try UploadInfo(Native(item)) }
+        hasMore = unsafe c.pointee.has_more != 0
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__multiparts_answer__init, for: "MultipartsAnswer")
+        unsafe (c.pointee.uploads, c.pointee.n_uploads) = try arena.list(
+            uploads, max: 1000, "MultipartsAnswer.uploads"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__UploadInfo.self)
+        }
+        unsafe c.pointee.has_more = hasMore ? 1 : 0
+        return unsafe Native(c)
+    }
+}
+
+/// Looks up a multipart upload, and lists its parts by number.
+package struct PartsQuery: Message {
+    /// The upload's number. If it is absent, the oldest upload with the name `name` is used.
+    package var upload: UInt64?
+    /// At most 2 KiB.
+    package var name: String?
+    /// The lowest part number to list.
+    package var first: UInt64
+    /// With zero, no parts are listed.
+    package var countMax: UInt32
+    /// Requests this page of each part's chunk list, counted from 0.
+    package var page: UInt32?
+
+    package init(
+        upload: UInt64? = nil, name: String? = nil, first: UInt64, countMax: UInt32,
+        page: UInt32? = nil
+    ) {
+        self.upload = upload
+        self.name = name
+        self.first = first
+        self.countMax = countMax
+        self.page = page
+    }
+
+    package static let layout = unsafe Layout(cairn__parts_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__PartsQuery.self)
+        upload = unsafe c.pointee.has_upload != 0 ? c.pointee.upload : nil
+        name =
+            unsafe try c.pointee.name != nil
+            ? readText(c.pointee.name, max: 2048, "PartsQuery.name") : nil
+        first = unsafe c.pointee.first
+        countMax = unsafe c.pointee.count_max
+        page = unsafe c.pointee.has_page != 0 ? c.pointee.page : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__parts_query__init, for: "PartsQuery")
+        if let upload {
+            unsafe c.pointee.has_upload = 1
+            unsafe c.pointee.upload = upload
+        }
+        if let name {
+            unsafe c.pointee.name = try arena.text(name, max: 2048, "PartsQuery.name")
+        }
+        unsafe c.pointee.first = first
+        unsafe c.pointee.count_max = countMax
+        if let page {
+            unsafe c.pointee.has_page = 1
+            unsafe c.pointee.page = page
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// A page can be shorter than requested.
+package struct PartsAnswer: Message {
+    package var upload: UploadInfo
+    /// At most 1000 items.
+    package var parts: [PartInfo]
+    package var hasMore: Bool
+
+    package init(upload: UploadInfo, parts: [PartInfo] = [], hasMore: Bool) {
+        self.upload = upload
+        self.parts = parts
+        self.hasMore = hasMore
+    }
+
+    package static let layout = unsafe Layout(cairn__parts_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__PartsAnswer.self)
+        upload = unsafe try UploadInfo(Native(c.pointee.upload))
+        parts = unsafe try readList(
+            c.pointee.parts, count: c.pointee.n_parts, max: 1000, "PartsAnswer.parts"
+        ) { item throws(SchemaError) in unsafe try PartInfo(Native(item)) }
+        hasMore = unsafe c.pointee.has_more != 0
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__parts_answer__init, for: "PartsAnswer")
+        unsafe c.pointee.upload = try upload.fill(arena).bound(to: Cairn__UploadInfo.self)
+        unsafe (c.pointee.parts, c.pointee.n_parts) = try arena.list(
+            parts, max: 1000, "PartsAnswer.parts"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__PartInfo.self)
+        }
+        unsafe c.pointee.has_more = hasMore ? 1 : 0
+        return unsafe Native(c)
+    }
+}
+
+package struct PartInfo: Message {
+    package var number: UInt64
+    package var row: PartRow
+    /// The requested page of the part's chunk list, and the number of pages. At most 36864 bytes.
+    package var chunks: [UInt8]?
+    package var pageCount: UInt32?
+
+    package init(number: UInt64, row: PartRow, chunks: [UInt8]? = nil, pageCount: UInt32? = nil) {
+        self.number = number
+        self.row = row
+        self.chunks = chunks
+        self.pageCount = pageCount
+    }
+
+    package static let layout = unsafe Layout(cairn__part_info__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__PartInfo.self)
+        number = unsafe c.pointee.number
+        row = unsafe try PartRow(Native(c.pointee.row))
+        chunks =
+            unsafe try c.pointee.has_chunks != 0
+            ? readBytes(c.pointee.chunks, max: 36864, "PartInfo.chunks") : nil
+        pageCount = unsafe c.pointee.has_page_count != 0 ? c.pointee.page_count : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__part_info__init, for: "PartInfo")
+        unsafe c.pointee.number = number
+        unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__PartRow.self)
+        if let chunks {
+            unsafe c.pointee.has_chunks = 1
+            unsafe c.pointee.chunks = try arena.bytes(chunks, max: 36864, "PartInfo.chunks")
+        }
+        if let pageCount {
+            unsafe c.pointee.has_page_count = 1
+            unsafe c.pointee.page_count = pageCount
         }
         return unsafe Native(c)
     }

@@ -547,6 +547,8 @@ package struct EntryRow: Message {
     package var blurHash: String?
     /// The checksum of a file's current version, repeated here for listings. Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
+    /// The other hashes of a file's current version, repeated here for listings.
+    package var hashes: VersionHashes?
     /// When a file's current version was saved. It is repeated here because it is part of the ETag.
     package var saved: UInt64?
     /// POSIX permission bits, at most 0777. Absent if no client has stated them.
@@ -560,7 +562,8 @@ package struct EntryRow: Message {
         folder: FolderShape? = nil, origin: FolderOrigin? = nil, aging: UInt64? = nil,
         hasDetails: Bool? = nil, hasStars: Bool? = nil, commentCount: UInt32? = nil,
         hasAccess: Bool? = nil, blurHash: String? = nil, checksum: FixedBytes<32>? = nil,
-        saved: UInt64? = nil, mode: UInt32? = nil, digest: FixedBytes<32>? = nil
+        hashes: VersionHashes? = nil, saved: UInt64? = nil, mode: UInt32? = nil,
+        digest: FixedBytes<32>? = nil
     ) {
         self.item = item
         self.kind = kind
@@ -580,6 +583,7 @@ package struct EntryRow: Message {
         self.hasAccess = hasAccess
         self.blurHash = blurHash
         self.checksum = checksum
+        self.hashes = hashes
         self.saved = saved
         self.mode = mode
         self.digest = digest
@@ -615,6 +619,7 @@ package struct EntryRow: Message {
         checksum =
             unsafe try c.pointee.has_checksum != 0
             ? readFixedBytes(c.pointee.checksum, "EntryRow.checksum") : nil
+        hashes = unsafe try c.pointee.hashes != nil ? VersionHashes(Native(c.pointee.hashes)) : nil
         saved = unsafe c.pointee.has_saved != 0 ? c.pointee.saved : nil
         mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
         digest =
@@ -674,6 +679,9 @@ package struct EntryRow: Message {
         if let checksum {
             unsafe c.pointee.has_checksum = 1
             unsafe c.pointee.checksum = try arena.bytes(checksum, "EntryRow.checksum")
+        }
+        if let hashes {
+            unsafe c.pointee.hashes = try hashes.fill(arena).bound(to: Cairn__VersionHashes.self)
         }
         if let saved {
             unsafe c.pointee.has_saved = 1
@@ -954,11 +962,15 @@ package struct VersionRow: Message {
     /// The SHA-256 of the bytes if there is at most one chunk, and otherwise of the chunks' hashes.
     /// Absent for very large files, and for versions that older releases saved. Exactly 32 bytes.
     package var digest: FixedBytes<32>?
+    package var hashes: VersionHashes?
+    /// At most 64 items.
+    package var headers: [VersionHeader]
 
     package init(
         byteCount: UInt64, created: UInt64, user: UInt64, device: UInt64? = nil, modified: UInt64,
         checksum: FixedBytes<32>? = nil, chunks: [UInt8]? = nil, manifest: UInt64? = nil,
-        byteCountShared: UInt64? = nil, fee: UInt64? = nil, digest: FixedBytes<32>? = nil
+        byteCountShared: UInt64? = nil, fee: UInt64? = nil, digest: FixedBytes<32>? = nil,
+        hashes: VersionHashes? = nil, headers: [VersionHeader] = []
     ) {
         self.byteCount = byteCount
         self.created = created
@@ -971,6 +983,8 @@ package struct VersionRow: Message {
         self.byteCountShared = byteCountShared
         self.fee = fee
         self.digest = digest
+        self.hashes = hashes
+        self.headers = headers
     }
 
     package static let layout = unsafe Layout(cairn__version_row__init)
@@ -995,6 +1009,10 @@ package struct VersionRow: Message {
         digest =
             unsafe try c.pointee.has_digest != 0
             ? readFixedBytes(c.pointee.digest, "VersionRow.digest") : nil
+        hashes = unsafe try c.pointee.hashes != nil ? VersionHashes(Native(c.pointee.hashes)) : nil
+        headers = unsafe try readList(
+            c.pointee.headers, count: c.pointee.n_headers, max: 64, "VersionRow.headers"
+        ) { item throws(SchemaError) in unsafe try VersionHeader(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1031,6 +1049,88 @@ package struct VersionRow: Message {
             unsafe c.pointee.has_digest = 1
             unsafe c.pointee.digest = try arena.bytes(digest, "VersionRow.digest")
         }
+        if let hashes {
+            unsafe c.pointee.hashes = try hashes.fill(arena).bound(to: Cairn__VersionHashes.self)
+        }
+        unsafe (c.pointee.headers, c.pointee.n_headers) = try arena.list(
+            headers, max: 64, "VersionRow.headers"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__VersionHeader.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The hashes that clients of other protocols compare. A gateway has computed them from the bytes.
+package struct VersionHashes: Message {
+    /// With `part_count`, this is the MD5 of the parts' tags, as in S3. Exactly 16 bytes.
+    package var md5: FixedBytes<16>?
+    package var partCount: UInt32?
+    /// Exactly 20 bytes.
+    package var sha1: FixedBytes<20>?
+
+    package init(md5: FixedBytes<16>? = nil, partCount: UInt32? = nil, sha1: FixedBytes<20>? = nil)
+    {
+        self.md5 = md5
+        self.partCount = partCount
+        self.sha1 = sha1
+    }
+
+    package static let layout = unsafe Layout(cairn__version_hashes__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__VersionHashes.self)
+        md5 =
+            unsafe try c.pointee.has_md5 != 0
+            ? readFixedBytes(c.pointee.md5, "VersionHashes.md5") : nil
+        partCount = unsafe c.pointee.has_part_count != 0 ? c.pointee.part_count : nil
+        sha1 =
+            unsafe try c.pointee.has_sha1 != 0
+            ? readFixedBytes(c.pointee.sha1, "VersionHashes.sha1") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__version_hashes__init, for: "VersionHashes")
+        if let md5 {
+            unsafe c.pointee.has_md5 = 1
+            unsafe c.pointee.md5 = try arena.bytes(md5, "VersionHashes.md5")
+        }
+        if let partCount {
+            unsafe c.pointee.has_part_count = 1
+            unsafe c.pointee.part_count = partCount
+        }
+        if let sha1 {
+            unsafe c.pointee.has_sha1 = 1
+            unsafe c.pointee.sha1 = try arena.bytes(sha1, "VersionHashes.sha1")
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// An HTTP header that was saved with a version, and that is returned with its content.
+package struct VersionHeader: Message {
+    /// At most 256 bytes.
+    package var name: String
+    /// At most 8 KiB.
+    package var value: String
+
+    package init(name: String, value: String) {
+        self.name = name
+        self.value = value
+    }
+
+    package static let layout = unsafe Layout(cairn__version_header__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__VersionHeader.self)
+        name = unsafe try readText(c.pointee.name, max: 256, "VersionHeader.name")
+        value = unsafe try readText(c.pointee.value, max: 8192, "VersionHeader.value")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__version_header__init, for: "VersionHeader")
+        unsafe c.pointee.name = try arena.text(name, max: 256, "VersionHeader.name")
+        unsafe c.pointee.value = try arena.text(value, max: 8192, "VersionHeader.value")
         return unsafe Native(c)
     }
 }
@@ -1046,16 +1146,19 @@ package struct ManifestRow: Message {
     package var upload: UploadMark?
     /// The user whose upload became this manifest in a commit. Their later commits may use it too.
     package var committedBy: UInt64?
+    /// The number of `PartRow`s of a multipart upload. They are swept after the upload has ended.
+    package var partCount: UInt32?
 
     package init(
         versionCount: UInt64, pageCount: UInt32, byteCount: UInt64, upload: UploadMark? = nil,
-        committedBy: UInt64? = nil
+        committedBy: UInt64? = nil, partCount: UInt32? = nil
     ) {
         self.versionCount = versionCount
         self.pageCount = pageCount
         self.byteCount = byteCount
         self.upload = upload
         self.committedBy = committedBy
+        self.partCount = partCount
     }
 
     package static let layout = unsafe Layout(cairn__manifest_row__init)
@@ -1067,6 +1170,7 @@ package struct ManifestRow: Message {
         byteCount = unsafe c.pointee.byte_count
         upload = unsafe try c.pointee.upload != nil ? UploadMark(Native(c.pointee.upload)) : nil
         committedBy = unsafe c.pointee.has_committed_by != 0 ? c.pointee.committed_by : nil
+        partCount = unsafe c.pointee.has_part_count != 0 ? c.pointee.part_count : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1080,6 +1184,10 @@ package struct ManifestRow: Message {
         if let committedBy {
             unsafe c.pointee.has_committed_by = 1
             unsafe c.pointee.committed_by = committedBy
+        }
+        if let partCount {
+            unsafe c.pointee.has_part_count = 1
+            unsafe c.pointee.part_count = partCount
         }
         return unsafe Native(c)
     }
@@ -1120,13 +1228,16 @@ package struct UploadMark: Message {
     package var created: UInt64?
     /// The file that the upload will probably replace. Its chunks needn't be sent again.
     package var replaced: UInt64?
+    /// Set if the upload has parts instead of pages.
+    package var multipart: MultipartMark?
 
     package init(
         user: UInt64, expires: UInt64, byteCountReserved: UInt64, link: FixedBytes<32>? = nil,
         item: UInt64, label: String? = nil, isOpen: Bool? = nil, missingCount: UInt32? = nil,
         draft: FileDraft? = nil, isIncremental: Bool? = nil, byteCount: UInt64? = nil,
         byteCountStored: UInt64? = nil, lapses: UInt64? = nil, actor: [UInt8]? = nil,
-        limitingLink: FixedBytes<32>? = nil, created: UInt64? = nil, replaced: UInt64? = nil
+        limitingLink: FixedBytes<32>? = nil, created: UInt64? = nil, replaced: UInt64? = nil,
+        multipart: MultipartMark? = nil
     ) {
         self.user = user
         self.expires = expires
@@ -1145,6 +1256,7 @@ package struct UploadMark: Message {
         self.limitingLink = limitingLink
         self.created = created
         self.replaced = replaced
+        self.multipart = multipart
     }
 
     package static let layout = unsafe Layout(cairn__upload_mark__init)
@@ -1178,6 +1290,8 @@ package struct UploadMark: Message {
             ? readFixedBytes(c.pointee.limiting_link, "UploadMark.limiting_link") : nil
         created = unsafe c.pointee.has_created != 0 ? c.pointee.created : nil
         replaced = unsafe c.pointee.has_replaced != 0 ? c.pointee.replaced : nil
+        multipart =
+            unsafe try c.pointee.multipart != nil ? MultipartMark(Native(c.pointee.multipart)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1237,6 +1351,122 @@ package struct UploadMark: Message {
             unsafe c.pointee.has_replaced = 1
             unsafe c.pointee.replaced = replaced
         }
+        if let multipart {
+            unsafe c.pointee.multipart = try multipart.fill(arena).bound(
+                to: Cairn__MultipartMark.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct MultipartMark: Message {
+    /// The name by which a client finds the upload. At most 2 KiB.
+    package var name: String
+    /// Counts the changes of the upload's parts.
+    package var revision: UInt64
+    /// The quota that the name, the headers and the rows of the parts cost, in bytes.
+    package var fee: UInt64
+    /// The headers of the future file. At most 64 items.
+    package var headers: [VersionHeader]
+
+    package init(name: String, revision: UInt64, fee: UInt64, headers: [VersionHeader] = []) {
+        self.name = name
+        self.revision = revision
+        self.fee = fee
+        self.headers = headers
+    }
+
+    package static let layout = unsafe Layout(cairn__multipart_mark__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__MultipartMark.self)
+        name = unsafe try readText(c.pointee.name, max: 2048, "MultipartMark.name")
+        revision = unsafe c.pointee.revision
+        fee = unsafe c.pointee.fee
+        headers = unsafe try readList(
+            c.pointee.headers, count: c.pointee.n_headers, max: 64, "MultipartMark.headers"
+        ) { item throws(SchemaError) in unsafe try VersionHeader(Native(item)) }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__multipart_mark__init, for: "MultipartMark")
+        unsafe c.pointee.name = try arena.text(name, max: 2048, "MultipartMark.name")
+        unsafe c.pointee.revision = revision
+        unsafe c.pointee.fee = fee
+        unsafe (c.pointee.headers, c.pointee.n_headers) = try arena.list(
+            headers, max: 64, "MultipartMark.headers"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__VersionHeader.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// One part of a multipart upload. Its chunks are stored.
+package struct PartRow: Message {
+    package var byteCount: UInt64
+    package var created: UInt64
+    /// The client's name for the part. At most 255 bytes.
+    package var name: String?
+    /// Identifies the part's content for the client, usually by its MD5. Exactly 16 bytes.
+    package var tag: FixedBytes<16>?
+    /// A short chunk list, as in `VersionRow`. At most 288 bytes.
+    package var chunks: [UInt8]?
+    /// The number of the `ManifestRow` with a longer chunk list. The part counts as its one version.
+    package var manifest: UInt64?
+    /// The part's share of `MultipartMark.fee`.
+    package var fee: UInt64
+
+    package init(
+        byteCount: UInt64, created: UInt64, name: String? = nil, tag: FixedBytes<16>? = nil,
+        chunks: [UInt8]? = nil, manifest: UInt64? = nil, fee: UInt64
+    ) {
+        self.byteCount = byteCount
+        self.created = created
+        self.name = name
+        self.tag = tag
+        self.chunks = chunks
+        self.manifest = manifest
+        self.fee = fee
+    }
+
+    package static let layout = unsafe Layout(cairn__part_row__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__PartRow.self)
+        byteCount = unsafe c.pointee.byte_count
+        created = unsafe c.pointee.created
+        name =
+            unsafe try c.pointee.name != nil
+            ? readText(c.pointee.name, max: 255, "PartRow.name") : nil
+        tag = unsafe try c.pointee.has_tag != 0 ? readFixedBytes(c.pointee.tag, "PartRow.tag") : nil
+        chunks =
+            unsafe try c.pointee.has_chunks != 0
+            ? readBytes(c.pointee.chunks, max: 288, "PartRow.chunks") : nil
+        manifest = unsafe c.pointee.has_manifest != 0 ? c.pointee.manifest : nil
+        fee = unsafe c.pointee.fee
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__part_row__init, for: "PartRow")
+        unsafe c.pointee.byte_count = byteCount
+        unsafe c.pointee.created = created
+        if let name {
+            unsafe c.pointee.name = try arena.text(name, max: 255, "PartRow.name")
+        }
+        if let tag {
+            unsafe c.pointee.has_tag = 1
+            unsafe c.pointee.tag = try arena.bytes(tag, "PartRow.tag")
+        }
+        if let chunks {
+            unsafe c.pointee.has_chunks = 1
+            unsafe c.pointee.chunks = try arena.bytes(chunks, max: 288, "PartRow.chunks")
+        }
+        if let manifest {
+            unsafe c.pointee.has_manifest = 1
+            unsafe c.pointee.manifest = manifest
+        }
+        unsafe c.pointee.fee = fee
         return unsafe Native(c)
     }
 }

@@ -8,6 +8,7 @@ extension ConsistencyChecker {
         var manifests = UnorderedChecksum()
         try auditVersions(&manifests)
         try auditManifests(&manifests)
+        try auditMultipartUploads(&manifests)
         if manifests != UnorderedChecksum() {
             report("manifests count other versions than there are")
         }
@@ -62,6 +63,9 @@ extension ConsistencyChecker {
             // File entries that older releases wrote have no checksum.
             if number == entry.version, let listed = entry.checksum, listed != version.checksum {
                 report("\(file) has another checksum than its version")
+            }
+            if number == entry.version, entry.hashes != version.hashes {
+                report("\(file) has other hashes than its version")
             }
             if number == entry.version, entry.digest != version.digest {
                 report("\(file) has another digest than its version")
@@ -213,7 +217,7 @@ extension ConsistencyChecker {
         }
     }
 
-    private func expect(_ count: Int, rowsIn table: DriveKeys.Table) throws(Failure) {
+    func expect(_ count: Int, rowsIn table: DriveKeys.Table) throws(Failure) {
         var found = 0
         try forEach(table) { (_, _, _) throws(Failure) in found += 1 }
         if found != count { report("\(found) rows of \(table), expected \(count)") }
@@ -221,7 +225,7 @@ extension ConsistencyChecker {
 
     /// Adds a list's chunks to the expected references. A chunk that occurs twice has only one
     /// reference row.
-    private func expectReferences(to chunks: ChunkList, from key: [UInt8]) {
+    func expectReferences(to chunks: ChunkList, from key: [UInt8]) {
         for id in chunks.ids { references.add(DriveKeys.reference(to: id, from: key)[...]) }
     }
 

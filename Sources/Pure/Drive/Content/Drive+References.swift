@@ -113,6 +113,7 @@ extension Drive {
         guard let value = row.value else { return [] }
         switch DriveKeys.RowLocation(row.key)?.table {
         case .version: return ids(in: decoded(VersionRow.self, value)?.chunks ?? [])
+        case .part: return ids(in: decoded(PartRow.self, value)?.chunks ?? [])
         case .page: return ids(in: decoded(ManifestPage.self, value)?.chunks ?? [])
         default: return []
         }
@@ -126,6 +127,8 @@ extension Drive {
             case .save(let save): ids(of: save.content)
             case .write(let write): ids(of: write.content)
             case .addChunks(let pages): ids(in: pages.chunks)
+            case .multipart(let change):
+                if case .put(let put) = change.step { ids(of: put.content) } else { [UInt8]() }
             default: [UInt8]()
             }
         }

@@ -17,6 +17,15 @@ package enum MetadataFee {
 
     static func version(chunkCount: Int) -> UInt64 { row + UInt64(chunkCount) * chunk }
 
+    static func headers(_ headers: [VersionHeader]) -> UInt64 {
+        headers.reduce(0) { $0 + UInt64($1.name.utf8.count + $1.value.utf8.count) }
+    }
+
+    /// A multipart upload stores its name twice. Each of its parts costs as much as a version.
+    static func multipart(name: String, headers: [VersionHeader]) -> UInt64 {
+        2 * UInt64(name.utf8.count) + self.headers(headers)
+    }
+
     static func comment(_ text: String) -> UInt64 { row + UInt64(text.utf8.count) }
 
     static func details(_ details: DetailsRow) -> UInt64 {

@@ -10,7 +10,9 @@ extension Transaction {
     ) throws(Failure) -> VersionRow {
         var version = VersionRow(
             byteCount: 0, created: time, user: actor.user, device: actor.device,
-            modified: modified, checksum: content.checksum)
+            modified: modified, checksum: content.checksum, hashes: content.hashes,
+            headers: content.headers)
+        try checkSize(of: content.headers)
         let earlier = try latestVersions(of: file)
         switch content.source {
         case .inlineChunks(let short):
@@ -50,9 +52,33 @@ extension Transaction {
                 try charge(version.byteCount)
                 if !data.isEmpty { version.manifest = try makeManifest(of: data) }
             }
+        case .version(let reference): try copyContent(of: reference, to: &version, after: earlier)
         }
         version.digest = try digest(of: version)
         return version
+    }
+
+    func checkSize(of headers: [VersionHeader]) throws(Failure) {
+        guard MetadataFee.headers(headers) <= Limits.headersByteCountMax else {
+            throw refusal(.headersTooLarge)
+        }
+    }
+
+    /// Gives a new version the content of a version that the actor may download, and charges it.
+    private func copyContent(
+        of reference: VersionReference, to version: inout VersionRow, after earlier: [VersionRow]
+    ) throws(Failure) {
+        // A copy would get around the download limit of a link.
+        guard actor.link == nil else { throw refusal(.forbidden, item: reference.item) }
+        let walk = try visible(reference.item)
+        if try entry(of: walk).version != reference.version { try require(.editor, on: walk) }
+        let original = try storedVersion(reference.version, of: walk.number)
+        (version.byteCount, version.chunks) = (original.byteCount, original.chunks)
+        (version.manifest, version.digest) = (original.manifest, original.digest)
+        (version.checksum, version.hashes) = (original.checksum, original.hashes)
+        try compare(&version, with: earlier)
+        try charge(version.byteCountCharged)
+        if let manifest = version.manifest { try share(manifest: manifest) }
     }
 
     /// The file's latest versions. A new version costs no quota for bytes that it shares with them.
@@ -92,7 +118,7 @@ extension Transaction {
         return Int(pageCount - 1) * 1_024 + (try page(pageCount - 1, of: number).count)
     }
 
-    private func requireFreshCheck() throws(Failure) {
+    func requireFreshCheck() throws(Failure) {
         guard let checked, checked <= time + limits.clockSkewMax,
             time <= checked + limits.checkTimeMax
         else { throw refusal(.checkTooOld) }

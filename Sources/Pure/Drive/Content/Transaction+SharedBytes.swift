@@ -72,7 +72,7 @@ extension Transaction {
     /// Derives the number of a version's chunks from its fee, which saves reading its manifest.
     private func chargedChunkCount(of version: VersionRow) throws(Failure) -> Int {
         guard let fee = version.fee else { return try chunkCount(of: version) }
-        let base = MetadataFee.version(chunkCount: 0)
+        let base = MetadataFee.version(chunkCount: 0) + MetadataFee.headers(version.headers)
         return Int(Int32(clamping: (fee - min(fee, base)) / MetadataFee.chunk))
     }
 

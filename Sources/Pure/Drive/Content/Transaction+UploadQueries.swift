@@ -26,7 +26,7 @@ extension Transaction {
                 query.label == nil
                 ? isOwner || isActors(mark) : isActors(mark) && mark.label == query.label
             guard isListed else { return true }
-            mark.actor = nil
+            (mark.actor, mark.multipart) = (nil, nil)
             manifest.upload = mark
             var info = UploadInfo(number: number, upload: manifest)
             if mark.draft?.name == nil, let target = try item(mark.item), try isVisible(mark.item) {

@@ -58,7 +58,11 @@ extension Transaction {
     }
 
     /// Whether the upload fits into the quota only if it shares chunks with the file that it replaces.
+    /// An upload that lists the chunks of a multipart upload needs no reservation either.
     private func isIncremental(_ begin: BeginUpload) throws(Failure) -> Bool {
+        if let number = begin.multipart {
+            return try begin.byteCount ?? .max <= multipartUpload(number).mark.byteCountReserved
+        }
         let free = byteCountFree(below: drive.byteCountMax)
         guard begin.declaresChunks == true, let size = begin.byteCount, size > free,
             size <= Limits.fileByteCountMax
@@ -166,7 +170,7 @@ extension Transaction {
         _ number: UInt64, orAnybodys: Bool = false
     ) throws(Failure) -> (ManifestRow, UploadMark) {
         guard let manifest = try row(ManifestRow.self, at: keys.manifest(number)),
-            let mark = manifest.upload, orAnybodys || isActors(mark)
+            let mark = manifest.upload, orAnybodys || isActors(mark) && mark.multipart == nil
         else { throw refusal(.noUpload, value: number) }
         return (manifest, mark)
     }
@@ -187,7 +191,8 @@ extension Transaction {
         drive.uploadCount -= 1
         try release(mark, fee: chunkFee(of: number, mark), isSaved: isSaved || versionCount > 0)
         try remove(keys.expiring(mark.due, number))
-        guard versionCount > 0 || manifest.pageCount > 0 else {
+        if let state = mark.multipart { try release(state, of: number) }
+        guard versionCount > 0 || manifest.pageCount > 0 || manifest.partCount != nil else {
             return try remove(keys.manifest(number))
         }
         try put(manifest, at: keys.manifest(number))
@@ -255,7 +260,7 @@ extension Transaction {
         try put(manifest, at: keys.manifest(number))
     }
 
-    func drop(manifest number: UInt64, of maker: VersionCreator) throws(Failure) {
+    func drop(manifest number: UInt64, of maker: VersionCreator?) throws(Failure) {
         var manifest = try manifest(number)
         guard manifest.versionCount > 0 else { throw damaged("a manifest", keys.manifest(number)) }
         manifest.versionCount -= 1

@@ -57,7 +57,9 @@ extension Transaction {
     /// Makes a version the file's current one. The caller persists the changed entry.
     func setCurrent(_ version: VersionRow, in entry: inout EntryRow) throws(Failure) {
         var version = version
-        version.fee = MetadataFee.version(chunkCount: try chunkCount(of: version))
+        version.fee =
+            MetadataFee.version(chunkCount: try chunkCount(of: version))
+            + MetadataFee.headers(version.headers)
         replaceFee(nil, with: version.fee)
         let number = (entry.version ?? 0) + 1
         entry.version = number
@@ -65,6 +67,7 @@ extension Transaction {
         entry.modified = version.modified
         entry.checksum = version.checksum
         entry.digest = version.digest
+        entry.hashes = version.hashes
         entry.saved = version.created
         entry.blurHash = nil
         let key = keys.version(entry.item, number)
@@ -302,10 +305,10 @@ extension Transaction {
             }
             var reader = KeyReader(rest)
             guard let number = reader.ordered() else { throw damaged("a version", prefix + rest) }
+            var version = try decode(VersionRow.self, value, at: prefix + rest)
+            version.headers = []  // A page with all headers wouldn't fit into a message.
             answer.versions.append(
-                Version(
-                    number: number, version: try decode(VersionRow.self, value, at: prefix + rest),
-                    isKept: kept.contains(number)))
+                Version(number: number, version: version, isKept: kept.contains(number)))
             return true
         }
         return answer
@@ -329,6 +332,8 @@ extension Transaction {
             version: number, byteCount: version.byteCount, chunks: [], pageCount: 1,
             page: query.page, start: 0, info: info, checksum: version.checksum,
             saved: number == entry.version ? entry.saved : version.created)
+        answer.hashes = version.hashes
+        if info != nil { answer.headers = version.headers }
         if let manifest = version.manifest {
             answer.pageCount = try self.manifest(manifest).pageCount
             if answer.pageCount == 0 { answer.data = try data(of: manifest) }

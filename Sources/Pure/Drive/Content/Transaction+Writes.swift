@@ -122,7 +122,7 @@ extension Transaction {
         return WrittenFile(
             parent: item.parent, created: entry.created, modified: entry.modified,
             byteCount: entry.byteCount ?? 0, type: entry.type, checksum: entry.checksum,
-            saved: entry.saved ?? 0, mode: entry.mode, digest: entry.digest)
+            saved: entry.saved ?? 0, mode: entry.mode, digest: entry.digest, hashes: entry.hashes)
     }
 }
 

@@ -43,6 +43,10 @@ extension DriveErrorCode {
         case .linkFileLimit: "link_file_limit"
         case .tooManyAbandoned: "too_many_abandoned_uploads"
         case .uploadPage: "upload_page"
+        case .tooManyParts: "too_many_parts"
+        case .partsChanged: "parts_changed"
+        case .noPart: "no_part"
+        case .headersTooLarge: "headers_too_large"
         case .uploadTooLong: "upload_too_long"
         case .tooManyUploads: "too_many_uploads"
         case .chunksMalformed: "chunks_malformed"
@@ -167,6 +171,12 @@ extension DriveError: CustomStringConvertible {
             "deleted files and unfinished uploads have left \(size(self.value)) to clean up; "
                 + "upload again in \(limit) minutes, or ask for a larger quota"
         case .noUpload: "upload \(value) has finished or expired, or isn't yours; start a new one"
+        case .tooManyParts: "an upload has at most \(limit) parts; use larger parts"
+        case .partsChanged: "the upload's parts changed during its completion; complete it again"
+        case .noPart: "the upload has no part \(value); list its parts"
+        case .headersTooLarge:
+            "a file keeps at most \(Limits.headerCountMax) headers with "
+                + "\(Limits.headersByteCountMax) bytes together; send less metadata"
         case .uploadPage: "got page \(value) of chunks, but expected \(limit); send pages in order"
         case .uploadTooLong:
             "the chunks have \(value) bytes, but \(limit) were reserved; "

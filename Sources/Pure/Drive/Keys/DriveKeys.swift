@@ -47,6 +47,8 @@ internal import Schema
 ///    39  guest requests | user (8)               → how many requests that user has
 ///    42  lock     | each item from the root down | 0 | token (16) → LockRow
 ///    46  key index | parent | name | "/" for a folder | 0 → nothing
+///    44  part     | upload | number               → PartRow
+///    45  multipart | name | 0 | upload            → nothing: multipart uploads by name
 ///   130  checksum | checksum (32) | file | number → nothing: that version has the checksum
 ///   200  pauses                                  → FeedPauses
 ///
@@ -99,6 +101,8 @@ package struct DriveKeys: Sendable {
         case guestRequests = 39
         case lock = 42
         case keyIndex = 46
+        case part = 44
+        case multipart = 45
         case checksum = 130
         case pauses = 200
     }

@@ -200,7 +200,7 @@ final class SlotTransaction: TypedRows {
         let old = try bytes(at: key)
         guard let place = DriveKeys.RowLocation(key) else { throw damaged("a key", key) }
         switch place.table {
-        case .version, .page:
+        case .version, .page, .part:
             let (before, after) = (try chunks(old, place, key), try chunks(value, place, key))
             try before?.forEachID { (id) throws(Failure) in
                 changes.remove(DriveKeys.reference(to: id, from: key))
@@ -226,9 +226,11 @@ final class SlotTransaction: TypedRows {
     ) throws(Failure) -> ChunkList? {
         guard let value else { return nil }
         let bytes =
-            place.table == .page
-            ? try decode(ManifestPage.self, value, at: key).chunks
-            : try decode(VersionRow.self, value, at: key).chunks
+            switch place.table {
+            case .page: try decode(ManifestPage.self, value, at: key).chunks as [UInt8]?
+            case .part: try decode(PartRow.self, value, at: key).chunks
+            default: try decode(VersionRow.self, value, at: key).chunks
+            }
         guard let bytes else { return nil }
         guard let chunks = ChunkList(bytes) else { throw damaged("chunks", key) }
         return chunks

@@ -203,7 +203,8 @@ extension Transaction {
                 if let maker { try abandon(chunks, of: maker) }
                 try remove(key)
             }
-            guard manifest.pageCount == 0 else {
+            try sweepParts(of: number, &manifest)
+            guard manifest.pageCount == 0, manifest.partCount == nil else {
                 return try put(manifest, at: keys.manifest(number))
             }
             try remove(keys.manifest(number))
