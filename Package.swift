@@ -179,7 +179,7 @@ let package = Package(
             "Files", in: "Services",
             uses: [
                 "Chunks", "Cluster", "Coding", "Control", "Crypto", "Drive", "Identity", "KeyValue",
-                "Schema", "Storage", "World",
+                "Names", "Schema", "Storage", "World",
             ]),
         module(
             "Identity", in: "Services",

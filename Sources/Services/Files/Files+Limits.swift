@@ -53,6 +53,15 @@ extension Files {
         package var treeByteCountMax = 16 << 20
     }
 
+    package struct TreeLimits: Sendable {
+        /// The number of children that one query lists. Such a query still runs on an event loop.
+        package var pageItemCount: UInt32 = 800
+        /// The maximum number of items in the folder "Shared with me".
+        package var shareCountMax = 5_000
+        /// The number of entries after which a request adds up no further folders for their sizes.
+        package var summedEntryCountMax = 4_000
+    }
+
     package struct TransferLimits: Sendable {
         /// The work budget of one request, measured in copied items.
         package var workMax = 1_000

@@ -32,6 +32,7 @@ package struct Files: Sendable {
         package var uploads = UploadLimits()
         package var downloads = DownloadLimits()
         package var transfers = TransferLimits()
+        package var tree = TreeLimits()
         /// The maximum number of one drive's shared items that a feed's cursor lists. With more, a
         /// change of these shares is reported as a `rescan`.
         package var listedShareCountMax = 32
@@ -45,6 +46,7 @@ package struct Files: Sendable {
     let storage: StorageClient
     let hashing: ChunkHasher
     let credit = UploadCredit()
+    let folderSizes = FolderSizeCache()
     let authenticator: Authenticator
     let notifier: DriveChangeNotifier
     package var clock: any Clock

@@ -113,7 +113,8 @@ extension Transaction {
     /// (invariant 2). Some clients create an empty file before they write to it.
     private func isTemporary(_ file: EntryRow, _ item: ItemRow) throws(Failure) -> Bool {
         guard actor.user != 0, time <= file.created + Self.temporaryTime, file.hasAccess != true,
-            file.commentCount == nil, item.accessOf == nil, let current = file.version, current <= 2,
+            file.commentCount == nil, item.accessOf == nil, let current = file.version,
+            current <= 2,
             case let details = try details(of: file), details.description == nil,
             details.tags.isEmpty
         else { return false }

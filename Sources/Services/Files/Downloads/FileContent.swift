@@ -18,6 +18,10 @@ package struct FileContent: Sendable {
     /// The first page of the version's manifest (its list of chunks). For a small file, it holds
     /// the content itself.
     let firstPage: ManifestAnswer
+    fileprivate let info: ItemInfo
+
+    /// The file as it was when the version was looked up. It may have a later version.
+    package var item: Item { Item(info, in: id.drive) }
 }
 
 extension Files {
@@ -25,14 +29,30 @@ extension Files {
     package func content(of id: ItemID, version: UInt64? = nil, for caller: Caller) async throws
         -> FileContent
     {
-        let page = try await manifestPage(of: id, version, at: nil, caller)
+        try content(await manifestPage(of: id, version, at: nil, caller), in: id.drive)
+    }
+
+    /// Looks up the current version of the file at a path below an item, in one query.
+    package func content(of id: ItemID, path: [String], for caller: Caller) async throws
+        -> FileContent
+    {
+        let question = ManifestQuery(
+            item: id.number, page: 0, path: try id.reference(at: path).path)
+        guard case .manifest(let page) = try await query(.manifest(question), in: id.drive, caller)
+        else { throw ServiceError.unexpectedAnswer }
+        return try content(page, in: id.drive)
+    }
+
+    /// Converts the first page of a version's manifest.
+    func content(_ page: ManifestAnswer, in drive: DriveID) throws -> FileContent {
         guard let info = page.info else { throw ServiceError.unexpectedAnswer }
+        let id = ItemID(drive: drive, number: info.entry.item)
         let tag = FileTag(item: id.number, version: page.version, saved: page.saved ?? 0)
         return FileContent(
             id: id, name: info.name, mediaType: info.entry.type ?? "application/octet-stream",
             version: page.version, tag: EntityTag(tag), byteCount: page.byteCount,
             checksum: page.checksum.map { Digest(bytes: $0.bytes) }, saved: tag.saved,
-            hasBlurHash: info.entry.blurHash != nil, firstPage: page)
+            hasBlurHash: info.entry.blurHash != nil, firstPage: page, info: info)
     }
 
     /// Stores an image's BlurHash placeholder, unless the file has a newer version by now.

@@ -97,7 +97,8 @@ extension CopyOrMoveExecutor {
             guard sourceDrive != targetDrive else {
                 let copy = CopyItem(
                     item: ItemReference(number: entry.item), parent: parent, name: name,
-                    onClash: onClash, isShallow: true)
+                    onClash: onClash, isShallow: true, keepsProperties: keepsProperties ? true : nil
+                )
                 operations.append(DriveOperation(action: .copy(copy)))
                 continue
             }
@@ -145,11 +146,12 @@ extension CopyOrMoveExecutor {
         var draft = PreparedItem(info: info)
         guard sourceDrive != targetDrive else { return draft }
         let number = info.entry.item
-        if state.isMove, info.entry.hasDetails == true {
+        if state.isMove || keepsProperties, info.entry.hasDetails == true {
             guard case .stat(let stat) = try await read(.stat(StatQuery(item: number))) else {
                 throw ServiceError.unexpectedAnswer
             }
-            draft.details = stat.details
+            draft.details =
+                state.isMove ? stat.details : DetailsRow(properties: stat.details.properties)
         }
         guard info.entry.version != nil else { return draft }
         let first = try await manifest(ManifestQuery(item: number, page: 0))

@@ -19,7 +19,11 @@ struct CopyOrMoveExecutor {
     var state: TransferState
     /// The work that this request has done, measured in copied items.
     var work = 0
-    private let end: Instant
+    /// Whether a copy gets its source's properties. A move always does.
+    var keepsProperties = false
+    /// Called with the number of the complete copy, before the source of a move goes to the trash.
+    var publish: ((UInt64) async throws -> Void)?
+    private var end: Instant
 
     private static let requestTime = Duration.seconds(2)
 
@@ -42,6 +46,12 @@ struct CopyOrMoveExecutor {
     var targetDrive: DriveID { DriveID(rawValue: state.targetDrive) }
     var key: IdempotencyKey { IdempotencyKey(id: state.request, digest: state.digest) }
     var isSpent: Bool { work >= limits.workMax || work > 0 && files.clock.now() > end }
+
+    /// Lets a caller that waits for the whole transfer do another request's worth of work.
+    mutating func renewBudget() {
+        work = 0
+        end = files.clock.now() + Self.requestTime
+    }
 
     /// Starts the scan of the source that precedes copying. If the request is a retry and the
     /// copy's top-level item exists, resumes from there.
@@ -204,6 +214,7 @@ struct CopyOrMoveExecutor {
         guard state.skippedCount == 0 else {
             throw incomplete("items were changed or hidden before they could be copied")
         }
+        if let publish { try await publish(copyID.number) }
         guard state.isMove else { return copy }
         guard copy.trashed == nil else { throw incomplete("the copy is in the trash") }
         let source = ItemReference(number: state.source)

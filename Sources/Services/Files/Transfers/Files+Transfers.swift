@@ -84,18 +84,17 @@ extension Files {
         _ source: ItemID, _ parent: ItemID, _ name: String?, isMove: Bool,
         _ precondition: Precondition, _ caller: Caller
     ) async throws -> Transfer {
-        let key =
-            caller.request
-            ?? IdempotencyKey(id: FixedBytes(array: authenticator.random.bytes(count: 16)))
-        let nothing = TransferCounts(itemCount: 0, byteCount: 0)
         let state = TransferState(
-            isMove: isMove, sourceDrive: source.drive.rawValue, source: source.number,
-            targetDrive: parent.drive.rawValue, parent: parent.number, name: name, request: key.id,
-            digest: key.digest, survey: TransferSurvey(revision: 0, changeLast: 0, total: nothing),
-            copied: nothing, skippedCount: 0)
+            source, to: parent, name, isMove: isMove, transferKey(for: caller))
         var run = try CopyOrMoveExecutor(self, state, caller)
         try await run.begin(if: precondition)
         return try await advance(run)
+    }
+
+    /// The idempotency key from which a transfer derives those of its commands.
+    func transferKey(for caller: Caller) -> IdempotencyKey {
+        caller.request
+            ?? IdempotencyKey(id: FixedBytes(array: authenticator.random.bytes(count: 16)))
     }
 
     private func advance(_ run: CopyOrMoveExecutor) async throws -> Transfer {
@@ -120,5 +119,18 @@ extension Files {
     /// reuses item ids.
     private func transferScope(_ caller: Caller) -> CursorScope {
         CursorScope("transfer", [epoch], for: caller)
+    }
+}
+
+extension TransferState {
+    /// The state of a transfer that hasn't begun.
+    init(_ source: ItemID, to parent: ItemID, _ name: String?, isMove: Bool, _ key: IdempotencyKey)
+    {
+        let nothing = TransferCounts(itemCount: 0, byteCount: 0)
+        self.init(
+            isMove: isMove, sourceDrive: source.drive.rawValue, source: source.number,
+            targetDrive: parent.drive.rawValue, parent: parent.number, name: name, request: key.id,
+            digest: key.digest, survey: TransferSurvey(revision: 0, changeLast: 0, total: nothing),
+            copied: nothing, skippedCount: 0)
     }
 }
