@@ -89,6 +89,7 @@ extension Model {
         version.number = item.versionLast
         version.created = time
         version.isByOwner = actor.user == owner
+        version.user = actor.user
         item.versions.append(version)
         item.blurHash = nil
     }

@@ -53,6 +53,7 @@ package struct Model {
         /// The length of each of `chunks`.
         package var lengths: [UInt64] = []
         var isByOwner = false
+        var user: UInt64 = 0
         var hasManifest = false
         /// The upload's number and its user, if a commit made the content from an upload.
         var committedUpload: [UInt64] = []
@@ -289,8 +290,7 @@ package struct Model {
         case .create(let create): return try self.create(create)
         case .move(let move): return try self.move(move)
         case .copy(let copy): return try self.copy(copy)
-        // The model's workloads don't use paths.
-        case .place: throw Refusal(code: .malformed)
+        case .place(let place): return try self.place(place)
         case .setDetails(let set): return try setDetails(set)
         case .setStar(let set): return try setStar(set)
         case .setBlurHash(let set):
@@ -364,7 +364,9 @@ package struct Model {
     func visible(_ reference: ItemReference) throws(Refusal) -> UInt64 {
         let number: UInt64
         if let given = reference.number {
-            number = given
+            number =
+                try reference.path.map { (path) throws(Refusal) in try resolve(path, from: given) }
+                ?? given
         } else {
             guard let operation = reference.operation, operation < made.count,
                 let earlier = made[Int(operation)]
@@ -548,7 +550,7 @@ package struct Model {
         return result(number)
     }
 
-    private mutating func copy(_ copy: CopyItem) throws(Refusal) -> DriveResult {
+    mutating func copy(_ copy: CopyItem) throws(Refusal) -> DriveResult {
         let number = try inTree(copy.item, as: .viewer)
         let parent = try folder(copy.parent)
         if way(up: parent).contains(number) { throw Refusal(code: .cycle) }
@@ -556,13 +558,13 @@ package struct Model {
         let name = try free(
             checked(copy.name ?? original.name), in: parent, copy.onClash)
         try checkDepth(parent, original.height)
-        return try copyTree(original, number, to: parent, name, isShallow: copy.isShallow == true)
+        return try copyTree(original, number, to: parent, name, copy)
     }
 
     /// Copies a folder tree. Item numbers are allocated folder by folder, starting with the last
     /// folder seen. Children are numbered in name order.
     private mutating func copyTree(
-        _ original: Item, _ number: UInt64, to parent: UInt64, _ name: String, isShallow: Bool
+        _ original: Item, _ number: UInt64, to parent: UInt64, _ name: String, _ request: CopyItem
     ) throws(Refusal) -> DriveResult {
         func plain(_ item: Item, in parent: UInt64, _ name: String) throws(Refusal) -> Item {
             var copy = Item(
@@ -576,11 +578,12 @@ package struct Model {
                 copy.blurHash = item.blurHash
             }
             copy.grants = inheritedDenials(of: item)
+            if request.keepsProperties == true { copy.details.properties = item.details.properties }
             return copy
         }
         let first = try add(try plain(original, in: parent, name))
         var copiedCount = 1
-        var waiting = isShallow ? [] : [(number, first.item ?? 0)]
+        var waiting = request.isShallow == true ? [] : [(number, first.item ?? 0)]
         while let (from, to) = waiting.popLast() {
             copiedCount += children(of: from).count
             if copiedCount > limits.copiedCountMax { throw Refusal(code: .copyTooLarge) }

@@ -16,6 +16,7 @@ internal import World
 ///     sync true                       and they are three devices that sync a folder
 ///     accounts true                   users log in, and credentials are revoked
 ///     sharing true                    callers are teams that share files
+///     trees true                      the teams also use their files by path
 ///     keys 1
 ///     value-bytes 400                 the minimum size of a value
 ///     leases                          leaders serve reads under leases
@@ -52,6 +53,7 @@ extension Plan {
         add("sync", \.hasSync)
         add("accounts", \.hasAccounts)
         add("sharing", \.hasSharing)
+        add("trees", \.hasTrees)
         add("keys", \.keyCount)
         add("value-bytes", \.valueByteCount)
         if usesLeases { lines.append("leases") }
@@ -124,6 +126,7 @@ extension Plan {
         case "automatic-shards": hasAutomaticShards = try argument { Bool($0) }
         case "sync": hasSync = try argument { Bool($0) }
         case "sharing": hasSharing = try argument { Bool($0) }
+        case "trees": hasTrees = try argument { Bool($0) }
         case "accounts": hasAccounts = try argument { Bool($0) }
         case "files": hasFiles = try argument { Bool($0) }
         case "stories": hasStories = try argument { Bool($0) }

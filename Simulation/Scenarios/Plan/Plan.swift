@@ -36,6 +36,8 @@ package struct Plan: Equatable, Sendable {
     package var hasAccounts = false
     /// Whether each caller is a team of users who share files. Requires `hasDrives`.
     package var hasSharing = false
+    /// Whether the teams also walk and change their trees by path. Requires `hasSharing`.
+    package var hasTrees = false
     /// The number of keys in each group.
     package var keyCount = 3
     /// The minimum size of a value. Large values cause early log compaction, and snapshots of many

@@ -48,6 +48,8 @@ final class SharingTeam: SimulatedCaller, @unchecked Sendable {
     var random: SeededGenerator
     var links: [KnownLink] = []
     var followers: [FeedFollower] = []
+    /// The folders as each user has last walked them, by account and id.
+    var knownFolders: [String: KnownFolder] = [:]
     /// The latest accepted changes, which are sent again later.
     var accepted: [AcceptedChange] = []
     /// The latest expiry that has passed. A gateway whose date is earlier gets no request.
@@ -61,6 +63,7 @@ final class SharingTeam: SimulatedCaller, @unchecked Sendable {
     private let cluster: SimulatedCluster
     private let machine: Machine
     private let stepCount: Int
+    private let hasTrees: Bool
     /// The probability that an attempt has almost no time.
     private let hasteProbability: Double
     private var found: String?
@@ -76,6 +79,7 @@ final class SharingTeam: SimulatedCaller, @unchecked Sendable {
         lane = machine.boot { _ in }.makeLane("steps", mayBlock: false)
         hasteProbability = [0.1, 0.4, 0.7].randomElement(using: &random) ?? 0
         stepCount = plan.clients[number]
+        hasTrees = plan.hasTrees
         isCalm = plan.faults.isEmpty && Plan.dice.allSatisfy { plan[keyPath: $0.path] == 0 }
     }
 
@@ -115,6 +119,7 @@ final class SharingTeam: SimulatedCaller, @unchecked Sendable {
             pending = "the step \(step.rawValue)"
             cluster.simulator.note("\(name): \(step.rawValue)")
             try await take(step)
+            if hasTrees, count >= Step.opening.count, chance(0.5) { try await takeTreeStep() }
             pending = nil
             if count < Step.opening.count { continue }
             await lane.sleep(random.duration(in: .zero...(.milliseconds(isCalm ? 2 : 10))))

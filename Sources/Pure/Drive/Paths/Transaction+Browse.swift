@@ -30,6 +30,7 @@ extension Transaction {
         let place = VisiblePlace(walk: walk, role: role)
         var reading = Reading(epoch: query.epoch, wantsProperties: query.wantsProperties)
         var answer = BrowseAnswer(item: try browsed(place, &reading))
+        if drive.lockCount != nil { answer.mayBeLocked = true }
         guard let shape = answer.item.info.entry.folder else { return answer }
         if isOwner, drive.sharedCount != nil { answer.hasShares = true }
         if let name = query.wantedName { answer.freeName = try unusedName(name, in: walk.number) }
