@@ -1,6 +1,7 @@
 import Files
 import Identity
 import Testing
+import VirtualWorld
 
 private let shared = "Shared with me"
 
@@ -51,6 +52,16 @@ extension Files {
         try node.run { [bob] in try await $0.names(path, bob) }
     }
 
+    private func text(_ path: String, for caller: Caller) throws -> String {
+        try node.run { try await $0.text(path, caller) }
+    }
+
+    private func refusal<Value: Sendable>(
+        _ request: @escaping @Sendable (Files, Caller) async throws -> Value
+    ) -> String? {
+        node.refusal { [bob] in try await request($0, bob) }
+    }
+
     private func entry(_ path: String, _ details: TreeDetails = []) throws -> TreeEntry {
         try node.run { [bob] in try await $0.entry(at: split(path), including: details, for: bob) }
     }
@@ -75,7 +86,7 @@ extension Files {
         #expect(try entry("\(shared)/\(names[1])").role == .viewer)
         try node.run { [anna] in try await $0.trash(at: ["old"], for: anna) }
         #expect(try self.names(shared) == [names[1]])
-        #expect(node.refusal { [bob] in try await $0.names("\(shared)/team", bob) } == "no_item")
+        #expect(refusal { try await $0.names("\(shared)/team", $1) } == "no_item")
     }
 
     @Test func `the folder of shares makes way for an item with its name`() throws {
@@ -99,7 +110,7 @@ extension Files {
             { try await $0.put("\(shared)/new", "", $1) },
         ]
         for attempt in attempts {
-            #expect(node.refusal { [bob] in try await attempt($0, bob) } == "forbidden")
+            #expect(refusal(attempt) == "forbidden")
         }
         let slashed = node.refusal { [bob] in try await $0.entry(at: ["x/"], for: bob) }
         #expect(slashed == "no_item")
@@ -160,7 +171,7 @@ extension Files {
             try await $0.move(from: ["draft"], to: [shared, "team", "doc"], for: bob)
         }
         #expect(placed.isReplacement && placed.item?.id == id && placed.item?.file?.version == 2)
-        #expect(try node.run { [anna] in try await $0.text("team/doc", anna) } == "new")
+        #expect(try text("team/doc", for: anna) == "new")
         #expect(try names("") == [shared] && names("\(shared)/team") == ["doc"])
     }
 
@@ -170,7 +181,7 @@ extension Files {
         #expect(try put("\(shared)/note", "two", by: bob) == id)
         try put("draft", "three", by: bob)
         try node.run { [bob] in try await $0.move(from: ["draft"], to: [shared, "note"], for: bob) }
-        #expect(try node.run { [bob] in try await $0.text("\(shared)/note", bob) } == "three")
+        #expect(try text("\(shared)/note", for: bob) == "three")
         #expect(try names("") == [shared])
     }
 
@@ -187,7 +198,7 @@ extension Files {
             _ = try await files.copy(
                 from: ["mine"], to: [shared, "team", "target"], options, for: caller)
         }
-        #expect(node.refusal { [bob] in try await copy($0, bob, overwrites: false) } == "changed")
+        #expect(refusal { try await copy($0, $1, overwrites: false) } == "changed")
         try node.run { [bob] in try await copy($0, bob, overwrites: true) }
         #expect(try names("\(shared)/team") == ["target"])
         #expect(try names("\(shared)/team/target") == ["x"])

@@ -18,10 +18,10 @@ package struct FileContent: Sendable {
     /// The first page of the version's manifest (its list of chunks). For a small file, it holds
     /// the content itself.
     let firstPage: ManifestAnswer
-    fileprivate let info: ItemInfo
 
-    /// The file as it was when the version was looked up. It may have a later version.
-    package var item: Item { Item(info, in: id.drive) }
+    /// The file as it was when the version was looked up. It may have a later version. Nil for
+    /// the content of a single chunk.
+    package var item: Item? { firstPage.info.map { Item($0, in: id.drive) } }
 }
 
 extension Files {
@@ -52,7 +52,7 @@ extension Files {
             id: id, name: info.name, mediaType: info.entry.type ?? "application/octet-stream",
             version: page.version, tag: EntityTag(tag), byteCount: page.byteCount,
             checksum: page.checksum.map { Digest(bytes: $0.bytes) }, saved: tag.saved,
-            hasBlurHash: info.entry.blurHash != nil, firstPage: page, info: info)
+            hasBlurHash: info.entry.blurHash != nil, firstPage: page)
     }
 
     /// Stores an image's BlurHash placeholder, unless the file has a newer version by now.

@@ -52,7 +52,7 @@ extension Files {
         let answer = try await browse(question, in: drive, caller)
         var entry = TreeEntry(
             answer.item, in: drive, at: place, named: place == .share ? location.shareName : nil)
-        entry.mayBeLocked = answer.mayBeLocked == true
+        entry.item.mayBeLocked = answer.mayBeLocked == true
         var children = answer.children.map { TreeEntry($0, in: drive, at: place.below) }
         if place == .root, let folder = try await shareFolder(beside: answer, caller) {
             let shares = folder.entry(

@@ -26,7 +26,7 @@ package struct TreeEntry: Sendable {
     }
 
     /// The item, under the name that it has in the tree.
-    package let item: Item
+    package internal(set) var item: Item
     package let role: Role
     /// A file's tag changes with its content, and a folder's with anything below it.
     package internal(set) var tag: EntityTag
@@ -36,9 +36,9 @@ package struct TreeEntry: Sendable {
     /// The size of a file, or of all files below a folder. A folder has a size only if
     /// `TreeDetails.folderSizes` was requested, and it was cheap enough to find.
     package internal(set) var byteCount: UInt64?
-    /// False if the item and its children certainly have no locks. Only `Files.entry(at:)` and
-    /// `TreeListing.entry` know that.
-    package internal(set) var mayBeLocked = true
+
+    /// False if the item and its children certainly have no locks.
+    package var mayBeLocked: Bool { item.mayBeLocked }
 
     init(_ found: BrowsedItem, in drive: DriveID, at place: Place, named name: String? = nil) {
         var info = found.info
