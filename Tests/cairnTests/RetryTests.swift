@@ -104,6 +104,7 @@ import Testing
         Case(send: #"POST notifications/read {"notification_id":"0"}"#),
         Case(send: #"POST access-requests {"resource_id":"{file_id}"}"#),
         Case(send: token),
+        Case(send: #"POST me/access-keys {"name":"backup"}"#),
         Case(before: token, "GET me/tokens", send: "DELETE me/tokens/{token_id}"),
         Case(send: account),
         Case(

@@ -139,6 +139,7 @@ import Testing
             POST me/two-factor/remove {}
             GET me/tokens
             POST me/tokens {"name":"program"}
+            POST me/access-keys {"name":"backup"}
             GET gateways
             GET users
             POST files/check-hash {"checksum":"{hash}"}

@@ -9,8 +9,8 @@ struct APITokenCommands {
     private static let name = Key(required: "name", .string, help: "What the token is for.")
     private static let id = Key(
         required: "id", .string, help: "An ID or a name from `cairn api-token list`.")
-    private static let isReadOnly = Key(flag: "read-only", help: "Allow no changes.")
-    private static let confirmation = HelpSection(
+    static let isReadOnly = Key(flag: "read-only", help: "Allow no changes.")
+    static let confirmation = HelpSection(
         "Confirmation, if your login is more than ten minutes old",
         [LoginCommand.password, LoginCommand.code])
 
@@ -33,17 +33,20 @@ struct APITokenCommands {
             Command(
                 "list", summary: "List your API tokens and sessions.",
                 sections: [FileCommands.connection],
-                action: CommandAction { try APITokenCommands($0).list() }),
+                action: CommandAction {
+                    let commands = try APITokenCommands($0)
+                    commands.list(try commands.tokens())
+                }),
             Command(
                 "revoke", summary: "Revoke an API token, or end a session.", arguments: [id],
                 sections: [confirmation, FileCommands.connection],
                 action: CommandAction { try APITokenCommands($0).revoke() }),
         ])
 
-    private let settings: Settings
+    let settings: Settings
     private let client: APIClient
 
-    private init(_ settings: Settings) throws {
+    init(_ settings: Settings) throws {
         self.settings = settings
         client = try APIClient(FileCommands.login(settings))
     }
@@ -56,9 +59,16 @@ struct APITokenCommands {
         settings.say(Terminal.escaped(created.token), created.json)
     }
 
-    private func list() throws {
-        for token in try client.call(API.ListTokens()).items {
-            let kind = token.kind == .program ? "API token" : token.kind.rawValue
+    func tokens() throws -> [API.Token] { try client.call(API.ListTokens()).items }
+
+    func list(_ tokens: [API.Token]) {
+        for token in tokens {
+            let kind =
+                switch token.kind {
+                case .program: "API token"
+                case .accessKey: "access key"
+                case .session, .administrator: token.kind.rawValue
+                }
             let notes = [
                 kind, token.isReadOnly ? "read-only" : nil, "created \(token.created.text)",
                 token.address.map { "from \($0)" }, token.isCurrent ? "in use here" : nil,
@@ -70,13 +80,20 @@ struct APITokenCommands {
     }
 
     private func revoke() throws {
-        let (wanted, tokens) = (settings[Self.id], try client.call(API.ListTokens()).items)
+        let wanted = settings[Self.id]
+        try revoke(
+            wanted, among: tokens(),
+            orElse: "you have no token or session \"\(wanted)\"; `cairn api-token list` shows them")
+    }
+
+    /// Revokes the token with that ID or name. `missing` is the error if there is none.
+    func revoke(_ wanted: String, among tokens: [API.Token], orElse missing: String) throws {
         let found =
             tokens.first { $0.id == wanted }.map { [$0] } ?? tokens.filter { $0.name == wanted }
         guard found.count == 1 else {
             throw FileCommandError(
                 found.isEmpty
-                    ? "you have no token or session \"\(wanted)\"; `cairn api-token list` shows them"
+                    ? missing
                     : "several are named \"\(wanted)\"; use one of the IDs "
                         + found.map(\.id).joined(separator: ", "))
         }
@@ -87,7 +104,7 @@ struct APITokenCommands {
     /// Sends the request, and adds each credential (password, one-time code) that the server
     /// demands.
     @discardableResult
-    private func call<Operation: APIOperation>(
+    func call<Operation: APIOperation>(
         _ request: Operation, confirming fields: WritableKeyPath<Operation, API.Confirmation>
     ) throws -> Operation.Output {
         var request = request

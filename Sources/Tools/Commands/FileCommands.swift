@@ -105,7 +105,7 @@ package enum FileCommands {
         Command(
             "whoami", summary: "Show your account and its storage use.", sections: [connection],
             action: CommandAction { try TreeCommands($0).describeAccount() }),
-        APITokenCommands.command,
+        APITokenCommands.command, APITokenCommands.accessKeyCommand,
     ]
 
     private static let fileCommands: [Command<CommandAction>] = [

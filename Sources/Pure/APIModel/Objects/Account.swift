@@ -142,6 +142,19 @@ extension API {
         ]
     }
 
+    package struct NewAccessKey: APIObject {
+        package var token = ""
+        package var id = ""
+        package var secret = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("token_id", \.token, "The key is listed and revoked as this token."),
+            .required("access_key_id", \.id),
+            .required("secret_access_key", \.secret),
+        ]
+    }
+
     /// The fields with which a session whose login isn't recent authenticates again, in order to
     /// create or remove credentials.
     package struct Confirmation: FieldTable {

@@ -128,7 +128,7 @@ extension API {
     package struct ListTokens: APIOperation {
         package typealias Output = ResultPage<Token>
         package static let definition = OperationDefinition(
-            .get, "me/tokens", "List active sessions and API tokens.", access: .anyLogin)
+            .get, "me/tokens", "List active sessions, API tokens and access keys.", access: .anyLogin)
 
         package init() {}
         package static let fields: [Field<Self>] = []
@@ -152,10 +152,28 @@ extension API {
             ] + Field.embedding(\.confirmation, Confirmation.fields)
     }
 
+    package struct CreateAccessKey: APIOperation {
+        package typealias Output = NewAccessKey
+        package static let definition = OperationDefinition(
+            .post, "me/access-keys", "Create an access key for S3. It is shown only once.",
+            access: .session, status: 201)
+
+        package var name = ""
+        package var isReadOnly = false
+        package var confirmation = Confirmation()
+
+        package init() {}
+        package static let fields: [Field<Self>] =
+            [
+                .required("name", \.name),
+                .defaulted("is_read_only", \.isReadOnly),
+            ] + Field.embedding(\.confirmation, Confirmation.fields)
+    }
+
     package struct RevokeToken: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .delete, "me/tokens/{token_id}", "Revoke a session or token.", access: .session)
+            .delete, "me/tokens/{token_id}", "Revoke a session, token or access key.", access: .session)
 
         package var token = ""
         package var confirmation = Confirmation()

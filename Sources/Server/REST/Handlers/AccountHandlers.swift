@@ -9,6 +9,7 @@ extension RESTService {
         Route(logIn), Route(getLoginLink), Route(logOut), Route(getMe), Route(changePassword),
         Route(createTwoFactorSecret), Route(enableTwoFactor), Route(disableTwoFactor),
         Route(listTokens), Route(createToken), Route(revokeToken), Route(findRecipients),
+        Route(createAccessKey),
     ]
 
     private func logIn(_ input: API.LogIn, _ call: APICall) async throws -> API.Session {
@@ -118,6 +119,17 @@ extension RESTService {
             confirmation: Confirmation(input.confirmation),
             for: call.caller)
         return API.NewToken { ($0.id, $0.token) = ("\(id)", secret) }
+    }
+
+    private func createAccessKey(_ input: API.CreateAccessKey, _ call: APICall) async throws
+        -> API.NewAccessKey
+    {
+        let key = try await authenticator.createAccessKey(
+            input.name, isReadOnly: input.isReadOnly,
+            confirmation: Confirmation(input.confirmation), for: call.caller)
+        return API.NewAccessKey {
+            ($0.token, $0.id, $0.secret) = ("\(key.token)", key.id, key.secret)
+        }
     }
 
     private func revokeToken(_ input: API.RevokeToken, _ call: APICall) async throws

@@ -235,6 +235,7 @@ extension Credentials {
     fileprivate var fingerprint: Int {
         var hasher = Hasher()
         hasher.combine(token)
+        hasher.combine(accessKey)
         hasher.combine(link?.code)
         hasher.combine(link?.key)
         return hasher.finalize()

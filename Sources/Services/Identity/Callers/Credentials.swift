@@ -7,10 +7,18 @@ package struct Credentials: Sendable {
     package var isTokenImplicit = false
     /// The code of a public link, and the key that its password has unlocked.
     package var link: (code: String, key: String?)?
+    /// The id of an access key whose secret has signed the request.
+    private(set) var accessKey: String?
     /// The client's IP address.
     package let address: String
 
     package init(from address: String) { self.address = address }
+
+    /// The protocol must have verified the request's signature, because the id is no secret.
+    package init(verifiedAccessKey id: String, from address: String) {
+        self.address = address
+        accessKey = id
+    }
 }
 
 /// The right and the credentials that an operation needs. Everything else is refused.
@@ -23,6 +31,7 @@ package struct AuthRequirement: Sendable {
         package static let session = Accepted(rawValue: 1)
         /// A session of an account that must set up two-factor authentication and hasn't yet.
         package static let restrictedSession = Accepted(rawValue: 2)
+        /// An API token, or an access key in a protocol that verifies signatures.
         package static let apiToken = Accepted(rawValue: 4)
         package static let link = Accepted(rawValue: 8)
     }

@@ -81,18 +81,28 @@ extension Authenticator {
         _ name: String, isReadOnly: Bool, confirmation: Confirmation = Confirmation(),
         for caller: Caller
     ) async throws -> (id: UInt64, secret: String) {
-        let session = try caller.session()
         let token = try BearerToken.draw(from: random.bytes)
-        let request = try caller.request?.keeping(token.text)
+        return try await create(
+            .program, text: token.text, hash: token.hash, name: name, isReadOnly: isReadOnly,
+            confirmation: confirmation, for: caller)
+    }
+
+    /// Stores the hash of `text` as a token. A retry returns the text of the first attempt.
+    func create(
+        _ kind: AccountTokenKind, text: String, hash: FixedBytes<32>, name: String,
+        isReadOnly: Bool, confirmation: Confirmation, for caller: Caller
+    ) async throws -> (id: UInt64, secret: String) {
+        let session = try caller.session()
+        let request = try caller.request?.keeping(text)
         do {
             let answer = try await command(from: .user(caller), request: request) {
                 try await confirm(confirmation, for: caller)
                 return .createAccountToken(
                     CreateAccountToken(
-                        account: caller.account.rawValue, kind: .program, hash: token.hash,
+                        account: caller.account.rawValue, kind: kind, hash: hash,
                         name: name, isReadOnly: isReadOnly, session: session.number))
             }
-            return (answer.number ?? 0, try request?.secret(in: answer.memo) ?? token.text)
+            return (answer.number ?? 0, try request?.secret(in: answer.memo) ?? text)
         } catch let error as ControlError where error.code == .noAccountToken {
             throw Self.unauthorized
         }

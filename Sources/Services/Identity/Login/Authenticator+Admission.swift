@@ -48,8 +48,10 @@ extension Authenticator {
     private func user(with credentials: Credentials, firstRead: FirstRead? = nil) async throws
         -> Caller?
     {
-        guard let text = credentials.token else { return nil }
-        let hash = BearerToken(text: text).hash
+        guard let text = credentials.accessKey ?? credentials.token,
+            let hash = credentials.accessKey == nil
+                ? BearerToken(text: text).hash : AccessKeyID(text)?.hash
+        else { return nil }
         let cached = tokens[hash]
         let drive: DriveID? =
             switch firstRead {
