@@ -153,7 +153,7 @@ let package = Package(
             ]),
         module(
             "S3", in: "Server",
-            uses: ["Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "World"]),
+            uses: ["Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "World", "XML"]),
         module("Frontend", in: "Server", uses: ["Coding", "Files", "HTTP", "Identity", "World"]),
         module("Thumbnails", in: "Server", uses: ["Files", "Identity", "Platform", "World"]),
         .target(

@@ -70,7 +70,7 @@ package final class RequestAdmitter: Sendable {
     private func remembering(_ credentials: Credentials, _ authenticate: () async throws -> Caller)
         async throws -> Caller
     {
-        guard credentials.token != nil || credentials.link != nil else {
+        guard !credentials.isEmpty else {
             return try await authenticate()
         }
         do {

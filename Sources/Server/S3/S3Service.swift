@@ -2,20 +2,27 @@ package import Files
 package import Frontend
 package import HTTP
 internal import Identity
+package import World
 
 /// Translates S3 requests into the use cases of `Files` and `Identity`.
+///
+/// A request's signature is verified first, which takes no query. Its access key is then admitted
+/// like a token. So a request counts against an account's allowance only if it knows the secret.
 package final class S3Service: ProtocolService {
     let files: Files
     let admitter: RequestAdmitter
     /// The path before the bucket: `/s3`, or nothing at the port of S3.
     let prefix: String
+    private let clock: any Clock
+    private let signingKeys = SigningKeyCache()
 
     var authenticator: Authenticator { admitter.authenticator }
 
-    package init(_ files: Files, _ admitter: RequestAdmitter, prefix: String) {
+    package init(_ files: Files, _ admitter: RequestAdmitter, prefix: String, clock: any Clock) {
         self.files = files
         self.admitter = admitter
         self.prefix = prefix
+        self.clock = clock
     }
 
     package func respond(
@@ -23,10 +30,90 @@ package final class S3Service: ProtocolService {
     ) async throws -> Response {
         try admitter.requireService()
         try await authenticator.requireFormatVersion(4)
-        throw HTTPError(status: 404, code: "not_found", message: "there is nothing here")
+        let head = try RequestHead(
+            method: request.method, path: request.target.path, prefix: prefix,
+            query: request.target.queryItems(), headers: request.headers)
+        let operation = try S3Operation(head)
+        record.operation = operation.rawValue
+        record.kind = operation.isUpload ? .upload : .interactive
+        let (credentials, payload) = try await verify(head, from: origin.address)
+        let isRead = request.method == "GET" || request.method == "HEAD"
+        // A read begins with a query of the caller's drive, and so do parts and large uploads.
+        let beginsWithQuery =
+            isRead || operation == .uploadPart
+            || operation.isUpload
+                && request.byteCountDeclared ?? .max > files.settings.smallByteCountMax
+        return try await admitter.serve(request, with: credentials, noting: &record) {
+            try await authenticator.admit(
+                credentials, needing: AuthRequirement(.apiToken, writes: !isRead),
+                firstRead: beginsWithQuery ? .ownDrive : nil)
+        } handle: { caller, ticket in
+            try await run(operation, S3Call(request, origin, head, payload, caller, ticket))
+        }
     }
 
     package func errorResponse(for error: any Error, to request: Request) -> ErrorResponse? {
-        HTTPError(translating: error).map(ErrorResponse.init)
+        guard let error = S3Error(error) else { return nil }
+        return ErrorResponse(
+            error.response(about: String(request.target.path)), code: error.code.rawValue)
+    }
+
+    private func verify(_ head: RequestHead, from address: String) async throws
+        -> (Credentials, Payload)
+    {
+        do {
+            let signature = try Signature(of: head, at: clock.wallTime())
+            let id = signature.accessKey
+            let payload = try await signature.verify(head, keys: signingKeys) {
+                guard let secret = try await authenticator.secret(ofAccessKey: id) else {
+                    throw S3Error.unknownKey
+                }
+                return secret
+            }
+            return (Credentials(verifiedAccessKey: id, from: address), payload)
+        } catch let error as S3Error {
+            // Like an invalid token, this counts against the rate limit of the address.
+            _ = try await authenticator.admitGuest(from: address)
+            throw error
+        }
+    }
+
+    private func run(_ operation: S3Operation, _ call: S3Call) async throws -> Response {
+        switch operation {
+        case .listBuckets: try await listBuckets(call)
+        case .headBucket: try await headBucket(call)
+        case .createBucket: try await createBucket(call)
+        case .deleteBucket: try await deleteBucket(call)
+        case .getBucketLocation: try await getBucketLocation(call)
+        case .getBucketVersioning: try await getBucketVersioning(call)
+        case .getBucketPolicy: try await getBucketPolicy(call)
+        case .getBucketCORS: try await getBucketCORS(call)
+        case .getACL: try await getACL(call)
+        case .putACL: try await putACL(call)
+        case .listObjects: try await listObjects(call)
+        case .getObject: try await getObject(call)
+        case .getObjectTagging: try await getObjectTagging(call)
+        case .putObject: try await putObject(recognizingRetry(call))
+        case .copyObject: try await copyObject(call)
+        case .deleteObject: try await deleteObject(call)
+        case .deleteObjects: try await deleteObjects(call)
+        case .createMultipartUpload: try await createMultipartUpload(call)
+        case .uploadPart: try await uploadPart(call)
+        case .uploadPartCopy: try await uploadPartCopy(call)
+        case .completeMultipartUpload: try await completeMultipartUpload(call)
+        case .abortMultipartUpload: try await abortMultipartUpload(call)
+        case .listParts: try await listParts(call)
+        case .listMultipartUploads: try await listMultipartUploads(call)
+        }
+    }
+
+    /// The retry of a put that creates an object would fail on the object that it has created.
+    /// Amazon's SDKs send the same id with each attempt, which serves as the idempotency key.
+    private func recognizingRetry(_ call: S3Call) -> S3Call {
+        if call.header("if-none-match") == "*", let id = call.header("amz-sdk-invocation-id") {
+            call.caller.request = authenticator.idempotencyKey(
+                id, content: [call.bucket, call.key].map { Array($0.utf8) }, for: call.caller)
+        }
+        return call
     }
 }

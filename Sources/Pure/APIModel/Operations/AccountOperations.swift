@@ -128,7 +128,8 @@ extension API {
     package struct ListTokens: APIOperation {
         package typealias Output = ResultPage<Token>
         package static let definition = OperationDefinition(
-            .get, "me/tokens", "List active sessions, API tokens and access keys.", access: .anyLogin)
+            .get, "me/tokens", "List active sessions, API tokens and access keys.",
+            access: .anyLogin)
 
         package init() {}
         package static let fields: [Field<Self>] = []
@@ -173,7 +174,8 @@ extension API {
     package struct RevokeToken: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .delete, "me/tokens/{token_id}", "Revoke a session, token or access key.", access: .session)
+            .delete, "me/tokens/{token_id}", "Revoke a session, token or access key.",
+            access: .session)
 
         package var token = ""
         package var confirmation = Confirmation()

@@ -19,6 +19,8 @@ package struct Credentials: Sendable {
         self.address = address
         accessKey = id
     }
+
+    package var isEmpty: Bool { token == nil && link == nil && accessKey == nil }
 }
 
 /// The right and the credentials that an operation needs. Everything else is refused.

@@ -8,7 +8,7 @@ package struct HeaderField: Equatable, Sendable {
     }
 
     /// Whether the field can be written without ending its line or injecting another field.
-    var isValid: Bool {
+    package var isValid: Bool {
         !name.isEmpty && name.allBytesSatisfy(isTokenByte)
             && value.allBytesSatisfy { $0 == 0x09 || (0x20...0x7E).contains($0) || $0 >= 0x80 }
     }

@@ -1,0 +1,78 @@
+internal import Files
+internal import HTTP
+internal import Identity
+
+/// One request whose signature is verified, with its caller.
+final class S3Call {
+    let request: Request
+    let origin: RequestOrigin
+    let ticket: AdmissionTicket
+    var caller: Caller
+    let head: RequestHead
+    let payload: Payload
+    /// All fields, with their names in lower case. They include the user's metadata from the query,
+    /// where a presigned URL has it.
+    let headers: [HeaderField]
+
+    /// The decoded bucket and key. Each is empty if the path has none.
+    var bucket: String { head.bucket }
+    var key: String { head.key }
+
+    init(
+        _ request: Request, _ origin: RequestOrigin, _ head: RequestHead, _ payload: Payload,
+        _ caller: Caller, _ ticket: AdmissionTicket
+    ) throws {
+        self.request = request
+        self.origin = origin
+        self.head = head
+        self.payload = payload
+        self.caller = caller
+        self.ticket = ticket
+        var headers = head.headers
+        for (name, value) in head.query {
+            let field = HeaderField(name.lowercased(), value)
+            guard field.name.hasPrefix("x-amz-meta-"),
+                !headers.contains(where: { $0.name == field.name })
+            else { continue }
+            guard field.isValid else {
+                throw S3Error(.invalidArgument, "the metadata in the query is not a valid header")
+            }
+            headers.append(field)
+        }
+        self.headers = headers
+    }
+
+    /// The name must be in lower case.
+    func header(_ name: String) -> String? { headers.first { $0.name == name }?.value }
+
+    /// The decoded value of a query parameter. It is empty if the parameter has no `=`.
+    func parameter(_ name: String) -> String? { head.parameter(name) }
+
+    func number(_ name: String) throws -> Int? {
+        guard let text = parameter(name) else { return nil }
+        guard let number = Int(text), number >= 0 else {
+            throw S3Error(.invalidArgument, "\(name) must be a number that isn't negative")
+        }
+        return number
+    }
+
+    /// The encoding of the object, without that of its transfer.
+    var contentEncoding: String? {
+        let codings = head.contentCodings.filter { $0.lowercased() != RequestHead.chunkedCoding }
+        return codings.isEmpty ? nil : codings.joined(separator: ", ")
+    }
+
+    /// The object that `x-amz-copy-source` names.
+    func copySource() throws -> (bucket: String, key: String) {
+        let text = header("x-amz-copy-source") ?? ""
+        let path = Substring(text.utf8.prefix { $0 != UInt8(ascii: "?") })
+        guard ["", "?versionId=null"].contains(text[path.endIndex...]) else {
+            throw S3Error.notImplemented("copying an earlier version")
+        }
+        let source = try RequestHead.split(path)
+        guard !source.bucket.isEmpty, !source.key.isEmpty else {
+            throw S3Error(.invalidArgument, "x-amz-copy-source must have the form bucket/key")
+        }
+        return source
+    }
+}

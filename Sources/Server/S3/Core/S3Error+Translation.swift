@@ -1,0 +1,55 @@
+internal import Frontend
+internal import HTTP
+internal import XML
+
+extension S3Error {
+    /// Translates an error of the layers below. Returns nil for an unexpected one.
+    package init?(_ error: any Error) {
+        if let error = error as? S3Error {
+            self = error
+        } else if let error = error as? XMLError {
+            self.init(.malformedXML, "\(error)")
+        } else if let error = HTTPError(translating: error) {
+            let code = Self.code(named: error.code) ?? Self.code(ofStatus: error.status)
+            self.init(code, code == .invalidAccessKeyID ? Self.unknownKey.message : error.message)
+            headers = error.headers
+        } else {
+            return nil
+        }
+    }
+
+    static let unknownKey = S3Error(
+        .invalidAccessKeyID,
+        "the access key doesn't exist, or was revoked; create one with `cairn access-key create`")
+
+    private static func code(named name: String) -> Code? {
+        switch name {
+        case "no_bucket": .noSuchBucket
+        case "no_upload": .noSuchUpload
+        case "checksum_mismatch": .contentSHA256Mismatch
+        case "bad_encoding": .invalidURI
+        case "quota_exceeded": .quotaExceeded
+        default: nil
+        }
+    }
+
+    private static func code(ofStatus status: Int) -> Code {
+        switch status {
+        case 401: .invalidAccessKeyID
+        case 403: .accessDenied
+        case 404: .noSuchKey
+        case 408: .requestTimeout
+        case 409: .nameConflict
+        case 412: .preconditionFailed
+        case 413: .entityTooLarge
+        case 416: .invalidRange
+        case 423: .operationAborted
+        case 429: .slowDown
+        case 501: .notImplemented
+        case 503: .serviceUnavailable
+        case 507: .insufficientStorage
+        case 500...: .internalError
+        default: .invalidArgument
+        }
+    }
+}

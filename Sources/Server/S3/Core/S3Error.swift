@@ -1,0 +1,100 @@
+package import HTTP
+internal import XML
+
+/// An error response of S3. Clients act on its code, and show its message.
+package struct S3Error: Error, Equatable, Sendable {
+    package enum Code: String, Sendable {
+        case accessDenied = "AccessDenied"
+        case authorizationHeaderMalformed = "AuthorizationHeaderMalformed"
+        case authorizationQueryParametersError = "AuthorizationQueryParametersError"
+        case badDigest = "BadDigest"
+        case bucketAlreadyOwnedByYou = "BucketAlreadyOwnedByYou"
+        case bucketNotEmpty = "BucketNotEmpty"
+        case contentSHA256Mismatch = "XAmzContentSHA256Mismatch"
+        case entityTooLarge = "EntityTooLarge"
+        case entityTooSmall = "EntityTooSmall"
+        case incompleteBody = "IncompleteBody"
+        case insufficientStorage = "InsufficientStorage"
+        case internalError = "InternalError"
+        case invalidAccessKeyID = "InvalidAccessKeyId"
+        case invalidArgument = "InvalidArgument"
+        case invalidBucketName = "InvalidBucketName"
+        case invalidDigest = "InvalidDigest"
+        case invalidPart = "InvalidPart"
+        case invalidPartNumber = "InvalidPartNumber"
+        case invalidPartOrder = "InvalidPartOrder"
+        case invalidRange = "InvalidRange"
+        case invalidRequest = "InvalidRequest"
+        case invalidURI = "InvalidURI"
+        case keyTooLong = "KeyTooLongError"
+        case malformedXML = "MalformedXML"
+        case metadataTooLarge = "MetadataTooLarge"
+        case methodNotAllowed = "MethodNotAllowed"
+        case missingContentLength = "MissingContentLength"
+        /// The key is at odds with the tree of files, which S3's flat keys can never be.
+        case nameConflict = "NameConflict"
+        case noSuchBucket = "NoSuchBucket"
+        case noSuchBucketPolicy = "NoSuchBucketPolicy"
+        case noSuchCORSConfiguration = "NoSuchCORSConfiguration"
+        case noSuchKey = "NoSuchKey"
+        case noSuchUpload = "NoSuchUpload"
+        case notImplemented = "NotImplemented"
+        case operationAborted = "OperationAborted"
+        case preconditionFailed = "PreconditionFailed"
+        case quotaExceeded = "QuotaExceeded"
+        case requestTimeout = "RequestTimeout"
+        case requestTimeTooSkewed = "RequestTimeTooSkewed"
+        case serviceUnavailable = "ServiceUnavailable"
+        case signatureDoesNotMatch = "SignatureDoesNotMatch"
+        case slowDown = "SlowDown"
+
+        package var status: Int {
+            switch self {
+            case .accessDenied, .invalidAccessKeyID, .quotaExceeded, .requestTimeTooSkewed,
+                .signatureDoesNotMatch:
+                403
+            case .noSuchBucket, .noSuchBucketPolicy, .noSuchCORSConfiguration, .noSuchKey,
+                .noSuchUpload:
+                404
+            case .methodNotAllowed: 405
+            case .bucketAlreadyOwnedByYou, .bucketNotEmpty, .nameConflict, .operationAborted: 409
+            case .missingContentLength: 411
+            case .preconditionFailed: 412
+            case .invalidPartNumber, .invalidRange: 416
+            case .internalError: 500
+            case .notImplemented: 501
+            case .serviceUnavailable, .slowDown: 503
+            case .insufficientStorage: 507
+            default: 400
+            }
+        }
+    }
+
+    package let code: Code
+    package let message: String
+    var headers: [HeaderField] = []
+
+    init(_ code: Code, _ message: String) {
+        self.code = code
+        self.message = message
+    }
+
+    static func notImplemented(_ feature: String) -> S3Error {
+        S3Error(.notImplemented, "this server doesn't support \(feature)")
+    }
+
+    /// Unlike all other documents, an error has no namespace.
+    package func response(about resource: String) -> Response {
+        var xml = XMLWriter()
+        xml.declaration()
+        xml.element("Error") {
+            $0.element("Code", code.rawValue)
+            $0.element("Message", message)
+            $0.element("Resource", resource)
+        }
+        let retry = code.status == 503 ? [HeaderField("Retry-After", "1")] : []
+        return Response(
+            status: code.status, headers: Response.xmlHeaders + headers + retry,
+            body: .bytes(xml.bytes))
+    }
+}

@@ -1,0 +1,137 @@
+internal import HTTP
+
+/// The operations of S3 that Cairn implements. The raw value names one in metrics and logs.
+package enum S3Operation: String, Sendable {
+    case listBuckets = "s3_list_buckets"
+    case headBucket = "s3_head_bucket"
+    case createBucket = "s3_create_bucket"
+    case deleteBucket = "s3_delete_bucket"
+    case getBucketLocation = "s3_get_bucket_location"
+    case getBucketVersioning = "s3_get_bucket_versioning"
+    case getBucketPolicy = "s3_get_bucket_policy"
+    case getBucketCORS = "s3_get_bucket_cors"
+    case getACL = "s3_get_acl"
+    case putACL = "s3_put_acl"
+    case listObjects = "s3_list_objects"
+    case getObject = "s3_get_object"
+    case getObjectTagging = "s3_get_object_tagging"
+    case putObject = "s3_put_object"
+    case copyObject = "s3_copy_object"
+    case deleteObject = "s3_delete_object"
+    case deleteObjects = "s3_delete_objects"
+    case createMultipartUpload = "s3_create_multipart_upload"
+    case uploadPart = "s3_upload_part"
+    case uploadPartCopy = "s3_upload_part_copy"
+    case completeMultipartUpload = "s3_complete_multipart_upload"
+    case abortMultipartUpload = "s3_abort_multipart_upload"
+    case listParts = "s3_list_parts"
+    case listMultipartUploads = "s3_list_multipart_uploads"
+
+    /// The query parameters that select one of these operations.
+    private static let selectors: Set<String> = [
+        "acl", "cors", "delete", "location", "policy", "tagging", "uploadId", "uploads",
+        "versioning",
+    ]
+    /// The query parameters that select a read which isn't implemented.
+    private static let unsupportedReads: Set<String> = [
+        "abac", "accelerate", "analytics", "attributes", "encryption", "intelligent-tiering",
+        "inventory", "legal-hold", "lifecycle", "logging", "metadataConfiguration",
+        "metadataTable", "metrics", "notification", "object-lock", "ownershipControls",
+        "policyStatus", "publicAccessBlock", "replication", "requestPayment", "retention",
+        "session", "torrent", "versions", "website",
+    ]
+    /// The further parameters that a write may have, besides those that begin with `x-`.
+    private static let writeParameters: Set<String> = [
+        "AWSAccessKeyId", "Expires", "Signature", "content-md5", "content-type", "partNumber",
+        "versionId",
+    ]
+    /// A write with such a header expects more than a plain save, so it must not succeed as one.
+    private static let unsupportedHeaderPrefixes = [
+        "content-range", "x-amz-object-lock-", "x-amz-rename-source",
+        "x-amz-server-side-encryption", "x-amz-write-offset-bytes",
+    ]
+
+    package init(_ head: RequestHead) throws {
+        let selector = try Self.selector(of: head)
+        let operation: S3Operation? =
+            if head.bucket.isEmpty {
+                head.method == "GET" && selector == nil ? .listBuckets : nil
+            } else if head.key.isEmpty {
+                Self.ofBucket(head.method, selector)
+            } else {
+                Self.ofObject(head, selector)
+            }
+        guard let operation else {
+            throw selector.map { S3Error.notImplemented("\(head.method) with ?\($0)") }
+                ?? S3Error(.methodNotAllowed, "\(head.method) is not allowed on this resource")
+        }
+        self = operation
+    }
+
+    /// Refuses a write with an unknown parameter. It may select an operation such as `?retention`,
+    /// whose body would otherwise replace the object.
+    private static func selector(of head: RequestHead) throws -> String? {
+        let isRead = head.method == "GET" || head.method == "HEAD"
+        var selector: String?
+        for (name, value) in head.query {
+            if selectors.contains(name) {
+                guard selector == nil else {
+                    throw S3Error(.invalidRequest, "the query names more than one operation")
+                }
+                selector = name
+            } else if name == "versionId", value != "null" {
+                throw S3Error.notImplemented("?versionId")
+            } else if isRead
+                ? unsupportedReads.contains(name)
+                : !writeParameters.contains(name) && !name.lowercased().hasPrefix("x-")
+            {
+                throw S3Error.notImplemented("?\(name)")
+            }
+        }
+        for field in isRead ? [] : head.headers
+        where unsupportedHeaderPrefixes.contains(where: field.name.hasPrefix) {
+            throw S3Error.notImplemented("the header \(field.name)")
+        }
+        return selector
+    }
+
+    private static func ofBucket(_ method: String, _ selector: String?) -> S3Operation? {
+        switch (method, selector) {
+        case ("GET", nil): .listObjects
+        case ("HEAD", nil): .headBucket
+        case ("PUT", nil): .createBucket
+        case ("DELETE", nil): .deleteBucket
+        case ("POST", "delete"): .deleteObjects
+        case ("GET", "uploads"): .listMultipartUploads
+        case ("GET", "location"): .getBucketLocation
+        case ("GET", "versioning"): .getBucketVersioning
+        case ("GET", "policy"): .getBucketPolicy
+        case ("GET", "cors"): .getBucketCORS
+        case ("GET", "acl"): .getACL
+        case ("PUT", "acl"): .putACL
+        default: nil
+        }
+    }
+
+    private static func ofObject(_ head: RequestHead, _ selector: String?) -> S3Operation? {
+        var isCopy: Bool { head.header("x-amz-copy-source") != nil }
+        return switch (head.method, selector) {
+        case ("GET", nil), ("HEAD", nil): .getObject
+        // A part without its upload must not replace the whole object.
+        case ("PUT", nil) where head.parameter("partNumber") == nil:
+            isCopy ? .copyObject : .putObject
+        case ("DELETE", nil): .deleteObject
+        case ("POST", "uploads"): .createMultipartUpload
+        case ("PUT", "uploadId"): isCopy ? .uploadPartCopy : .uploadPart
+        case ("POST", "uploadId"): .completeMultipartUpload
+        case ("DELETE", "uploadId"): .abortMultipartUpload
+        case ("GET", "uploadId"): .listParts
+        case ("GET", "tagging"): .getObjectTagging
+        case ("GET", "acl"): .getACL
+        case ("PUT", "acl"): .putACL
+        default: nil
+        }
+    }
+
+    var isUpload: Bool { self == .putObject || self == .uploadPart }
+}

@@ -1,0 +1,62 @@
+internal import Crypto
+internal import HTTP
+package import World
+
+/// The signature that a request presents. It proves nothing until it is verified.
+package enum Signature {
+    case version4(SignatureV4)
+    case version2(SignatureV2)
+
+    /// Throws if the request has no signature, or one that isn't valid at this time.
+    package init(of head: RequestHead, at now: WallTime) throws {
+        if let authorization = head.header("authorization") {
+            self = .version4(try SignatureV4(authorization: authorization, head, at: now))
+        } else if head.parameter("X-Amz-Algorithm") != nil {
+            self = .version4(try SignatureV4(presigned: head, at: now))
+        } else if head.parameter("AWSAccessKeyId") != nil {
+            self = .version2(try SignatureV2(presigned: head, at: now))
+        } else {
+            throw S3Error(
+                .accessDenied,
+                "the request is not signed; create an access key with `cairn access-key create`")
+        }
+    }
+
+    package var accessKey: String {
+        switch self {
+        case .version4(let signature): signature.accessKey
+        case .version2(let signature): signature.accessKey
+        }
+    }
+
+    /// Verifies the signature, and returns how the body is protected. `secret` is called only if
+    /// `keys` doesn't have the signing key.
+    package func verify(
+        _ head: RequestHead, keys: SigningKeyCache, secret: () async throws -> String
+    ) async throws -> Payload {
+        switch self {
+        case .version2(let signature):
+            try signature.verify(head, secret: await secret())
+            return .unsigned
+        case .version4(let signature):
+            let name = signature.accessKey + "/" + signature.scope
+            if let key = keys[name] { return try signature.verify(head, key: key) }
+            let key = signature.signingKey(from: try await secret())
+            let payload = try signature.verify(head, key: key)
+            keys.store(key, as: name)
+            return payload
+        }
+    }
+}
+
+extension S3Error {
+    static let wrongSignature = S3Error(
+        .signatureDoesNotMatch,
+        "the signature doesn't match; check the secret key, and that no proxy changes the path or "
+            + "the Host header")
+    static let expiredURL = S3Error(.accessDenied, "the presigned URL has expired; make a new one")
+}
+
+extension WallTime {
+    var secondsSince1970: Int64 { nanosecondsSince1970 / 1_000_000_000 }
+}

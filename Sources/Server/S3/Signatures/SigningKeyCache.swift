@@ -1,0 +1,24 @@
+internal import Crypto
+internal import Synchronization
+
+/// The signing keys of recent requests, each of which takes five HMACs to derive.
+///
+/// A signing key never changes, and says nothing about whether its access key is still valid. Only
+/// keys that have verified a signature are stored, so guessing can't displace them.
+package final class SigningKeyCache: Sendable {
+    private static let countMax = 4_096
+
+    private let keys = Mutex<[String: SecretBytes]>([:])
+
+    package init() {}
+
+    subscript(name: String) -> SecretBytes? { keys.withLock { $0[name] } }
+
+    /// A full cache starts again empty.
+    func store(_ key: SecretBytes, as name: String) {
+        keys.withLock { keys in
+            if keys.count == Self.countMax { keys = [:] }
+            keys[name] = key
+        }
+    }
+}
