@@ -24,6 +24,9 @@ extension Files {
         /// the completion of an upload by a few seconds.
         package var readBackByteCountMax = 1 << 30
         package var readBackPageCountMax = 4
+        /// The largest multipart upload that is read back to verify a checksum of the whole file.
+        /// The apps that declare one wait three minutes for each gigabyte.
+        package var verifiedMultipartByteCountMax = 8 << 30
 
         /// A buffer grows through these two sizes as its bytes arrive.
         package var firstBufferByteCount = 64 << 10

@@ -13,6 +13,7 @@ package struct Item: Sendable {
         package let mediaType: String
         package let tag: EntityTag
         package let checksum: Digest?
+        package let hashes: ContentHashes
         /// The digest of the chunk list. Nil if the shard couldn't compute it cheaply.
         package let digest: Digest?
         package let saved: WallTime
@@ -120,6 +121,7 @@ extension Item.File {
             byteCount: entry.byteCount ?? 0, version: tag.version,
             mediaType: entry.type ?? "application/octet-stream", tag: EntityTag(tag),
             checksum: entry.checksum.map { Digest(bytes: $0.bytes) },
+            hashes: ContentHashes(entry.hashes),
             digest: entry.digest.map { Digest(bytes: $0.bytes) },
             saved: WallTime(stored: tag.saved), blurHash: entry.blurHash)
     }

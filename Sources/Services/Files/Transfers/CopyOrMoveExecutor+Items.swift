@@ -23,9 +23,10 @@ extension CopyOrMoveExecutor {
         var checked: UInt64?
 
         fileprivate var inlineByteCount: Int {
-            let details = details == nil ? 0 : 24 << 10
-            guard case .small(let small) = content?.source else { return details }
-            return details + small.data.count
+            let headers = content?.headers.isEmpty == false ? 9 << 10 : 0
+            let metadata = headers + (details == nil ? 0 : 24 << 10)
+            guard case .small(let small) = content?.source else { return metadata }
+            return metadata + small.data.count
         }
     }
 
@@ -175,6 +176,8 @@ extension CopyOrMoveExecutor {
             draft.content = Content(
                 checksum: checksum, source: .upload(UploadReference(number: upload)))
         }
+        draft.content?.hashes = first.hashes
+        draft.content?.headers = first.headers
         return draft
     }
 

@@ -50,17 +50,50 @@ extension Files {
     }
 }
 
-/// SHA-256 of a file whose chunks come one after the other.
+/// The hashes of a file whose chunks come one after the other: its SHA-256, and on request its MD5
+/// and SHA-1.
 ///
 /// `@unchecked Sendable`: an upload waits for each chunk before it adds the next one.
 final class FileHasher: @unchecked Sendable {
+    var computesSHA256: Bool
+    let computesLegacyHashes: Bool
     private var digest = SHA256()
+    private var md5: MD5?
+    private var sha1: SHA1?
 
-    func add(_ bytes: RawSpan) { digest.update(bytes) }
+    /// Also computes each hash that is `declared`.
+    init(
+        declared: ContentHashes = ContentHashes(), md5: Bool = false, sha1: Bool = false,
+        sha256: Bool = true
+    ) {
+        let (hasMD5, hasSHA1) = (md5 || declared.md5 != nil, sha1 || declared.sha1 != nil)
+        computesSHA256 = sha256
+        computesLegacyHashes = hasMD5 || hasSHA1
+        if hasMD5 { self.md5 = MD5() }
+        if hasSHA1 { self.sha1 = SHA1() }
+    }
+
+    convenience init(for file: UploadRequest) {
+        self.init(declared: file.declaredHashes, md5: file.computesMD5, sha1: file.computesSHA1)
+    }
+
+    func add(_ bytes: RawSpan) {
+        if computesSHA256 { digest.update(bytes) }
+        md5?.update(bytes)
+        sha1?.update(bytes)
+    }
 
     func add(_ bytes: ChunkBytes) {
-        bytes.buffer.withBytes { digest.update($0.extracting(bytes.range)) }
+        bytes.buffer.withBytes { add($0.extracting(bytes.range)) }
     }
 
     func finish() -> Digest { digest.finish() }
+
+    /// Returns the MD5 and the SHA-1, as far as they were requested. Throws if the client has
+    /// declared others.
+    func finishLegacyHashes(declared: ContentHashes) throws -> ContentHashes {
+        let hashes = ContentHashes(md5: md5?.finish(), sha1: sha1?.finish())
+        try hashes.check(against: declared)
+        return hashes
+    }
 }

@@ -14,7 +14,8 @@ extension Files {
     ) async throws -> SavedFile {
         try file.check(for: caller)
         let stream = try StreamedUpload(
-            self, file.beginning, in: file.drive, caller, chargingMemoryTo: caller.client)
+            self, file.beginning, in: file.drive, caller, chargingMemoryTo: caller.client,
+            hasher: FileHasher(for: file))
         if file.byteCount ?? .max > settings.smallByteCountMax { try await stream.checkMayBegin() }
         return try await stream.save(from: source) { file }
     }
@@ -57,9 +58,9 @@ extension Files {
     /// check can fail.
     func save(
         _ content: Content, as file: UploadRequest, _ caller: Caller, request: IdempotencyKey?,
-        reserved: UInt64? = nil, checked: UInt64? = nil
+        after earlier: [DriveOperation] = [], reserved: UInt64? = nil, checked: UInt64? = nil
     ) async throws -> DriveAnswer {
-        var operations: [DriveOperation] = []
+        var operations = earlier
         if let reserved {
             let release = CancelUpload(upload: reserved, isSaved: true)
             operations.append(DriveOperation(action: .cancelUpload(release)))

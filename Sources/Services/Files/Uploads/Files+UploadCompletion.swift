@@ -181,17 +181,24 @@ extension Files {
             {
                 return chunks[0].id
             }
-            for (turn, chunk) in chunks.enumerated() {
-                let lease = try await admission.memory.acquire(chunk.byteCount, for: caller.client)
-                defer { lease.release() }
-                let reading = storage.reading(
-                    chunk.id, 0..<chunk.byteCount, until: clock.now() + settings.chunkTime)
-                await hashing.add(try await reading.bytes(), turn, to: whole)
-            }
+            try await readBack(chunks, into: whole, caller)
         }
         let found = whole.finish()
         if let checksum, found != checksum { await cancel(id.number, in: id.drive, caller) }
         try check(found, checksum)
         return found
+    }
+
+    /// Reads chunks from storage, and adds their bytes to the hashes of their file.
+    func readBack(
+        _ chunks: [(id: Digest, byteCount: Int)], into whole: FileHasher, _ caller: Caller
+    ) async throws {
+        for (turn, chunk) in chunks.enumerated() {
+            let lease = try await admission.memory.acquire(chunk.byteCount, for: caller.client)
+            defer { lease.release() }
+            let reading = storage.reading(
+                chunk.id, 0..<chunk.byteCount, until: clock.now() + settings.chunkTime)
+            await hashing.add(try await reading.bytes(), turn, to: whole)
+        }
     }
 }

@@ -40,14 +40,14 @@ final class StreamedUpload {
     private var declaredAt: Instant
     private var pageCount: UInt32 = 0
     private var tasks: [Task<Void, any Error>] = []
-    private let whole = FileHasher()
+    private let whole: FileHasher
     private var firstChunk: Digest?
     /// Invariant 5: why the shard refused a request that may be a retry.
     private var refusal: DriveError?
 
     init(
         _ files: Files, _ beginning: BeginUpload, in drive: DriveID, _ caller: Caller,
-        chargingMemoryTo client: ClientID?
+        chargingMemoryTo client: ClientID?, hasher: FileHasher = FileHasher()
     ) throws {
         if caller.isReadOnly { throw ServiceError.readOnly }
         self.files = files
@@ -55,6 +55,7 @@ final class StreamedUpload {
         self.drive = drive
         self.caller = caller
         self.client = client
+        whole = hasher
         reservedAt = files.clock.now()
         declaredAt = reservedAt
     }
@@ -90,8 +91,12 @@ final class StreamedUpload {
             let answer: DriveAnswer
             if let data {
                 let checksum = unsafe SHA256.digest(of: data.span.bytes)
+                var content = try files.smallContent(data, checksum, of: file)
+                whole.computesSHA256 = false
+                unsafe whole.add(data.span.bytes)
+                content.hashes = try whole.finishLegacyHashes(declared: file.declaredHashes).stored
                 answer = try await files.save(
-                    files.smallContent(data, checksum, of: file), as: file, caller,
+                    content, as: file, caller,
                     request: file.completing(caller.request, with: checksum))
             } else {
                 answer = try await saveChunks(as: file, checked: begun)
@@ -105,11 +110,37 @@ final class StreamedUpload {
         }
     }
 
+    /// Streams a part of a multipart upload to storage, and adds it to the upload. Even a small part
+    /// is stored as a chunk, because its file may be large.
+    func savePart(
+        _ request: PartRequest, of multipart: MultipartUpload, from source: some ByteSource
+    ) async throws -> UploadPart {
+        let begun = await files.groups.timeAgreed()
+        do {
+            _ = try await receive(from: source, mayBeInline: false)
+            if let declared = request.checksum { try files.check(finishChecksum(), declared) }
+            let hashes = try whole.finishLegacyHashes(declared: request.declaredHashes)
+            let part = UploadPart(
+                number: request.number, name: request.name, byteCount: UInt64(byteCount),
+                tag: hashes.md5, created: WallTime(stored: begun))
+            try await files.put(part, of: multipart, finishChunks(checked: begun), caller)
+            if let loan { files.credit.repay(loan) }
+            return part
+        } catch {
+            if !(error is Schema.Failure), let upload {
+                await files.cancel(upload, in: drive, caller)
+            }
+            throw error
+        }
+    }
+
     // MARK: Receiving
 
     /// Reads the source to its end. Returns the content of a small file; a larger file is stored in
     /// chunks instead.
-    private func receive(from source: some ByteSource) async throws -> [UInt8]? {
+    private func receive(
+        from source: some ByteSource, mayBeInline: Bool = true
+    ) async throws -> [UInt8]? {
         let settings = files.settings
         while true {
             // Ask for one byte more than the rest of the file, so that a short read shows the end
@@ -122,7 +153,7 @@ final class StreamedUpload {
                 upTo: min(wanted, settings.chunkByteCount), expecting: expected,
                 mayStopEarly: true, from: source, for: client)
             let isLast = chunk.byteCountFree > 0
-            if isLast, byteCount == 0, chunk.byteCount <= settings.smallByteCountMax {
+            if mayBeInline, isLast, byteCount == 0, chunk.byteCount <= settings.smallByteCountMax {
                 return chunk.withBytes { [UInt8](copying: $0) }
             }
             if chunk.byteCount > 0 { try await store(chunk, isLast: isLast) }
@@ -134,7 +165,8 @@ final class StreamedUpload {
         // If the file has a single chunk, that chunk's id is the file's checksum, so the bytes are
         // hashed only once.
         let isOnly = isLast && chunkCount == 0
-        await files.computeHash(chunk, chunkCount, of: isOnly ? nil : whole)
+        if isOnly { whole.computesSHA256 = false }
+        await files.computeHash(chunk, chunkCount, of: whole)
         firstChunk = firstChunk ?? chunk.id
         chunkCount += 1
         byteCount += chunk.byteCount
@@ -200,14 +232,30 @@ final class StreamedUpload {
 
     // MARK: Saving
 
+    private func finishChecksum() -> Digest {
+        (chunkCount == 1 ? firstChunk : nil) ?? whole.finish()
+    }
+
+    /// Waits until all chunks are stored, and declares them unless the command can list them.
+    private func finishChunks(checked: UInt64) async throws -> StoredContent {
+        guard let upload, pageCount > 0 || chunkCount > limits.listedChunkCountMax || isSlow else {
+            try await waitUntilStored()
+            let chunks = ShortContent(chunks: ChunkList.encoded(undeclared))
+            return StoredContent(source: .inlineChunks(chunks), checked: checked, reserved: upload)
+        }
+        try await declarePage()
+        return StoredContent(source: .upload(UploadReference(number: upload)))
+    }
+
     private func saveChunks(as file: UploadRequest, checked: UInt64) async throws -> DriveAnswer {
-        let checksum = (chunkCount == 1 ? firstChunk : nil) ?? whole.finish()
+        let checksum = finishChecksum()
         let request = file.completing(caller.request, with: checksum)
         var answer: DriveAnswer
         do {
             if let refusal { throw refusal }
             try files.check(checksum, file.checksum)
-            answer = try await saveChunks(checksum, as: file, request, checked)
+            let hashes = try whole.finishLegacyHashes(declared: file.declaredHashes)
+            answer = try await saveChunks(checksum, hashes, as: file, request, checked)
             if let loan { files.credit.repay(loan) }
         } catch let error as DriveError {
             guard let first = try await files.firstAnswer(to: request, in: file.drive, caller)
@@ -223,19 +271,19 @@ final class StreamedUpload {
     }
 
     private func saveChunks(
-        _ checksum: Digest, as file: UploadRequest, _ request: IdempotencyKey?, _ checked: UInt64
+        _ checksum: Digest, _ hashes: ContentHashes, as file: UploadRequest,
+        _ request: IdempotencyKey?, _ checked: UInt64
     ) async throws -> DriveAnswer {
-        guard let upload, pageCount > 0 || chunkCount > limits.listedChunkCountMax || isSlow else {
-            try await waitUntilStored()
-            let chunks = ShortContent(chunks: ChunkList.encoded(undeclared))
+        let stored = try await finishChunks(checked: checked)
+        var content = Content(
+            checksum: checksum.fixed, hashes: hashes.stored, source: stored.source)
+        guard let upload, case .upload = stored.source else {
             return try await files.save(
-                Content(checksum: checksum.fixed, source: .inlineChunks(chunks)), as: file, caller,
-                request: request, reserved: file.drive == drive ? upload : nil, checked: checked)
+                content, as: file, caller, request: request,
+                reserved: file.drive == drive ? stored.reserved : nil, checked: checked)
         }
-        try await declarePage()
         func save(_ upload: UInt64) async throws -> DriveAnswer {
-            let content = Content(
-                checksum: checksum.fixed, source: .upload(UploadReference(number: upload)))
+            content.source = .upload(UploadReference(number: upload))
             return try await files.save(content, as: file, caller, request: request)
         }
         if file.drive == drive { return try await save(upload) }

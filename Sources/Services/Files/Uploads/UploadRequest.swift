@@ -61,6 +61,13 @@ package struct UploadRequest: Sendable {
     package var tags: [String] = []
     /// The SHA-256 of the whole file, as the client declared it.
     package var checksum: Digest?
+    /// Whether the version gets these hashes. They cost CPU time, so only some protocols ask.
+    package var computesMD5 = false
+    package var computesSHA1 = false
+    /// The hashes that the client has declared. They are computed, verified and stored.
+    package var declaredHashes = ContentHashes()
+    /// The headers that are returned with the version's content.
+    package var headers: [ContentHeader] = []
     /// The shard checks this precondition before the first byte is read, and again when it saves
     /// the file.
     package var precondition = Precondition()
@@ -77,6 +84,7 @@ package struct UploadRequest: Sendable {
     /// command. The shard checks all other names.
     func check(for caller: Caller) throws {
         try MediaType.check(mediaType, from: caller)
+        try ContentHeader.check(headers)
         if case .object(let key, _) = target { try key.checkMayPut() }
         guard let length = target.name?.utf8.count, length > 1 << 10 else { return }
         throw DriveError(
@@ -107,6 +115,8 @@ package struct UploadRequest: Sendable {
     }
 
     func write(_ content: Content) -> DriveOperation {
+        var content = content
+        if !headers.isEmpty { content.headers = headers.map(\.stored) }
         let write = WriteFile(
             item: target.reference, isObject: target.isObject ? true : nil, name: target.name,
             content: content,
@@ -142,7 +152,8 @@ package struct SavedFile: Sendable {
             item: number, kind: .file, created: file.created, modified: file.modified,
             user: caller.account.rawValue, revision: result.revision ?? 0,
             byteCount: file.byteCount, version: result.version, type: file.type,
-            checksum: file.checksum, saved: file.saved, mode: file.mode, digest: file.digest)
+            checksum: file.checksum, hashes: file.hashes, saved: file.saved, mode: file.mode,
+            digest: file.digest)
         // Batch uploads don't ask the shard for each saved item's metadata, so that the answer
         // stays small.
         var saved =
