@@ -153,6 +153,7 @@ sim: deps ## Hunt with new seeds in the simulator (COUNT=500; SEEDS=… repeats 
 	.build/release/cairn-sim chunks --seeds $(SEEDS)
 	.build/release/cairn-sim stores --seeds $(SEEDS)
 	.build/release/cairn-sim shards --seeds $(SEEDS)
+	.build/release/cairn-sim shards --seeds $(SEEDS) --locks
 	.build/release/cairn-sim devices --seeds $(SEEDS)
 	.build/release/cairn-sim run --seeds $(SEEDS)
 

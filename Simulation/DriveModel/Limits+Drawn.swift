@@ -102,6 +102,13 @@ extension Limits {
         examinedChangeCountMax = draws.pick([5, examinedChangeCountMax])
     }
 
+    /// Draws how many locks a drive may have, and for how long.
+    package mutating func drawLocks(_ draws: inout SeededRandom) {
+        lockCountMax = draws.pick([4, 8, 12])
+        sharedLockCountMax = draws.pick([2, sharedLockCountMax])
+        lockTimeMax = draws.pick([2, 8]) * Self.second
+    }
+
     /// Draws the work that one command may do. The model can't predict which commands exceed it.
     package mutating func drawWorkBudgets(_ draws: inout SeededRandom) {
         changedRowCountMax = draws.pick([15, 25, 60, changedRowCountMax])

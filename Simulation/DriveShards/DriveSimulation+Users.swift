@@ -10,7 +10,7 @@ extension DriveSimulation {
         guard var model = model(of: drive) else { return try useMissingDrive(drive) }
         // A chunk that few lists have shows a lost reference that a common chunk would hide.
         if draws.chance(30) { workload.ownChunk = draws.bytes(32) }
-        let transaction = workload.transaction(model, on: drive, about: draws.pick(themes))
+        let transaction = drawTransaction(model, on: drive)
         guard let command = try? DriveCommand(body: .transaction(transaction)).encoded(),
             var answer = try apply(.transaction(transaction), to: drive)
         else { return }
@@ -32,6 +32,11 @@ extension DriveSimulation {
         try require(unlisted.isEmpty, "backups") {
             "\(transaction) adds chunks that it doesn't list"
         }
+    }
+
+    private func drawTransaction(_ model: Model, on drive: UInt64) -> DriveTransaction {
+        let drawn = workload.transaction(model, on: drive, about: draws.pick(themes))
+        return usesLocks ? workload.usingLocks(drawn, model) : drawn
     }
 
     /// Checks the item that comes with a result. A retry shows the item as it was at first.
@@ -117,7 +122,7 @@ extension DriveSimulation {
     /// must either change nothing or leave consistent rows.
     func corruptCommand(for drive: UInt64) throws {
         guard let model = model(of: drive) else { return }
-        let transaction = workload.transaction(model, on: drive, about: draws.pick(themes))
+        let transaction = drawTransaction(model, on: drive)
         guard var bytes = try? DriveCommand(body: .transaction(transaction)).encoded() else {
             return
         }
@@ -135,7 +140,8 @@ extension DriveSimulation {
 
     func query(_ drive: UInt64) throws {
         guard let model = model(of: drive) else { return try queryEarlyShares(of: drive) }
-        let query = workload.query(model, on: drive)
+        var query = workload.query(model, on: drive)
+        if usesLocks, draws.chance(40) { query.question = workload.locksQuestion(model) }
         try check(query, model)
         guard moves.serves(drive), !limits.hasLowWorkBudgets else { return }
         let item = draws.pick(model.items.keys.sorted() + model.deleted.keys.sorted())

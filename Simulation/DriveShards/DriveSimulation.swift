@@ -45,9 +45,15 @@ package final class DriveSimulation {
     private var steps: [Step] = []
     let busyDrive: UInt64
 
-    package init(seed: UInt64, keepsTimeline: Bool = false) {
+    /// Whether the users also lock items, and submit tokens.
+    let usesLocks: Bool
+
+    package init(seed: UInt64, usesLocks: Bool = false, keepsTimeline: Bool = false) {
         var draws = SeededRandom(seed: seed)
-        let machine = Drive(limits: Self.drawLimits(&draws))
+        var drawn = Self.drawLimits(&draws)
+        if usesLocks { drawn.drawLocks(&draws) }
+        self.usesLocks = usesLocks
+        let machine = Drive(limits: drawn)
         let budget = AncestorCacheBudget(byteCountMax: draws.pick([100, 1_000, 4_000]) << 10)
         limits = machine.limits
         shards = (1...3).map { SimulatedShard($0, machine, budget, seed: draws.next()) }
@@ -179,7 +185,8 @@ package final class DriveSimulation {
     private func waitForExpiry(in drive: UInt64) throws {
         guard let model = model(of: drive) else { return }
         let grants = model.items.values.flatMap(\.grants).map(\.expires)
-        let ends = draws.chance(70) ? [model.sweepDue] : grants + model.links.values.map(\.expires)
+        var ends = draws.chance(70) ? [model.sweepDue] : grants + model.links.values.map(\.expires)
+        ends += model.locks.map(\.row.expires)
         let soon = (time + 2)...(time + draws.pick([10, 10, 10, 4_000]) * Self.second)
         guard let end = ends.compactMap(\.self).filter(soon.contains).min() else { return }
         time = end - 1 + UInt64(draws.below(3))

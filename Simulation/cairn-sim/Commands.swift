@@ -62,6 +62,9 @@ enum SimulatorFlags {
     static let logsCalls = Key(
         "calls", Kind<Bool>.boolean, default: false,
         help: "Show every call of the sync engines.", reach: .flag)
+    static let usesLocks = Key(
+        "locks", Kind<Bool>.boolean, default: false,
+        help: "Let the users lock items, as WebDAV clients do.", reach: .flag)
     static let members = Key(
         optional: "members", .integer(1...9), help: "Members of each cluster; 3, 5 and 7 in turn.",
         reach: .flag)
@@ -185,7 +188,7 @@ let program = Program<SimulatorSubcommand>(
                 Example("cairn-sim shards --seeds 1..1000", "Search for a few minutes."),
                 Example("cairn-sim shards --seeds 17..17", "What happens in seed 17."),
             ],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.usesLocks])],
             action: .shards),
         Command(
             "stores",

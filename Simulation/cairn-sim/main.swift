@@ -27,7 +27,10 @@ do throws(TextFileError) {
                 print: put)
         case .stores: StoresCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .chunks: ChunksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
-        case .shards: ShardsCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
+        case .shards:
+            ShardsCommand.run(
+                seeds: settings[SimulatorFlags.seeds],
+                usesLocks: settings[SimulatorFlags.usesLocks], print: put)
         case .devices:
             SyncHuntCommand.run(
                 seeds: settings[SimulatorFlags.seeds],

@@ -60,6 +60,11 @@ import Testing
         #expect(DriveSimulation(seed: seed).run() == nil)
     }
 
+    @Test(arguments: 1...8 as ClosedRange<UInt64>)
+    func `answers as a naive model does while users lock items`(_ seed: UInt64) {
+        #expect(DriveSimulation(seed: seed, usesLocks: true).run() == nil)
+    }
+
     /// A refusal contains no names, so the model must predict the name that the drive chose.
     @Test func `the model keeps an item's name where the drive does`() throws {
         var shard = try Shard(limits: Self.limits)
