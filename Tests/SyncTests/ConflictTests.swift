@@ -148,6 +148,18 @@ import VirtualWorld
         story.converge(to: ["f": "longer", "g": "new"])
     }
 
+    @Test func changesOfLockedFilesStayLocalUntilTheLocksEnd() {
+        let story = Story(["edited": "old", "deleted": "old"])
+        story.server.lockedNames = ["edited", "deleted"]
+        story.a.user.write("edited", "longer")
+        story.a.user.delete("deleted")
+        story.a.user.write("free", "new")
+        story.expect(story.run(story.a)?.problems.map(\.path).sorted(), ["deleted", "edited"])
+        story.expect(story.a, has: ["edited": "longer", "free": "new"])
+        story.server.lockedNames = []
+        story.converge(to: ["edited": "longer", "free": "new"])
+    }
+
     @Test func aRefusalThatAKilledRunNeverHeardDoesNotFailTheNextRun() {
         let story = Story()
         story.server.quota = 0

@@ -73,6 +73,7 @@ import Testing
         Case(send: trash, between: restore),
         Case(before: trash, send: trash, between: restore),
         Case(send: purge),
+        Case(send: "DELETE files/{file_id}/locks", between: purge),
         Case(before: trash, send: restore, between: trash),
         Case(send: "DELETE trash", between: trash),
         Case(send: "POST files/{file_id}/copy {}", between: purge),

@@ -72,6 +72,7 @@ import Testing
             PATCH files/{file_id} {"description":"text"}
             PUT files/{file_id}/content text
             DELETE files/{file_id}
+            DELETE files/{file_id}/locks
             GET files/{file_id}/versions
             POST files/{file_id}/versions/{version_id}/restore
             PATCH files/{file_id}/versions/{version_id} {"keep_forever":true}

@@ -137,6 +137,7 @@ extension ModelServer {
                 target.kind != .folder || source == nil
             else { throw ServerError(.invalid, "an item keeps its kind") }
             try check(target.place, for: id)
+            try checkUnlocked(id)
             let content = try content(from: source, replacing: id)
             store(target, content, as: id, by: request.device, key: request.key)
             return item(id)
@@ -146,10 +147,16 @@ extension ModelServer {
             guard !unseen.contains(where: { $0.folders.contains(id) }) else {
                 throw ServerError(.conflict, "something in the folder has changed")
             }
+            try checkUnlocked(id)
             state.items[id]!.isTrashed = true
             record(id, key: request.key)
             return nil
         }
+    }
+
+    private func checkUnlocked(_ id: SyncID) throws(ServerError) {
+        guard lockedNames.contains(state.items[id]!.state.place.name) else { return }
+        throw ServerError(.locked, "a WebDAV client has locked it; try again later")
     }
 
     private func isRestorable(_ id: SyncID, as kind: SyncItem.Kind) -> Bool {

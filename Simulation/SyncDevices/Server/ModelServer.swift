@@ -48,6 +48,8 @@ package final class ModelServer {
     package var quota = Int.max
     /// The numbers of further pages without items that the feed and the listings send.
     package var idlePageCounts = (feed: 0, tree: 0)
+    /// The names of the items that another client has locked.
+    package var lockedNames: Set<String> = []
     package var isWritable = true {
         didSet { relist(Self.root) }
     }

@@ -206,6 +206,18 @@ package enum FileCommands {
             sections: [connection],
             action: CommandAction { try TreeCommands($0).emptyTrash() }),
         Command(
+            "unlock", summary: "Remove the locks that WebDAV clients hold.",
+            discussion: "Removes the locks on each item, on everything below it, and on enclosing "
+                + "folders if they cover it. Owners can remove any lock, and editors their own. "
+                + "A program that still has the file open may then fail to save it.",
+            examples: [
+                Example(
+                    "cairn unlock /docs/plan.odt", "Frees a file after its editor has crashed."),
+                Example("cairn unlock /", "Removes all locks in your drive."),
+            ],
+            arguments: [paths], sections: [connection],
+            action: CommandAction { try TreeCommands($0).unlock() }),
+        Command(
             "info", summary: "Show the details of a file or folder.", arguments: [one],
             sections: [connectionOrLink],
             action: CommandAction { try ListCommands($0, paths: [$0[one]]).describe() }),

@@ -207,6 +207,18 @@ struct TreeCommands {
         if !settings[Keys.dryRun] { settings.sayDone() }
     }
 
+    func unlock() throws {
+        var operands = PathArgumentRunner(settings)
+        for path in settings[Keys.paths] {
+            try operands.attempt("unlock \"\(path)\"") {
+                let id = try client.item(at: path).id
+                try client.call(API.BreakLocks { $0.id = id })
+            }
+        }
+        operands.finish()
+        settings.sayDone()
+    }
+
     func restore() throws {
         var trash = try client.trashedItems()
         var operands = PathArgumentRunner(settings)

@@ -118,6 +118,20 @@ extension API {
             + Field.embedding(\.sorting, Sorting.fields)
     }
 
+    package struct BreakLocks: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .delete, "files/{file_id}/locks",
+            "Remove the WebDAV locks that cover an item or are below it. Owners can remove any "
+                + "lock, and editors their own. Changes of a locked item fail with 423 `locked`.",
+            access: .write)
+
+        package var id = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("file_id", \.id)]
+    }
+
     // MARK: The trash
 
     package struct DeleteItem: APIOperation {

@@ -6,7 +6,7 @@ internal import HTTP
 extension RESTService {
     static let itemRoutes = [
         Route(findItem), Route(getItem), Route(responding: updateItem), Route(createFolder),
-        Route(listFolder),
+        Route(listFolder), Route(breakLocks),
         Route(deleteItem), Route(restoreItem), Route(listTrash), Route(listSharedTrash),
         Route(emptyTrash),
     ]
@@ -69,6 +69,12 @@ extension RESTService {
                 pageNumber: input.page ?? 1, for: call.caller), call)
         page.page = input.page
         return page
+    }
+
+    private func breakLocks(_ input: API.BreakLocks, _ call: APICall) async throws -> API.NoContent
+    {
+        try await files.breakLocks(on: call.item(input.id), for: call.caller)
+        return API.NoContent()
     }
 
     // MARK: The trash

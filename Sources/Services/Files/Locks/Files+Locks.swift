@@ -6,58 +6,118 @@ internal import World
 
 // Locks. The drive enforces them, so the other use cases only pass on the caller's tokens.
 extension Files {
+    /// Locks the item at a path of the caller's tree. A free name gets an empty file.
     package func lock(
-        _ id: ItemID, _ request: LockRequest, for caller: Caller
-    ) async throws -> ItemLock {
-        let lock = try operation(locking: id.reference, request)
-        return try await changeLock([lock], in: id.drive, caller)
-    }
-
-    /// Creates an empty file and locks it, or does neither. The name must be free.
-    package func lockNewFile(
-        _ name: String, in folder: ItemID, _ request: LockRequest, for caller: Caller
-    ) async throws -> ItemLock {
-        let empty: [UInt8] = []
-        let checksum = unsafe SHA256.digest(of: empty.span.bytes)
-        let create = CreateItem(
-            parent: folder.reference, name: name, kind: .file, onClash: .refuse,
-            type: MediaType.of(name),
-            content: Content(checksum: checksum.fixed, source: .small(SmallContent(data: empty))))
-        let lock = try operation(locking: ItemReference(operation: 0), request)
-        return try await changeLock([.create(create), lock], in: folder.drive, caller)
+        at path: [String], _ request: LockRequest, if precondition: Precondition = Precondition(),
+        for caller: Caller
+    ) async throws -> (lock: ItemLock, isNewFile: Bool) {
+        let location = try await locateDestination(path, caller)
+        let (drive, item) = (location.base.drive, try location.reference)
+        let expectation = Expectation(item: item, conditions: precondition.conditions)
+        let existing = DriveOperation(
+            expectations: precondition.isEmpty ? [] : [expectation],
+            action: try operation(locking: item, request))
+        var answer: DriveAnswer
+        do {
+            answer = try await change([existing], in: drive, caller, request: caller.request)
+        } catch let error as DriveError where error.code == .noItem {
+            guard let name = location.path.last else { throw error }
+            guard precondition.ifMatch == nil else { throw DriveError(code: .changed, name: name) }
+            let operations = [
+                Self.creatingEmptyFile(name, in: try location.parent),
+                try operation(locking: ItemReference(operation: 0), request),
+            ].map { DriveOperation(action: $0) }
+            do {
+                answer = try await change(operations, in: drive, caller, request: caller.request)
+            } catch let error as DriveError where error.code == .nameTaken {
+                // Another client has just created the file.
+                answer = try await change([existing], in: drive, caller, request: caller.request)
+            } catch let error as DriveError where [.noItem, .notAFolder].contains(error.code) {
+                throw DriveError(code: .parentMissing)
+            }
+        }
+        guard let info = answer.results.last?.lock else { throw ServiceError.unexpectedAnswer }
+        return (ItemLock(info, at: path, location.place), answer.results.count > 1)
     }
 
     /// Restarts the lifetime of a lock that covers the item, and whose token the caller has
     /// submitted.
     package func refreshLock(
-        on id: ItemID, duration: Duration, for caller: Caller
+        at path: [String], duration: Duration, for caller: Caller
     ) async throws -> ItemLock {
-        let refresh = RefreshLock(item: id.reference, duration: duration.lockNanoseconds)
-        return try await changeLock([.refreshLock(refresh)], in: id.drive, caller)
+        let location = try await locate(path, for: caller)
+        let refresh = RefreshLock(item: try location.reference, duration: duration.lockNanoseconds)
+        let result = try await naming(path) {
+            try await change(
+                .refreshLock(refresh), in: location.base.drive, caller, request: caller.request)
+        }
+        guard let info = result.lock else { throw ServiceError.unexpectedAnswer }
+        return ItemLock(info, at: path, location.place)
     }
 
-    package func unlock(_ id: ItemID, token: LockToken, for caller: Caller) async throws {
-        let unlock = UnlockItem(item: id.reference, token: token.stored)
+    package func unlock(at path: [String], token: LockToken, for caller: Caller) async throws {
+        let location = try await locate(path, for: caller)
+        let unlock = UnlockItem(item: try location.reference, token: token.stored)
+        _ = try await naming(path) {
+            try await change(
+                .unlock(unlock), in: location.base.drive, caller, request: caller.request)
+        }
+    }
+
+    /// Removes the locks that cover an item or are below it. Owners can remove any lock, and editors
+    /// their own.
+    package func breakLocks(on id: ItemID, for caller: Caller) async throws {
+        try await authenticator.requireFormatVersion(4)
+        let unlock = UnlockItem(item: id.reference)
         _ = try await change(.unlock(unlock), in: id.drive, caller, request: caller.request)
     }
 
-    /// Removes the locks that cover an item or are below it, and returns their number. Owners can
-    /// remove any lock, and editors their own.
-    package func breakLocks(on id: ItemID, for caller: Caller) async throws -> Int {
-        let unlock = UnlockItem(item: id.reference)
-        let result = try await change(
-            .unlock(unlock), in: id.drive, caller, request: caller.request)
-        return Int(clamping: result.count ?? 0)
+    /// Finds the locks that cover an entry, and optionally those that cover its children.
+    package func locks(
+        of entry: TreeEntry, at path: [String], includingChildren: Bool = false, for caller: Caller
+    ) async throws -> EntryLocks {
+        let id = entry.item.id
+        var locks = EntryLocks(item: id)
+        guard entry.mayBeLocked, entry.place != .sharedWithMe else { return locks }
+        let question = LocksQuery(item: id.number, wantsChildren: includingChildren ? true : nil)
+        let found = try await naming(path) {
+            try await query(.locks(question), in: id.drive, caller)
+        }
+        guard case .locks(let answer) = found else { throw ServiceError.unexpectedAnswer }
+        for info in answer.locks {
+            if info.item == id.number {
+                locks.covering.append(ItemLock(info, at: path, entry.place))
+            } else {
+                locks.ofChildren[info.item, default: []].append(info)
+            }
+        }
+        return locks
     }
 
-    /// The locks that cover an item, nearest first, and optionally those on its children.
-    package func locks(
-        on id: ItemID, includingChildren: Bool = false, for caller: Caller
-    ) async throws -> [ItemLock] {
-        let question = LocksQuery(item: id.number, wantsChildren: includingChildren ? true : nil)
-        guard case .locks(let answer) = try await query(.locks(question), in: id.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
-        return answer.locks.map { ItemLock($0, in: id.drive) }
+    /// Refuses a locked item before a long transfer, whose last command would be refused anyway.
+    func checkUnlocked(_ item: StatAnswer, in drive: DriveID, _ caller: Caller) async throws {
+        guard item.mayBeLocked == true else { return }
+        let question = LocksQuery(item: item.info.entry.item)
+        guard case .locks(let answer) = try await query(.locks(question), in: drive, caller) else {
+            throw ServiceError.unexpectedAnswer
+        }
+        let submitted = caller.actor.locks.map(\.token)
+        let isHeld = answer.locks.compactMap(\.token).contains(where: submitted.contains)
+        guard answer.locks.isEmpty || isHeld else {
+            throw DriveError(code: .locked, name: item.info.name)
+        }
+    }
+
+    private static func creatingEmptyFile(
+        _ name: String, in folder: ItemReference
+    ) -> DriveOperationAction {
+        let empty: [UInt8] = []
+        let checksum = unsafe SHA256.digest(of: empty.span.bytes)
+        let content = Content(checksum: checksum.fixed, source: .small(SmallContent(data: empty)))
+        return .create(
+            CreateItem(
+                parent: folder, name: name, kind: .file, onClash: .refuse, type: MediaType.of(name),
+                content: content))
     }
 
     private func operation(
@@ -80,15 +140,6 @@ extension Files {
         let high = authenticator.random.next() & ~0xf000 | 0x4000
         let low = authenticator.random.next() >> 2 | 1 << 63
         return FixedBytes { UInt8(truncatingIfNeeded: ($0 < 8 ? high : low) >> (56 - $0 % 8 * 8)) }
-    }
-
-    private func changeLock(
-        _ actions: [DriveOperationAction], in drive: DriveID, _ caller: Caller
-    ) async throws -> ItemLock {
-        let answer = try await change(
-            actions.map { DriveOperation(action: $0) }, in: drive, caller, request: caller.request)
-        guard let info = answer.results.last?.lock else { throw ServiceError.unexpectedAnswer }
-        return ItemLock(info, in: drive)
     }
 }
 

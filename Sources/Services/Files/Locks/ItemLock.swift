@@ -47,12 +47,11 @@ package struct LockRequest: Sendable {
     }
 }
 
-/// A lock, as it applies to one item.
+/// A lock, as one caller sees it.
 package struct ItemLock: Sendable {
-    package let item: ItemID
-    /// How many levels the locked folder is above the item; 0 if the item itself is locked.
-    package let distance: Int
-    package let holder: AccountID
+    /// The path of the locked item in the caller's tree. If a folder above a share is locked, it is
+    /// the path of the share.
+    package let root: [String]
     /// Nil unless the caller is the holder.
     package let token: LockToken?
     package let isShared: Bool
@@ -60,15 +59,31 @@ package struct ItemLock: Sendable {
     package let remaining: Duration
     package let owner: String?
 
-    init(_ info: LockInfo, in drive: DriveID) {
-        item = ItemID(drive: drive, number: info.item)
-        distance = Int(info.distance)
-        holder = AccountID(rawValue: info.row.user)
+    /// `path` and `place` are those of the item that the lock covers.
+    init(_ info: LockInfo, at path: [String], _ place: TreeEntry.Place) {
+        let top = place == .share || place == .insideShare ? 2 : 0
+        root = Array(path.prefix(max(top, path.count - Int(info.distance))))
         token = info.token.map(LockToken.init)
         isShared = info.row.isShared
         isDeep = info.row.isDeep
         remaining = .nanoseconds(info.remaining)
         owner = info.row.owner
+    }
+}
+
+/// The locks that cover an item and its children.
+package struct EntryLocks: Sendable {
+    let item: ItemID
+    /// The locks that cover the item itself, nearest first.
+    package internal(set) var covering: [ItemLock] = []
+    var ofChildren: [UInt64: [LockInfo]] = [:]
+
+    /// The locks that cover the item or one of its children.
+    package func covering(_ entry: TreeEntry, at path: [String]) -> [ItemLock] {
+        guard entry.item.id != item else { return covering }
+        guard entry.place == .own || entry.place == .insideShare else { return [] }
+        let own = ofChildren[entry.item.id.number] ?? []
+        return own.map { ItemLock($0, at: path, entry.place) } + covering.filter(\.isDeep)
     }
 }
 

@@ -66,6 +66,7 @@ struct CopyOrMoveExecutor {
         guard precondition.conditions.allSatisfy({ $0.holds(for: entry) }) else {
             throw DriveError(code: .changed, item: entry.item, name: source.info.name)
         }
+        if state.isMove { try await files.checkUnlocked(source, in: sourceDrive, caller) }
         try await checkTarget()
         state.survey.revision = entry.revision
         state.survey.changeLast = entry.folder?.changeLast ?? 0
@@ -226,6 +227,8 @@ struct CopyOrMoveExecutor {
                 request: key.part(1))
         } catch let error as DriveError where [.changed, .noItem, .forbidden].contains(error.code) {
             throw incomplete("the original or your access to it changed during the move")
+        } catch let error as DriveError where error.code == .locked {
+            throw incomplete("a WebDAV client has locked a part of the original, or its folder")
         }
         return copy
     }
