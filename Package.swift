@@ -149,7 +149,7 @@ let package = Package(
             "DAV", in: "Server",
             uses: [
                 "Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "JSON", "Thumbnails",
-                "World",
+                "World", "XML",
             ]),
         module(
             "S3", in: "Server",
@@ -380,7 +380,7 @@ let package = Package(
                 "Crypto", "Identity", "Journal", "JSON", "KeyValue", "Raft", "Replication",
                 "Requests", "Schema", "Storage", "VirtualWorld", "World",
             ]),
-        tests(of: "DAV", uses: ["Files", "HTTP", "Identity", "World"]),
+        tests(of: "DAV", uses: ["Files", "HTTP", "Identity", "World", "XML"]),
         tests(of: "Histories"),
         tests(of: "HTTP", uses: ["COpenSSL", "Platform", "World"]),
         tests(

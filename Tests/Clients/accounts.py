@@ -1,6 +1,7 @@
 """An account with credentials for other apps, and a home folder in which those apps run."""
 
 import collections
+import contextlib
 import functools
 import hashlib
 import http.client
@@ -73,7 +74,13 @@ class Account(User):
             name.removeprefix(prefix): digest
             for name, digest in self.hashes("root").items() if digest and name.startswith(prefix)}
 
-    def request(self, method, target, body=None, headers={}, node=1, signs_in=True):
+    def request(self, *arguments, **options):
+        """Sends one request as `open` does, and reads the whole response."""
+        with self.open(*arguments, **options) as response:
+            return Reply(response.status, response.headers, response.read())
+
+    @contextlib.contextmanager
+    def open(self, method, target, body=None, headers={}, node=1, signs_in=True):
         """Sends one request with the app password. `target` must be percent-encoded."""
         basic = b64encode(f"{self.name}:{self.app_password}".encode()).decode()
         connection = http.client.HTTPSConnection("127.0.0.1", PORT + 10 * node, context=TLS, timeout=SECONDS_MAX)
@@ -81,8 +88,7 @@ class Account(User):
             connection.request(
                 method, target, body.encode() if isinstance(body, str) else body,
                 ({"Authorization": f"Basic {basic}"} if signs_in else {}) | headers)
-            response = connection.getresponse()
-            return Reply(response.status, response.headers, response.read())
+            yield connection.getresponse()
         finally:
             connection.close()
 

@@ -4,7 +4,11 @@ package import HTTP
 internal import Identity
 package import Thumbnails
 
-/// Translates DAV requests into the use cases of `Files` and `Identity`.
+/// WebDAV (RFC 4918), and the dialect of the Nextcloud and ownCloud apps. It translates requests
+/// into the use cases of `Files` and `Identity`.
+///
+/// Only an API token in the `Authorization` header gives access. Cookies don't, so no other site
+/// can make a browser use its session here.
 package final class DAVService: ProtocolService {
     let files: Files
     let admitter: RequestAdmitter
@@ -21,12 +25,38 @@ package final class DAVService: ProtocolService {
     package func respond(
         to request: Request, from origin: RequestOrigin, noting record: inout RequestRecord
     ) async throws -> Response {
-        try admitter.requireService()
-        try await authenticator.requireFormatVersion(4)
-        throw HTTPError(status: 404, code: "not_found", message: "there is nothing here")
+        let names = try request.target.itemNames()
+        let route = try route(for: names, request.method)
+        record.operation = route.name
+        record.kind = route.isUpload ? .upload : .interactive
+        try request.requirePlainBody()
+        var credentials = Credentials(from: origin.address)
+        if route.access != .anonymous { credentials.token = request.authorizationToken }
+        return try await admitter.serve(request, with: credentials, noting: &record) {
+            try await authenticate(credentials, for: route, request)
+        } handle: { caller, ticket in
+            try await authenticator.requireFormatVersion(4)
+            let call = try DAVCall(request, origin, caller, ticket, names: names)
+            defer { call.bodyMemory?.release() }
+            return try await route.run(call).compressed(for: request)
+        }
     }
 
     package func errorResponse(for error: any Error, to request: Request) -> ErrorResponse? {
-        HTTPError(translating: error).map(ErrorResponse.init)
+        DAVError(translating: error).map { ErrorResponse($0.response, code: $0.code) }
+    }
+
+    private func authenticate(_ credentials: Credentials, for route: DAVRoute, _ request: Request)
+        async throws -> Caller
+    {
+        guard route.access != .anonymous else {
+            return try await authenticator.admitGuest(from: credentials.address)
+        }
+        // A read begins with a query of the caller's drive, and so does a large upload.
+        let isLarge =
+            route.isUpload && request.byteCountDeclared ?? 0 > files.settings.smallByteCountMax
+        return try await authenticator.admit(
+            credentials, needing: AuthRequirement([.apiToken], writes: route.access == .write),
+            firstRead: route.access == .read || isLarge ? .ownDrive : nil)
     }
 }

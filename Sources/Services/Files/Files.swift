@@ -51,7 +51,7 @@ package struct Files: Sendable {
     let notifier: DriveChangeNotifier
     package var clock: any Clock
     /// The cluster's epoch, which changes when the cluster is restored from a backup.
-    let epoch: UInt64
+    package let epoch: UInt64
     package var settings: Settings
 
     package init(

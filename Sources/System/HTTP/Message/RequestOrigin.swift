@@ -57,6 +57,13 @@ package struct RequestOrigin: Equatable, Sendable {
         // TLS. An HTTP origin never matches an HTTPS site.
         return page == site || page == publicURL || page.isSecure && page.host == site?.host
     }
+
+    /// Whether a URL without a path names this service's host. Its scheme and port may differ,
+    /// because a proxy may have changed them. So this is no basis for trusting a page.
+    package func isOwnHost(_ url: String) -> Bool {
+        guard let name = WebOrigin(url)?.hostName else { return false }
+        return name == site?.hostName || name == publicURL?.hostName
+    }
 }
 
 /// What one proxy says about the request that it received.

@@ -6,7 +6,7 @@ package struct Target: Equatable, Sendable {
     package let query: Substring?
 
     /// Returns nil if the text has bytes that aren't allowed in a request line.
-    init?(_ text: String) {
+    package init?(_ text: String) {
         guard text.allBytesSatisfy({ (0x21...0x7E).contains($0) }) else { return nil }
         self.text = text
         if let mark = text.utf8.firstIndex(of: UInt8(ascii: "?")) {

@@ -1,0 +1,84 @@
+internal import Crypto
+internal import Files
+internal import HTTP
+internal import World
+
+/// How far below a folder a request reaches.
+enum Depth {
+    case zero, one, infinity
+}
+
+// Parses the headers of WebDAV and of the ownCloud dialect.
+extension DAVCall {
+    func depth() throws -> Depth? {
+        switch request.header("Depth")?.lowercased() {
+        case nil: nil
+        case "0": .zero
+        case "1": .one
+        case "infinity": .infinity
+        default: throw Self.badHeader("Depth", "0, 1 or infinity")
+        }
+    }
+
+    func overwrites() throws -> Bool {
+        switch request.header("Overwrite") {
+        case nil, "T", "t": true
+        case "F", "f": false
+        default: throw Self.badHeader("Overwrite", "T or F")
+        }
+    }
+
+    /// The modification time that the client wants the item to have.
+    func modified() throws -> WallTime? {
+        guard let text = request.header("X-OC-Mtime") else { return nil }
+        guard let time = WallTime(secondsText: text) else {
+            throw Self.badHeader("X-OC-Mtime", "a time in seconds since 1970")
+        }
+        return time
+    }
+
+    /// The size that the client states for the whole file.
+    func totalByteCount() throws -> Int? {
+        guard let text = request.header("OC-Total-Length") else { return nil }
+        guard let count = Int(text), count >= 0 else {
+            throw Self.badHeader("OC-Total-Length", "a number of bytes")
+        }
+        return count
+    }
+
+    /// Has the checksums of `OC-Checksum` verified and stored. Unknown algorithms are ignored.
+    func declareChecksums(of file: inout UploadRequest) throws {
+        func required<Value>(_ value: Value?) throws -> Value {
+            guard let value else { throw Self.badHeader("OC-Checksum", "ALGORITHM:HEX") }
+            return value
+        }
+        for checksum in request.header("OC-Checksum")?.split(separator: " ") ?? [] {
+            let algorithm = checksum.prefix { $0 != ":" }
+            let hex = String(checksum.dropFirst(algorithm.count + 1))
+            switch algorithm.uppercased() {
+            case "SHA1": file.declaredHashes.sha1 = try required(SHA1.Digest(hex: hex))
+            case "MD5": file.declaredHashes.md5 = try required(MD5.Digest(hex: hex))
+            case "SHA256": file.checksum = try required(Digest(hex: hex))
+            default: break
+            }
+        }
+    }
+
+    /// The date in a conditional header. HTTP says to ignore an invalid one.
+    func date(in header: String) -> WallTime? {
+        request.header(header).flatMap { WallTime(httpText: $0) }
+    }
+
+    private static func badHeader(_ name: String, _ expected: String) -> DAVError {
+        DAVError(400, "bad_header", "`\(name)` must be \(expected)")
+    }
+}
+
+extension WallTime {
+    /// Parses seconds since 1970, and drops their fraction. An earlier time becomes 1970.
+    init?(secondsText text: String) {
+        guard let seconds = Int64(text.prefix { $0 != "." }), seconds < .max / 1_000_000_000
+        else { return nil }
+        self.init(nanosecondsSince1970: max(0, seconds) * 1_000_000_000)
+    }
+}

@@ -1,0 +1,47 @@
+internal import HTTP
+
+/// The handler for one method at one kind of URL.
+struct DAVRoute {
+    enum Access {
+        case anonymous
+        case read
+        /// Read-only tokens are refused.
+        case write
+    }
+
+    /// The operation's name in metrics and the access log.
+    let name: String
+    let access: Access
+    /// Whether the request's body is the content of a file.
+    var isUpload = false
+    let run: (DAVCall) async throws -> Response
+}
+
+extension DAVService {
+    func route(for names: [String], _ method: String) throws -> DAVRoute {
+        if method == "OPTIONS" {
+            // Windows asks the server's root without credentials.
+            let access: DAVRoute.Access = names.isEmpty ? .anonymous : .read
+            return DAVRoute(name: "dav_options", access: access, run: options)
+        }
+        if TreeURL(names) != nil { return try treeRoute(for: method) }
+        if Self.isAboveTree(names), ["GET", "HEAD", "PROPFIND"].contains(method) {
+            return DAVRoute(name: "dav_root", access: .read, run: describeFolderAboveTree)
+        }
+        throw DAVError(404, "not_found", "there is nothing here; your files are at /dav/")
+    }
+
+    private func treeRoute(for method: String) throws -> DAVRoute {
+        switch method {
+        case "PROPFIND": DAVRoute(name: "dav_propfind", access: .read, run: findProperties)
+        case "GET", "HEAD": DAVRoute(name: "dav_get", access: .read, run: get)
+        case "PUT": DAVRoute(name: "dav_put", access: .write, isUpload: true, run: put)
+        case "MKCOL": DAVRoute(name: "dav_mkcol", access: .write, run: makeCollection)
+        case "DELETE": DAVRoute(name: "dav_delete", access: .write, run: delete)
+        case "COPY": DAVRoute(name: "dav_copy", access: .write, run: copy)
+        case "MOVE": DAVRoute(name: "dav_move", access: .write, run: move)
+        case "PROPPATCH": DAVRoute(name: "dav_proppatch", access: .write, run: patchProperties)
+        default: throw DAVError.notAllowed("method_not_allowed", "this method is not supported")
+        }
+    }
+}

@@ -1,0 +1,54 @@
+internal import XML
+
+/// A property whose value the server computes. Clients may store any other property, which WebDAV
+/// calls a dead property.
+enum LiveProperty: CaseIterable {
+    case resourceType, entityTag, modified, created, displayName, contentLength, contentType
+    case quotaUsed, quotaAvailable
+    case id, fileID, permissions, size, checksums, dataFingerprint, favorite
+    case ownerID, ownerName, commentCount
+    case hasPreview, mountType, isEncrypted, creationTime, uploadTime
+
+    /// The properties of `allprop`, which are those of RFC 4918.
+    static let standard: [LiveProperty] = [
+        .resourceType, .entityTag, .modified, .created, .displayName, .contentLength, .contentType,
+    ]
+
+    init?(_ name: XMLName) {
+        guard let namespace = Namespace(rawValue: name.namespace),
+            let property = Self.byTag[namespace.prefix + name.local]
+        else { return nil }
+        self = property
+    }
+
+    private static let byTag = Dictionary(uniqueKeysWithValues: allCases.map { ("\($0.tag)", $0) })
+
+    var tag: StaticString {
+        switch self {
+        case .resourceType: "d:resourcetype"
+        case .entityTag: "d:getetag"
+        case .modified: "d:getlastmodified"
+        case .created: "d:creationdate"
+        case .displayName: "d:displayname"
+        case .contentLength: "d:getcontentlength"
+        case .contentType: "d:getcontenttype"
+        case .quotaUsed: "d:quota-used-bytes"
+        case .quotaAvailable: "d:quota-available-bytes"
+        case .id: "oc:id"
+        case .fileID: "oc:fileid"
+        case .permissions: "oc:permissions"
+        case .size: "oc:size"
+        case .checksums: "oc:checksums"
+        case .dataFingerprint: "oc:data-fingerprint"
+        case .favorite: "oc:favorite"
+        case .ownerID: "oc:owner-id"
+        case .ownerName: "oc:owner-display-name"
+        case .commentCount: "oc:comments-count"
+        case .hasPreview: "nc:has-preview"
+        case .mountType: "nc:mount-type"
+        case .isEncrypted: "nc:is-encrypted"
+        case .creationTime: "nc:creation_time"
+        case .uploadTime: "nc:upload_time"
+        }
+    }
+}
