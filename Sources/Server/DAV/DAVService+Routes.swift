@@ -40,6 +40,8 @@ extension DAVService {
         case "DELETE": DAVRoute(name: "dav_delete", access: .write, run: delete)
         case "COPY": DAVRoute(name: "dav_copy", access: .write, run: copy)
         case "MOVE": DAVRoute(name: "dav_move", access: .write, run: move)
+        case "LOCK": DAVRoute(name: "dav_lock", access: .write, run: lock)
+        case "UNLOCK": DAVRoute(name: "dav_unlock", access: .write, run: unlock)
         case "PROPPATCH": DAVRoute(name: "dav_proppatch", access: .write, run: patchProperties)
         default: throw DAVError.notAllowed("method_not_allowed", "this method is not supported")
         }

@@ -38,6 +38,7 @@ package final class DAVService: ProtocolService {
             try await authenticator.requireFormatVersion(4)
             let call = try DAVCall(request, origin, caller, ticket, names: names)
             defer { call.bodyMemory?.release() }
+            if route.access != .anonymous { try await applyIfHeader(to: call) }
             return try await route.run(call).compressed(for: request)
         }
     }

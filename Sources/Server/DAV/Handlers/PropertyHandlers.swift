@@ -13,11 +13,13 @@ extension DAVService {
         guard depth == .one else {
             let entry = try await files.entry(at: path, including: details, for: call.caller)
             if depth == .infinity, entry.item.isFolder { throw DAVError.infiniteDepth }
-            return try await multistatus(of: [(path, entry)], selection, call)
+            let locks = try await lockDiscovery(of: entry, .zero, selection, call)
+            return try await multistatus(of: [(path, entry)], selection, call, locks: locks)
         }
         let listing = try await files.listing(at: path, including: details, for: call.caller)
         let isFolder = listing.entry.item.isFolder
-        let writer = try await entryWriter(selection, hasFolders: isFolder, call)
+        var writer = try await entryWriter(selection, hasFolders: isFolder, call)
+        writer.locks = try await lockDiscovery(of: listing.entry, .one, selection, call)
         let href = call.href(of: path, isFolder: isFolder)
         // The apps expect the folder itself to come first.
         var (first, isFirst): ([TreeEntry]?, Bool) = ([listing.entry], true)
@@ -33,10 +35,11 @@ extension DAVService {
     /// Answers with entries from anywhere in the caller's tree.
     func multistatus(
         of entries: [(path: [String], entry: TreeEntry)], _ selection: PropertySelection,
-        _ call: DAVCall
+        _ call: DAVCall, locks: LockDiscovery? = nil
     ) async throws -> Response {
         let hasFolders = entries.contains { $0.entry.item.isFolder }
-        let writer = try await entryWriter(selection, hasFolders: hasFolders, call)
+        var writer = try await entryWriter(selection, hasFolders: hasFolders, call)
+        writer.locks = locks
         var page = Optional(entries)
         return try await multistatus(call) {
             page.take()

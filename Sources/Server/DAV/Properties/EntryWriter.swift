@@ -11,6 +11,8 @@ struct EntryWriter {
     let epoch: UInt64
     /// The usage of the caller's drive, if the selection needs it.
     var usage: DriveUsage?
+    /// The locks, if the selection needs them. Search results have none.
+    var locks: LockDiscovery?
 
     /// `href` is the entry's encoded URL, or that of its folder if `appendsName` is set.
     func write(
@@ -84,6 +86,8 @@ struct EntryWriter {
         case .contentType: xml.put(tag, entry.item.file?.mediaType)
         case .quotaUsed: xml.put(tag, usage(at: entry)?.used)
         case .quotaAvailable: xml.put(tag, usage(at: entry)?.available)
+        case .lockDiscovery: locks?.write(entry, to: &xml) != nil
+        case .supportedLock: xml.put(tag, markup: entry.supportedLocks)
         case .id: xml.put(tag, entry.item.id.ownCloudShortText)
         case .fileID: xml.put(tag, entry.item.id.number)
         case .permissions: xml.put(tag, entry.permissions(isReadOnly: caller.isReadOnly))

@@ -4,7 +4,7 @@ internal import XML
 /// calls a dead property.
 enum LiveProperty: CaseIterable {
     case resourceType, entityTag, modified, created, displayName, contentLength, contentType
-    case quotaUsed, quotaAvailable
+    case quotaUsed, quotaAvailable, lockDiscovery, supportedLock
     case id, fileID, permissions, size, checksums, dataFingerprint, favorite
     case ownerID, ownerName, commentCount
     case hasPreview, mountType, isEncrypted, creationTime, uploadTime
@@ -12,6 +12,7 @@ enum LiveProperty: CaseIterable {
     /// The properties of `allprop`, which are those of RFC 4918.
     static let standard: [LiveProperty] = [
         .resourceType, .entityTag, .modified, .created, .displayName, .contentLength, .contentType,
+        .lockDiscovery, .supportedLock,
     ]
 
     init?(_ name: XMLName) {
@@ -34,6 +35,8 @@ enum LiveProperty: CaseIterable {
         case .contentType: "d:getcontenttype"
         case .quotaUsed: "d:quota-used-bytes"
         case .quotaAvailable: "d:quota-available-bytes"
+        case .lockDiscovery: "d:lockdiscovery"
+        case .supportedLock: "d:supportedlock"
         case .id: "oc:id"
         case .fileID: "oc:fileid"
         case .permissions: "oc:permissions"

@@ -73,10 +73,12 @@ package struct ItemLock: Sendable {
 
 /// The locks that cover an item and its children.
 package struct EntryLocks: Sendable {
-    let item: ItemID
+    package let item: ItemID
     /// The locks that cover the item itself, nearest first.
     package internal(set) var covering: [ItemLock] = []
     var ofChildren: [UInt64: [LockInfo]] = [:]
+
+    package var isEmpty: Bool { covering.isEmpty && ofChildren.isEmpty }
 
     /// The locks that cover the item or one of its children.
     package func covering(_ entry: TreeEntry, at path: [String]) -> [ItemLock] {
