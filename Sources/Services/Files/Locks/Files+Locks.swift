@@ -72,7 +72,7 @@ extension Files {
         _ = try await change(.unlock(unlock), in: id.drive, caller, request: caller.request)
     }
 
-    /// Finds the locks that cover an entry, and optionally those that cover its children.
+    /// Finds the locks that cover an entry, and optionally the locks of its children.
     package func locks(
         of entry: TreeEntry, at path: [String], includingChildren: Bool = false, for caller: Caller
     ) async throws -> EntryLocks {
