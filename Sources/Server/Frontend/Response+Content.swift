@@ -70,18 +70,23 @@ extension HeaderField {
     /// The headers of a download. Uploaded content must never run as a page, a script or a style
     /// sheet of this server.
     package static func attachment(_ name: String, type: String) -> [HeaderField] {
+        let disposition = "attachment; filename*=UTF-8''\(percentEncoded(name))"
+        return sandboxed(type: type) + [HeaderField("Content-Disposition", disposition)]
+    }
+
+    /// The part of `attachment` that keeps content from running. `keepsType` is for responses that
+    /// no page can load as a script or a style sheet.
+    package static func sandboxed(type: String, keepsType: Bool = false) -> [HeaderField] {
         // Search the whole `Content-Type` value, because a browser uses the last of several types.
         let lowered = Array(type.lowercased().utf8)
         let isActive = activeTypeWords.contains { word in
             lowered.indices.contains { lowered[$0] == word[0] && lowered[$0...].starts(with: word) }
         }
-        let isPostScript = type == "application/postscript"
+        let isKept = keepsType || type == "application/postscript"
         return [
-            HeaderField("Content-Type", isActive && !isPostScript ? "text/plain" : type),
+            HeaderField("Content-Type", isActive && !isKept ? "text/plain" : type),
             HeaderField("X-Content-Type-Options", "nosniff"),
             HeaderField("Content-Security-Policy", "sandbox"),
-            HeaderField(
-                "Content-Disposition", "attachment; filename*=UTF-8''\(percentEncoded(name))"),
         ]
     }
 }

@@ -184,8 +184,13 @@ extension Transaction {
 
     /// Whether the folder is implicit, has one child, and is of no other use (invariant 3).
     private func goesWithLastChild(_ folder: EntryRow) throws(Failure) -> Bool {
-        folder.origin == .implicit && folder.folder?.childCount == 1 && folder.hasAccess != true
-            && folder.hasDetails != true && folder.hasStars != true && folder.commentCount == nil
+        guard folder.origin == .implicit, folder.folder?.childCount == 1, folder.hasAccess != true,
+            folder.hasDetails != true, folder.hasStars != true, folder.commentCount == nil
+        else { return false }
+        guard drive.lockCount != nil else { return true }
+        let walk = try walk(from: folder.item)
+        guard try !isLocked(walk) else { return false }
+        return try !isLocked(self.walk(from: walk.item.parent))
     }
 
     /// Empty folders from other protocols don't prevent the deletion. They become objects only when

@@ -10,6 +10,10 @@ extension S3Error {
         } else if let error = error as? XMLError {
             self.init(.malformedXML, "\(error)")
         } else if let error = HTTPError(translating: error) {
+            guard !["name_taken", "not_a_folder"].contains(error.code) else {
+                self = Self.fileAndFolder
+                return
+            }
             let code = Self.code(named: error.code) ?? Self.code(ofStatus: error.status)
             self.init(code, code == .invalidAccessKeyID ? Self.unknownKey.message : error.message)
             headers = error.headers
@@ -18,6 +22,10 @@ extension S3Error {
         }
     }
 
+    private static let fileAndFolder = S3Error(
+        .nameConflict,
+        "keys are paths, so one name can't be both a file and a folder; choose another key")
+
     static let unknownKey = S3Error(
         .invalidAccessKeyID,
         "the access key doesn't exist, or was revoked; create one with `cairn access-key create`")
@@ -25,6 +33,9 @@ extension S3Error {
     private static func code(named name: String) -> Code? {
         switch name {
         case "no_bucket": .noSuchBucket
+        case "bucket_not_empty": .bucketNotEmpty
+        case "key_too_long": .keyTooLong
+        case "headers_too_large": .metadataTooLarge
         case "no_upload": .noSuchUpload
         case "checksum_mismatch": .contentSHA256Mismatch
         case "bad_encoding": .invalidURI

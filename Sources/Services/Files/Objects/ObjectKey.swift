@@ -7,6 +7,8 @@ package struct ObjectKey: Sendable {
     package static let byteCountMax = 1_024
     /// The longest path that a command or query can contain. No item has a longer one.
     static let pathByteCountMax = 32 << 10
+    /// The longest name that a command can contain. The shard refuses most that are shorter.
+    static let bucketByteCountMax = 1 << 10
     static let slash = UInt8(ascii: "/")
 
     package let bucket: String
@@ -33,8 +35,10 @@ package struct ObjectKey: Sendable {
     /// The key after its last slash.
     var name: String { String(Substring(key.utf8[nameStart...])) }
 
-    /// The path up to and including its last slash.
-    var folderPath: String { bucket + "/" + String(Substring(key.utf8[..<nameStart])) }
+    /// The key up to and including its last slash.
+    var folderKey: String { String(Substring(key.utf8[..<nameStart])) }
+
+    var folderPath: String { bucket + "/" + folderKey }
 
     private var nameStart: String.Index {
         key.utf8.lastIndex(of: Self.slash).map(key.utf8.index(after:)) ?? key.startIndex
@@ -45,7 +49,8 @@ package struct ObjectKey: Sendable {
 
     /// Refuses a bucket name that would be taken for a path, or wouldn't fit into a command.
     func checkBucket() throws {
-        guard !bucket.isEmpty, bucket.utf8.count <= 1 << 10, !bucket.utf8.contains(Self.slash)
+        guard !bucket.isEmpty, bucket.utf8.count <= Self.bucketByteCountMax,
+            !bucket.utf8.contains(Self.slash)
         else {
             throw ServiceError(.notFound, "no_bucket", "no bucket can have that name")
         }

@@ -1,0 +1,97 @@
+internal import Drive
+package import Identity
+internal import Schema
+internal import World
+
+// Buckets and single objects. `Transaction+Objects` says how they correspond to folders and files.
+// An object is put like any file, with the target `object`.
+extension Files {
+    package func object(_ key: ObjectKey, for caller: Caller) async throws -> StoredObject {
+        try key.checkBucket()
+        guard key.isPossible else { throw Self.noObject }
+        let found: DriveQueryAnswerAnswer
+        do {
+            found = try await query(.object(ObjectQuery(path: key.path)), in: caller.drive, caller)
+        } catch let error as DriveError where error.code == .noItem {
+            throw Self.noObject
+        }
+        guard case .manifest(let page) = found, let entry = page.info?.entry else {
+            throw ServiceError.unexpectedAnswer
+        }
+        return StoredObject(
+            info: ObjectInfo(key: key.key, entry),
+            content: entry.kind == .file ? try content(page, in: caller.drive) : nil)
+    }
+
+    private static let noObject = ServiceError(
+        .notFound, "no_item", "the bucket has no object with that key")
+
+    /// Creates the folder of a key that ends in a slash, or keeps an existing one from being removed
+    /// with its last object.
+    package func putFolder(_ key: ObjectKey, mustBeNew: Bool, for caller: Caller) async throws {
+        try key.checkMayPut()
+        let put = PutFolderMarker(path: key.path, mustBeNew: mustBeNew ? true : nil)
+        _ = try await change(.putFolderMarker(put), in: caller.drive, caller)
+    }
+
+    /// Moves an object to the trash. Succeeds if there is no such object.
+    package func deleteObject(
+        _ key: ObjectKey, if precondition: Precondition = Precondition(), for caller: Caller
+    ) async throws {
+        try key.checkBucket()
+        guard key.isPossible else { return }
+        let delete = DeleteObject(path: key.path, conditions: precondition.conditions)
+        _ = try await change(.deleteObject(delete), in: caller.drive, caller)
+    }
+
+    /// Deletes objects independently of each other. Returns why each one was refused, if it was.
+    package func deleteObjects(
+        _ keys: [String], in bucket: String, for caller: Caller
+    ) async throws -> [ServiceError?] {
+        try ObjectKey(bucket: bucket, key: "").checkBucket()
+        var refusals = [ServiceError?](repeating: nil, count: keys.count)
+        var rest = keys.indices.filter { ObjectKey(bucket: bucket, key: keys[$0]).isPossible }[...]
+        while !rest.isEmpty {
+            var (operations, byteCount) = ([] as [DriveOperation], 0)
+            for index in rest.prefix(Self.deletionBatch.count)
+            where byteCount < Self.deletionBatch.byteCount {
+                let path = ObjectKey(bucket: bucket, key: keys[index]).path
+                operations.append(DriveOperation(action: .deleteObject(DeleteObject(path: path))))
+                byteCount += path.utf8.count
+            }
+            let answer = try await change(operations, in: caller.drive, caller, isIndependent: true)
+            guard answer.results.count == operations.count else {
+                throw ServiceError.unexpectedAnswer
+            }
+            for result in answer.results {
+                if let refused = result.refused, refused.code == .noBucket { throw refused }
+                refusals[rest.removeFirst()] = result.refused?.serviceError
+            }
+        }
+        return refusals
+    }
+
+    /// The most deletions in one command, and the length of their paths after which it is full.
+    private static let deletionBatch = (count: 200, byteCount: 256 << 10)
+
+    // MARK: Buckets
+
+    package func requireBucket(_ name: String, for caller: Caller) async throws {
+        _ = try await object(ObjectKey(bucket: name, key: ""), for: caller)
+    }
+
+    package func createBucket(_ name: String, for caller: Caller) async throws {
+        guard name.utf8.count <= ObjectKey.bucketByteCountMax else {
+            throw DriveError(
+                code: .nameTooLong, value: UInt64(name.utf8.count),
+                limit: UInt64(Limits.nameByteCountMax))
+        }
+        _ = try await createFolder(name, in: .root(of: caller.drive), for: caller)
+    }
+
+    /// Moves a bucket to the trash, unless it contains objects.
+    package func deleteBucket(_ name: String, for caller: Caller) async throws {
+        try ObjectKey(bucket: name, key: "").checkBucket()
+        _ = try await change(.deleteBucket(DeleteBucket(name: name)), in: caller.drive, caller)
+    }
+}
