@@ -156,6 +156,25 @@ import Testing
         #expect(try shard.keys() == keys)
     }
 
+    @Test func `a listing ends, whatever bytes its query has`() throws {
+        var draws = SeededRandom(seed: 1)
+        var shard = try Shard(limits: Self.smallLimits)
+        _ = try shard.folder("b")
+        for _ in 0..<60 { _ = try shard.apply([.putObject("b/" + path(&draws))]) }
+        func bytes() -> [UInt8] {
+            (0..<draws.below(4)).map { _ in draws.pick([0, 0x2f, 0x2f, 0x61, 0x61, 0xc3, 0xff]) }
+        }
+        for _ in 0..<300 {
+            var query = ObjectsQuery(
+                folder: draws.pick(["", "b", "b/", "b/", "b/a/", "b//"]), prefix: bytes(),
+                delimiter: bytes(), start: bytes() + bytes(), countMax: draws.pick([0, 3, .max]))
+            while let next = try shard.page(query).next {
+                try #require(query.start.lexicographicallyPrecedes(next))
+                query.start = next
+            }
+        }
+    }
+
     @Test func `the checker finds a missing and a stray row of the index`() throws {
         var shard = try Shard(limits: Self.smallLimits)
         _ = try shard.folder("b")

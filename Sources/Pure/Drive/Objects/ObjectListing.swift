@@ -24,7 +24,7 @@ extension Transaction {
 ///    following the names in its position, and reads a folder only when it needs its next child.
 /// 3. A page that has spent its budget ends early, but only after its position has advanced.
 private struct ObjectListing {
-    /// No key contains this byte, so a text that ends in it follows all keys with that beginning.
+    /// No key contains this byte. Appending it to a prefix skips all keys with that prefix.
     private static let pastAll: [UInt8] = [0xff]
     private static let slash = UInt8(ascii: "/")
     /// A delimiter other than the slash may skip most of a batch of children, so it gets small ones.

@@ -172,7 +172,7 @@ extension Transaction {
             throw refusal(.changed, item: entry.item)
         }
         guard entry.folder?.childCount ?? 0 == 0 else { return try setOrigin(.implicit, of: entry) }
-        // The object stays inside the folders that go with it, so restoring them restores its key.
+        // The topmost folder is trashed with the object inside, so a restore brings back the key.
         var top = entry
         for folder in lookup.found.dropFirst().dropLast().reversed() {
             guard try goesWithLastChild(folder) else { break }
@@ -193,8 +193,8 @@ extension Transaction {
         return try !isLocked(self.walk(from: walk.item.parent))
     }
 
-    /// Empty folders from other protocols don't prevent the deletion. They become objects only when
-    /// their files are deleted, so a client that has deleted all keys doesn't know of them.
+    /// Empty folders from other protocols don't prevent the deletion. Such a folder becomes an object
+    /// only after a client has deleted all keys that it had listed.
     func delete(_ delete: DeleteBucket) throws(Failure) -> DriveResult {
         let lookup = try lookUpObject(at: delete.name)
         guard lookup.found.count == 1, lookup.missing.isEmpty else { throw refusal(.noBucket) }
