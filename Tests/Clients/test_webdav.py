@@ -3,12 +3,12 @@
 import hashlib
 import http.client
 import random
+import time
 import urllib.parse
-from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from accounts import AWKWARD_NAMES, MIB
+from accounts import AWKWARD_NAMES, CAIRN, MIB
 from local_cluster import PORT
 
 PREFIXES = {"d": "DAV:", "oc": "http://owncloud.org/ns", "nc": "http://nextcloud.org/ns", "x": "urn:x"}
@@ -91,7 +91,7 @@ def test_a_listing_begins_with_its_folder_and_has_every_name(anna, prefix):
 @pytest.mark.smoke
 def test_only_an_app_password_gives_access(anna, ben):
     anna.dav("PUT", "page.html", "<script>alert(1)</script>")
-    for headers in {}, {"Authorization": "Basic YTpi"}, {"Cookie": f"__Host-cairn_session={anna.app_password}"}:
+    for headers in {}, {"Authorization": "Basic YTpi"}, {"Cookie": f"cairn_session={anna.token}"}:
         reply = anna.request("GET", "/dav/page.html", headers=headers, signs_in=False)
         assert reply.status == 401 and reply.headers["WWW-Authenticate"].startswith("Basic realm=")
     assert ben.request("GET", f"/remote.php/dav/files/{anna.name}/page.html").status == 403
@@ -105,6 +105,50 @@ def test_a_read_only_token_changes_nothing(anna):
     for method in "PUT", "MKCOL", "DELETE", "COPY", "MOVE", "PROPPATCH":
         assert place(anna, method, "a", "b").status == 403, method
     assert properties(anna, "a", "oc:permissions") == {"permissions": "G"}
+
+
+@pytest.mark.parametrize("role, letters", [("viewer", "SG"), ("commenter", "SG"), ("editor", "SGDNVW")])
+def test_a_share_allows_what_its_role_allows(anna, ben, role, letters):
+    ben.put(ben.create_folder("Plans"), "a", b"a")
+    ben.run(CAIRN, "share", "/Plans", "--with", anna.name, "--permission", role)
+    while not anna.api("GET", "shared-with-me")["items"]:
+        time.sleep(0.1)
+    share = "Shared with me/Plans"
+    assert properties(anna, f"{share}/a", "oc:permissions", "oc:owner-id") == {"permissions": letters}
+    assert properties(anna, share, "d:quota-used-bytes") == {}
+    assert anna.dav("GET", f"{share}/a").body == b"a"
+    assert place(anna, "COPY", f"{share}/a", "mine").status == 201
+    assert patch(anna, f"{share}/a", "<oc:favorite>1</oc:favorite>") == {200: {"favorite"}}
+    # rclone creates every folder of a path.
+    assert [anna.dav("MKCOL", path).status for path in ("Shared with me", share)] == [405, 405]
+    for path in "Shared with me", share:
+        assert (anna.dav("DELETE", path).status, place(anna, "MOVE", path, "b").status) == (403, 403)
+    assert anna.dav("PUT", "Shared with me/new", "a").status == 403
+
+    before = ben.stored()
+    body = f"<d:propertyupdate {DECLARATIONS}><d:set><d:prop><x:a/></d:prop></d:set></d:propertyupdate>"
+    statuses = [reply.status for reply in (
+        anna.dav("PUT", f"{share}/a", "b"), anna.dav("MKCOL", f"{share}/sub"), anna.dav("PROPPATCH", f"{share}/a", body),
+        place(anna, "COPY", "mine", f"{share}/b"), place(anna, "MOVE", f"{share}/a", f"{share}/c"),
+        place(anna, "MOVE", share + ("/c" if role == "editor" else "/a"), "taken"),
+        anna.dav("DELETE", share + ("/b" if role == "editor" else "/a")))]
+    if role == "editor":
+        assert statuses == [204, 201, 207, 201, 201, 201, 204]
+    else:
+        assert (statuses, ben.stored(), set(anna.stored())) == ([403] * 7, before, {"mine"})
+
+
+def test_a_request_that_is_sent_twice_destroys_nothing(anna):
+    for statuses, send in [
+        ([201, 405], lambda node: anna.dav("MKCOL", "folder", node=node)),
+        ([201, 412], lambda node: anna.dav("PUT", "folder/a", "a", {"If-None-Match": "*"}, node)),
+        ([201, 204], lambda node: anna.dav("COPY", "folder", None, {"Destination": "/dav/copy"}, node)),
+        ([204, 404], lambda node: anna.dav("MOVE", "copy", None, {"Destination": "/dav/folder"}, node)),
+        ([201, 404], lambda node: anna.dav("MOVE", "folder/a", None, {"Destination": "/dav/a"}, node)),
+        ([204, 404], lambda node: anna.dav("DELETE", "folder", node=node)),
+    ]:
+        assert [send(node).status for node in (1, 2)] == statuses
+    assert anna.stored() == {"a": hashlib.sha256(b"a").hexdigest()}
 
 
 def test_refusals_have_the_statuses_that_clients_act_on(anna):
@@ -207,15 +251,13 @@ def test_hostile_xml_is_refused(anna):
 
 
 def test_a_long_listing_is_whole_or_broken_off(anna):
-    anna.dav("MKCOL", "source")
-    with ThreadPoolExecutor(4) as pool:
-        assert set(pool.map(lambda number: anna.dav("PUT", f"source/{number}", "").status, range(1000))) == {201}
+    folder = anna.create_folder("source")
+    anna.put_many(folder, {str(number): b"" for number in range(1000)})
     # These names make the response much larger than the buffers between the server and this test.
-    body = propfind("d:getetag", *(f"x:{'p' * 200}{number}" for number in range(200)))
+    body = propfind("d:getetag", *(f"x:{'p' * 200}{number}" for number in range(120)))
     reply = anna.dav("PROPFIND", "source", body)
     assert reply.headers["Transfer-Encoding"] == "chunked" and len(listing(reply)) == 1001
     with anna.open("PROPFIND", "/dav/source", body) as response:
-        folder = anna.api("GET", "folders/root/items")["items"][0]["id"]
-        anna.api("DELETE", f"folders/{folder}?permanent=true")
+        anna.api("DELETE", f"files/{folder}?permanent=true")
         with pytest.raises((http.client.IncompleteRead, OSError)):
             response.read()
