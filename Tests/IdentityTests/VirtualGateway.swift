@@ -28,7 +28,7 @@ final class VirtualGateway: @unchecked Sendable {
         var all: [Result<Value, any Error>] = []
     }
 
-    init() throws {
+    init(formatVersion: UInt32 = 1) throws {
         machine = VirtualWorld.Machine(name: "a", simulator: simulator)
         let network = VirtualNetwork(simulator: simulator)
         var setup = NodeSetup(
@@ -50,7 +50,9 @@ final class VirtualGateway: @unchecked Sendable {
         }
         simulator.run(for: .seconds(5))
         let verifier = try PasswordHash.make(Self.password, cost: .negligible)
-        try command(.initCluster(InitialClusterState.initial))
+        var initial = InitialClusterState.initial
+        (initial.node.versionMin, initial.node.versionMax) = (formatVersion, formatVersion)
+        try command(.initCluster(initial))
         for name in ["root", "anna"] {
             try command(
                 .createAccount(

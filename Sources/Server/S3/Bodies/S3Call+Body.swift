@@ -10,6 +10,16 @@ extension S3Call {
         let body = try S3Body(BodySource(request: request), head, payload)
         upload.byteCount = body.byteCount
         upload.checksum = body.sha256
+        upload.declaredHashes.md5 = body.md5
+        return body
+    }
+
+    /// Returns the content of a part, and adds its declared size and hashes to the part.
+    func body(for part: inout PartRequest) throws -> S3Body {
+        let body = try S3Body(BodySource(request: request), head, payload)
+        part.byteCount = body.byteCount
+        part.checksum = body.sha256
+        part.declaredHashes.md5 = body.md5
         return body
     }
 }

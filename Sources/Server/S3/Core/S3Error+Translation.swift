@@ -14,7 +14,7 @@ extension S3Error {
                 self = Self.fileAndFolder
                 return
             }
-            let code = Self.code(named: error.code) ?? Self.code(ofStatus: error.status)
+            let code = Self.code(of: error) ?? Self.code(ofStatus: error.status)
             self.init(code, code == .invalidAccessKeyID ? Self.unknownKey.message : error.message)
             headers = error.headers
         } else {
@@ -30,14 +30,20 @@ extension S3Error {
         .invalidAccessKeyID,
         "the access key doesn't exist, or was revoked; create one with `cairn access-key create`")
 
-    private static func code(named name: String) -> Code? {
-        switch name {
+    private static func code(of error: HTTPError) -> Code? {
+        switch error.code {
         case "no_bucket": .noSuchBucket
         case "bucket_not_empty": .bucketNotEmpty
         case "key_too_long": .keyTooLong
         case "headers_too_large": .metadataTooLarge
         case "no_upload": .noSuchUpload
-        case "checksum_mismatch": .contentSHA256Mismatch
+        case "invalid_part": .invalidPart
+        case "invalid_part_order": .invalidPartOrder
+        case "invalid_range": .invalidRange
+        case "part_too_small": .entityTooSmall
+        // The services have one code for all hashes.
+        case "checksum_mismatch":
+            error.message.split(separator: " ").contains("MD5") ? .badDigest : .contentSHA256Mismatch
         case "bad_encoding": .invalidURI
         case "quota_exceeded": .quotaExceeded
         default: nil
