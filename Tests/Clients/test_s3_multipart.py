@@ -65,7 +65,8 @@ def test_a_wrong_completion_keeps_the_upload(anna, s3):
     old = s3.put_object(Bucket="box", Key="a/large", Body=b"old")["ETag"]
     assert complete(one, IfNoneMatch="*") == complete(one, IfMatch=two["ETag"]) == "PreconditionFailed"
     assert anna.stored() == {"box/a/large": sha256(b"old")}
-    assert complete(one, two | {"ETag": two["ETag"].strip('"')}, IfMatch=old) is None
+    for _ in range(2):
+        assert complete(one, two | {"ETag": two["ETag"].strip('"')}, IfMatch=old) is None
     assert anna.stored() == {"box/a/large": sha256(FIRST + LAST)}
 
 

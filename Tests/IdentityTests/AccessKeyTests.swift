@@ -11,7 +11,9 @@ import Testing
     }
 
     private func create(isReadOnly: Bool = false) throws -> NewAccessKey {
-        try gateway.run { [anna] in try await $0.createAccessKey("a", isReadOnly: isReadOnly, for: anna) }
+        try gateway.run { [anna] in
+            try await $0.createAccessKey("a", isReadOnly: isReadOnly, for: anna)
+        }
     }
 
     private func refusal(ofKey id: String) throws -> String? {
@@ -40,13 +42,17 @@ import Testing
         let (key, old, new) = (try create(), VirtualGateway.password, "another horse")
         try gateway.run { [anna] in try await $0.changePassword(old, to: new, for: anna) }
         #expect(try refusal(ofKey: key.id) == nil)
-        try gateway.run { [anna] in try await $0.changePassword(new, to: old, revokingTokens: true, for: anna) }
+        try gateway.run { [anna] in
+            try await $0.changePassword(new, to: old, revokingTokens: true, for: anna)
+        }
         #expect(try refusal(ofKey: key.id) == "unauthorized")
     }
 
     @Test func `no key is created before the upgrade is finished`() throws {
         let old = try VirtualGateway(formatVersion: 3)
         let anna = try old.logIn().caller
-        #expect(try old.refusal { try await $0.createAccessKey("a", isReadOnly: false, for: anna) } == "upgrade_unfinished")
+        #expect(
+            try old.refusal { try await $0.createAccessKey("a", isReadOnly: false, for: anna) }
+                == "upgrade_unfinished")
     }
 }

@@ -16,7 +16,10 @@ import Testing
         let signatures = hasTrailer ? signaturesWithTrailer : signaturesWithoutTrailer
         request.sign(
             hasTrailer
-                ? ["x-amz-content-sha256": form + "-TRAILER", "x-amz-trailer": "x-amz-checksum-crc32c"]
+                ? [
+                    "x-amz-content-sha256": form + "-TRAILER",
+                    "x-amz-trailer": "x-amz-checksum-crc32c",
+                ]
                 : ["x-amz-content-sha256": form, "content-length": "66824"], as: signatures[0])
         var text = ""
         for (count, signature) in zip([65_536, 1_024, 0], signatures[1...]) {
@@ -58,11 +61,14 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `signed chunks are decoded only if no byte is changed or missing`(hasTrailer: Bool) async throws {
+    func `signed chunks are decoded only if no byte is changed or missing`(hasTrailer: Bool)
+        async throws
+    {
         let (request, body) = Self.example(hasTrailer: hasTrailer)
         #expect(try await decode(body, of: request) == Self.content)
         // The final line ends mean nothing.
-        for index in 0..<body.count - 4 where body[index] != UInt8(ascii: "a") || index % 9_973 == 0 {
+        for index in 0..<body.count - 4 where body[index] != UInt8(ascii: "a") || index % 9_973 == 0
+        {
             var damaged = body
             damaged[index] ^= 1
             for wrong in [damaged, Array(body[..<index])] {
@@ -76,7 +82,9 @@ import Testing
         ("sha1", "98O8HYCOBHMq32eZZczDTKeuNEE="),
         ("sha256", "FeKw08M4keuw8e9gnsQZQgwg4yDOlMZfvIwzEkSOsiU="),
     ])
-    func `a checksum is verified in the header and in the trailer`(name: String, value: String) async {
+    func `a checksum is verified in the header and in the trailer`(name: String, value: String)
+        async
+    {
         let name = "x-amz-checksum-\(name)"
         let chunked = ["x-amz-trailer": name, "x-amz-decoded-content-length": "9"]
         for (last, expected) in [("9", nil), ("0", S3Error.Code.badDigest)] {
@@ -84,7 +92,8 @@ import Testing
             // minio-go ends the lines of a trailer differently.
             for end in ["\r\n\r\n", "\n\r\n\r\n"] {
                 let text = "8\r\n12345678\r\n1\r\n\(last)\r\n0\r\n\(name):\(value)\(end)"
-                #expect(await refusal(of: text, .chunked(nil, hasTrailer: true), chunked) == expected)
+                #expect(
+                    await refusal(of: text, .chunked(nil, hasTrailer: true), chunked) == expected)
             }
         }
     }
@@ -93,10 +102,13 @@ import Testing
         "", "9\r\n123456789\r\n0\r\n\r\n", "8\r\n12345678\r\n0\r\n", "a\r\n1234567890\r\n0\r\n",
         "-9\r\n", "ffffffffffffffffff\r\n", "7fffffffffffffff\r\n", "9\n123456789\n0\n",
         String(repeating: "0", count: 100_000),
-        "9\r\n123456789\r\n0\r\nx-amz-checksum-crc32:y/Q5Jg==" + String(repeating: "\n", count: 2_000),
+        "9\r\n123456789\r\n0\r\nx-amz-checksum-crc32:y/Q5Jg=="
+            + String(repeating: "\n", count: 2_000),
     ])
     func `wrong framing is refused`(text: String) async {
-        let headers = ["x-amz-trailer": "x-amz-checksum-crc32", "x-amz-decoded-content-length": "9"]
+        let headers = [
+            "x-amz-trailer": "x-amz-checksum-crc32", "x-amz-decoded-content-length": "9",
+        ]
         #expect(await refusal(of: text, .chunked(nil, hasTrailer: true), headers)?.status == 400)
     }
 
@@ -107,6 +119,7 @@ import Testing
         ] {
             #expect(await refusal(of: "123456789", .unsigned, headers) == .invalidRequest)
         }
-        #expect(await refusal(of: "", .chunked(nil, hasTrailer: true), [:]) == .missingContentLength)
+        #expect(
+            await refusal(of: "", .chunked(nil, hasTrailer: true), [:]) == .missingContentLength)
     }
 }

@@ -60,7 +60,9 @@ extension S3Body {
             let padding = max(0, 4_096 - max(1, (byteCount ?? .max) - content.count))
             buffer.appendZeros(byteCount: padding)
             try await read(into: buffer)
-            content += buffer.withBytes { unsafe $0.withUnsafeBytes { unsafe Array($0[padding...]) } }
+            content += buffer.withBytes {
+                unsafe $0.withUnsafeBytes { unsafe Array($0[padding...]) }
+            }
             if buffer.byteCountFree > 0 { break }
         } while content.count != byteCount
         return content

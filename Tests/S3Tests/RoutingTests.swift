@@ -6,7 +6,9 @@ import Testing
         ("/", "", ""), ("/b", "b", ""), ("/b/", "b", ""), ("/b//a/../+", "b", "/a/../+"),
         ("/b/%c3%BC%20%2F", "b", "ü /"), ("/b/%CC%81", "b", "\u{301}"),
     ])
-    func `a key is decoded, and otherwise left as it is`(path: String, bucket: String, key: String) throws {
+    func `a key is decoded, and otherwise left as it is`(path: String, bucket: String, key: String)
+        throws
+    {
         let head = try ExampleRequest(path: path).head()
         #expect(head.bucket == bucket && head.key == key)
     }
@@ -25,9 +27,12 @@ import Testing
         ("DELETE /b policy", nil), ("DELETE /b/k versionId", nil), ("GET /b versions", nil),
         ("PUT /b/k acl uploadId", nil), ("DELETE /", nil),
     ])
-    func `only a plain write is routed to the object or the bucket`(text: String, expected: S3Operation?) throws {
+    func `only a plain write is routed to the object or the bucket`(
+        text: String, expected: S3Operation?
+    ) throws {
         let words = text.split(separator: " ").map(String.init)
-        let request = ExampleRequest(method: words[0], path: words[1], query: words[2...].map { ($0, "2") })
+        let request = ExampleRequest(
+            method: words[0], path: words[1], query: words[2...].map { ($0, "2") })
         let head = try request.head()
         #expect((try? S3Operation(head)) == expected)
     }

@@ -26,30 +26,39 @@ import Testing
             #expect(await request.refusal { $0.path = "/test%2etxt" } == nil)
             let changes: [(inout ExampleRequest) -> Void] = [
                 { $0.method = "DELETE" }, { $0.path += "/" }, { $0.query.append(("acl", "")) },
-                { $0.headers["host"] = "other" }, { $0.headers["host"] = nil }, { $0.secret += "x" },
+                { $0.headers["host"] = "other" }, { $0.headers["host"] = nil },
+                { $0.secret += "x" },
                 { $0.headers["x-amz-content-sha256"] = "STREAMING-UNSIGNED-PAYLOAD-TRAILER" },
             ]
-            for change in changes { #expect(await request.refusal(change) == .signatureDoesNotMatch) }
-            #expect(await request.refusal { $0.headers["X-Amz-Copy-Source"] = "a/b" } == .accessDenied)
+            for change in changes {
+                #expect(await request.refusal(change) == .signatureDoesNotMatch)
+            }
+            #expect(
+                await request.refusal { $0.headers["X-Amz-Copy-Source"] = "a/b" } == .accessDenied)
         }
     }
 
     @Test func `a signature is valid for 15 minutes, and a URL until it expires`() async {
-        for seconds: Int64 in [-900, 900] { #expect(await signed.refusal { $0.seconds = seconds } == nil) }
+        for seconds: Int64 in [-900, 900] {
+            #expect(await signed.refusal { $0.seconds = seconds } == nil)
+        }
         for seconds: Int64 in [-901, 901] {
             #expect(await signed.refusal { $0.seconds = seconds } == .requestTimeTooSkewed)
         }
         #expect(await presigned.refusal { $0.seconds = 86_400 } == nil)
         #expect(await presigned.refusal { $0.seconds = 86_401 } == .accessDenied)
         #expect(await presigned.refusal { $0.seconds = -901 } == .requestTimeTooSkewed)
-        #expect(await presigned.refusal { $0.query[4].value = "604801" } == .authorizationQueryParametersError)
+        #expect(
+            await presigned.refusal { $0.query[4].value = "604801" }
+                == .authorizationQueryParametersError)
     }
 
     @Test func `a URL of version 2 is verified, and expires`() async {
         var request = ExampleRequest()
         request.path = "/box/a%20b"
         request.query = [
-            ("AWSAccessKeyId", "any"), ("Expires", "1369353660"), ("Signature", "xbXFROXDHLhJw4Gp2v4lipdlXw8="),
+            ("AWSAccessKeyId", "any"), ("Expires", "1369353660"),
+            ("Signature", "xbXFROXDHLhJw4Gp2v4lipdlXw8="),
         ]
         #expect(await request.refusal() == nil)
         #expect(await request.refusal { $0.seconds = 61 } == .accessDenied)
@@ -67,7 +76,9 @@ import Testing
             for index in text.indices.dropFirst() where text[index] != " " {
                 #expect(await signed.refusal { $0.headers[name] = String(text[..<index]) } != nil)
                 // The key's id only selects the secret, which this test supplies.
-                guard !(28..<48).contains(text.distance(from: text.startIndex, to: index)) else { continue }
+                guard !(28..<48).contains(text.distance(from: text.startIndex, to: index)) else {
+                    continue
+                }
                 let damaged = text[..<index] + "\u{301}" + text[text.index(after: index)...]
                 #expect(await signed.refusal { $0.headers[name] = String(damaged) } != nil)
             }

@@ -177,8 +177,8 @@ package final class HTTPService: Sendable {
         return ServiceTable(
             rest: rest, dav: DAVService(files, admitter, thumbnails),
             s3: S3Service(
-                files, admitter, prefix: ServiceTable.s3Prefix, clock: SystemClock.shared),
-            rootS3: S3Service(files, admitter, prefix: "", clock: SystemClock.shared))
+                files, admitter, prefix: ServiceTable.s3Prefix),
+            rootS3: S3Service(files, admitter, prefix: ""))
     }
 }
 

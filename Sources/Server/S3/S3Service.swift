@@ -2,7 +2,7 @@ package import Files
 package import Frontend
 package import HTTP
 internal import Identity
-package import World
+internal import World
 
 /// Translates S3 requests into the use cases of `Files` and `Identity`.
 ///
@@ -13,16 +13,14 @@ package final class S3Service: ProtocolService {
     let admitter: RequestAdmitter
     /// The path before the bucket: `/s3`, or nothing at the port of S3.
     let prefix: String
-    private let clock: any Clock
     private let signingKeys = SigningKeyCache()
 
     var authenticator: Authenticator { admitter.authenticator }
 
-    package init(_ files: Files, _ admitter: RequestAdmitter, prefix: String, clock: any Clock) {
+    package init(_ files: Files, _ admitter: RequestAdmitter, prefix: String) {
         self.files = files
         self.admitter = admitter
         self.prefix = prefix
-        self.clock = clock
     }
 
     package func respond(
@@ -62,7 +60,7 @@ package final class S3Service: ProtocolService {
         -> (Credentials, Payload)
     {
         do {
-            let signature = try Signature(of: head, at: clock.wallTime())
+            let signature = try Signature(of: head, at: files.clock.wallTime())
             let id = signature.accessKey
             let payload = try await signature.verify(head, keys: signingKeys) {
                 guard let secret = try await authenticator.secret(ofAccessKey: id) else {

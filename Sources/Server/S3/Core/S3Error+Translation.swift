@@ -43,7 +43,8 @@ extension S3Error {
         case "part_too_small": .entityTooSmall
         // The services have one code for all hashes.
         case "checksum_mismatch":
-            error.message.split(separator: " ").contains("MD5") ? .badDigest : .contentSHA256Mismatch
+            error.message.split(separator: " ").contains("MD5")
+                ? .badDigest : .contentSHA256Mismatch
         case "bad_encoding": .invalidURI
         case "quota_exceeded": .quotaExceeded
         default: nil
