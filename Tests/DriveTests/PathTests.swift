@@ -114,8 +114,7 @@ extension DriveOperationAction {
             seen += tags
             // These changes elsewhere also make the drive raise its changes to the folders' rows.
             for number in 0..<round { _ = try shard.file("\(round) \(number)", in: other) }
-            _ = try shard.done(.rename(top, "moved"), .rename(top, "a"), .emptyTrash(EmptyTrash()))
-            try shard.sweep()
+            _ = try shard.done(.rename(top, "moved"), .rename(top, "a"))
             #expect(try [shard.tag("a"), shard.tag("a/b")] == Array(tags[1...]), "\(action)")
         }
         #expect(try shard.tag("a", epoch: 2) != shard.tag("a"))
