@@ -221,7 +221,8 @@ extension Files {
             checksum = chunks.first?.id ?? FileHasher().finish()
         }
         if case .listed(let parts, _, _) = selection {
-            let tags = parts.flatMap(\.tag.array)
+            // A key path into a type with an integer parameter crashes the compiler.
+            let tags = parts.flatMap { $0.tag.array }
             hashes.md5 = unsafe MD5.digest(of: tags.span.bytes)
             hashes.partCount = parts.count
         }
