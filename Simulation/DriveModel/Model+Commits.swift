@@ -268,6 +268,7 @@ extension Model {
             }
             existing = committedUpload(upload.number)
             existing?.checksum = content.checksum
+            existing?.headers = []
             if existing == nil {
                 var version = try take(content, modified: modified, after: earlier)
                 version.committedUpload = [upload.number, actor.user]

@@ -15,7 +15,7 @@ extension Model {
         var chunks: Set<[UInt8]> = []
         for item in items.values { chunks.formUnion(item.versions.flatMap(\.chunks)) }
         for upload in uploads.values { chunks.formUnion(upload.pages.flatMap { Self.ids(of: $0) }) }
-        return chunks
+        return chunks.union(chunksOfParts)
     }
 
     static func ids(of chunks: [UInt8]) -> [[UInt8]] {
@@ -37,13 +37,23 @@ extension Model {
         else { throw Refusal(code: .chunksMalformed) }
     }
 
+    /// Refuses listed chunks unless a gateway has confirmed them recently.
+    func requireFresh(_ chunks: [UInt8]) throws(Refusal) {
+        try Self.requireWellFormed(chunks)
+        guard !chunks.isEmpty else { return }
+        guard let checked, checked <= time + limits.clockSkewMax,
+            time <= checked + limits.checkTimeMax
+        else { throw Refusal(code: .checkTooOld) }
+    }
+
     /// `earlier` holds the existing versions of the file that receives the content.
     mutating func take(
         _ content: Content, modified: UInt64, after earlier: [ModelFileVersion] = []
     ) throws(Refusal) -> ModelFileVersion {
         var version = ModelFileVersion(
             number: 0, byteCount: 0, chunks: [], created: time, modified: modified,
-            checksum: content.checksum)
+            checksum: content.checksum, hashes: content.hashes, headers: content.headers)
+        if Self.byteCount(of: content.headers) > 8_192 { throw Refusal(code: .headersTooLarge) }
         switch content.source {
         case .small(let small):
             guard !small.data.isEmpty else { break }
@@ -59,17 +69,12 @@ extension Model {
                 describe(&version, pages: [], manifest: manifest)
             }
         case .inlineChunks(let inline):
-            try Self.requireWellFormed(inline.chunks)
-            if !inline.chunks.isEmpty {
-                guard let checked, checked <= time + limits.clockSkewMax,
-                    time <= checked + limits.checkTimeMax
-                else { throw Refusal(code: .checkTooOld) }
-            }
+            try requireFresh(inline.chunks)
             version.byteCount = Self.byteCount(of: inline.chunks)
             version.chunks = Self.ids(of: inline.chunks)
             describe(&version, pages: [inline.chunks], manifest: 0)
             try requireRoom(charge(of: version, after: earlier[...]))
-        case .version: preconditionFailure("the model has no content that refers to a version")
+        case .version(let source): return try copy(source, as: version, after: earlier)
         case .upload(let reference):
             let upload = try upload(reference.number)
             guard upload.missing.allSatisfy(\.isEmpty) else { throw Refusal(code: .chunksMissing) }

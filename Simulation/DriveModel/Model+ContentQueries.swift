@@ -22,6 +22,8 @@ extension Model {
         return told.version == number && told.byteCount == version.byteCount
             && told.data == version.data && told.checksum == version.checksum
             && told.saved == version.created && told.page == page
+            && told.hashes == version.hashes
+            && told.headers == (told.info == nil ? [] : version.headers)
             && told.pageCount == (isPaged ? version.pages.count : 1)
             && told.chunks == (isThere ? version.pages[page] : [])
             && told.start == (isThere ? starts[page] : 0)
@@ -100,7 +102,7 @@ extension Model {
                 if listed.contains(id) { return known == 2 }
                 if replaced.contains(id) || checksums.contains(id) { return known == 1 }
                 guard versions.contains(where: { $0.chunks.contains(id) }) else {
-                    return known == 0
+                    return known == 0 || actor.user == owner && chunksOfLongParts.contains(id)
                 }
                 return known == 1 || known == 0 && mayGiveUp
             }

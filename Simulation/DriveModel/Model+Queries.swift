@@ -32,6 +32,8 @@ extension Model {
         case (.versions(let query), _): try isRight(answer, to: query)
         case (.manifest(let query), _): try isRight(answer, to: query)
         case (.upload(let query), _): try isRight(answer, to: query)
+        case (.multiparts(let query), _): try isRight(answer, to: query)
+        case (.parts(let query), _): try isRight(answer, to: query)
         case (.uploads(let query), .uploads(let told)): isRight(told, to: query)
         case (.mayUpload(let begin), _): try isRight(answer, to: begin)
         case (.knownChunks(let query), _): try isRight(answer, to: query)

@@ -26,10 +26,12 @@ extension Model {
         // The root folder and the trash folder don't count against the quota.
         var sum = 512 * (storedItems.count - 2) + 1_024 * uploads.count + 128 * links.count
         sum += 128 * leftGrants.values.joined().count
-        for upload in uploads.values { sum += Int(fee(of: upload)) }
+        for upload in uploads.values { sum += Int(fee(of: upload)) + (upload.multipart?.fee ?? 0) }
         for item in storedItems {
             sum += 128 * item.grants.count
-            for version in item.versions { sum += 128 + 36 * version.chargedChunkCount }
+            for version in item.versions {
+                sum += 128 + 36 * version.chargedChunkCount + Self.byteCount(of: version.headers)
+            }
             for comment in item.comments.values { sum += 128 + comment.text.utf8.count }
             guard item.details != DetailsRow() else { continue }
             let properties = item.details.properties.map { $0.name + $0.value }
@@ -104,6 +106,7 @@ extension Model {
     mutating func abandonChunks(of removed: [ModelFileVersion]) {
         guard !removed.isEmpty else { return }
         var held = Set((storedItems.flatMap(\.versions) + unswept).flatMap(\.chunks))
+        held.formUnion(chunksOfLongParts)
         for version in removed.reversed() {
             for (id, length) in zip(version.chunks, version.lengths) where held.insert(id).inserted
             {

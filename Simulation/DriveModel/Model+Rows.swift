@@ -109,6 +109,7 @@ extension Model.ModelFileVersion {
         let lists = row.manifest.map { stored.pages[$0]?.map(\.chunks) ?? [] }
         return row.byteCount == byteCount && row.created == created && row.modified == modified
             && row.checksum == checksum && row.manifest.flatMap { stored.data[$0] } == data
+            && row.hashes == hashes && row.headers == headers
             && lists ?? row.chunks.map { [$0] } ?? [] == pages
     }
 }

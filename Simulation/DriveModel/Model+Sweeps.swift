@@ -23,6 +23,7 @@ extension Model {
             audit(.deleted, doom(number))
         }
         sweepRevokedUploads(leaving: stored)
+        if !isSweepUnfinished { unsweptParts = [] }
         sweepLocks(leaving: rest)
         var removed = sweepDeletedItems(leaving: rest)
         for (number, item) in items.sorted(by: { $0.key < $1.key }) {

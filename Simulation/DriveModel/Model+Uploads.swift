@@ -40,6 +40,9 @@ extension Model {
         {
             isIncremental = size - byteCountFree <= items[file]?.byteCount ?? 0
         }
+        if let number = begin.multipart {
+            isIncremental = try begin.byteCount ?? .max <= multipart(number).0.reserved
+        }
         if !isIncremental { try requireRoom(begin.byteCount ?? 0) }
         try requireFewAbandoned()
         let number = takeNumber()
@@ -67,7 +70,7 @@ extension Model {
     }
 
     func upload(_ number: UInt64) throws(Refusal) -> Upload {
-        guard let upload = uploads[number], upload.user == actor.user,
+        guard let upload = uploads[number], upload.user == actor.user, upload.multipart == nil,
             upload.link == (actor.user == 0 ? actor.link?.token : nil)
         else { throw Refusal(code: .noUpload) }
         return upload
@@ -117,7 +120,7 @@ extension Model {
         return progress(receive.upload, upload)
     }
 
-    private mutating func store(_ byteCount: UInt64, in upload: inout Upload, fee: UInt64)
+    mutating func store(_ byteCount: UInt64, in upload: inout Upload, fee: UInt64)
         throws(Refusal)
     {
         let stored = min(UInt128(upload.stored) + UInt128(byteCount), UInt128(upload.size ?? .max))
@@ -146,6 +149,7 @@ extension Model {
 
     mutating func endUpload(_ number: UInt64, isSaved: Bool) {
         guard let upload = uploads.removeValue(forKey: number) else { return }
+        unsweptParts += upload.multipart.map { Array($0.parts.values) } ?? []
         if let token = upload.limitingLink, var link = links[token] {
             link.uploadCount = max(link.uploadCount ?? 0, 1) - 1
             let uploaded = link.uploadedByteCount ?? 0

@@ -34,7 +34,7 @@ extension Model {
             parent: item.parent, created: item.created, modified: item.modified,
             byteCount: item.byteCount, type: item.type, checksum: item.versions.last?.checksum,
             saved: item.versions.last?.created ?? 0, mode: item.mode,
-            digest: item.versions.last.flatMap(toldDigest))
+            digest: item.versions.last.flatMap(toldDigest), hashes: item.versions.last?.hashes)
         return result
     }
 

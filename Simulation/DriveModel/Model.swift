@@ -44,6 +44,8 @@ package struct Model {
         package var modified: UInt64
         package var isKept = false
         package var checksum: FixedBytes<32>?
+        var hashes: VersionHashes?
+        var headers: [VersionHeader] = []
         var pieces: [ContentSegment] = []
         /// The encoded chunk list, page by page.
         var pages: [[UInt8]] = []
@@ -87,6 +89,7 @@ package struct Model {
         var replaced: UInt64?
         /// For each page of the upload's chunk list, the chunks that haven't arrived yet.
         package var missing: [Set<Int>] = []
+        var multipart: Multipart?
     }
 
     package struct Request: Hashable {
@@ -122,6 +125,8 @@ package struct Model {
     var abandoned: [Bool: AbandonedBytes] = [:]
     /// Removed versions with a manifest, whose chunks the next sweep counts as abandoned.
     var unswept: [ModelFileVersion] = []
+    /// The parts of multipart uploads that have ended since the last complete sweep.
+    var unsweptParts: [Part] = []
     /// Whether the next cleanup checks that the users with unfinished uploads still have access.
     var isUploadCheckDue = false
     /// The time of the first sweep of that check, while the check is unfinished.
@@ -302,7 +307,7 @@ package struct Model {
             return result(number)
         case .beginUpload(let begin): return try self.begin(begin)
         case .addChunks(let add): return try self.add(add)
-        case .multipart: preconditionFailure("the model has no multipart uploads")
+        case .multipart(let multipart): return try change(multipart)
         case .receiveChunk(let receive): return try self.receive(receive)
         case .reserveSpace(let request): return try reserve(request)
         case .cancelUpload(let cancel):

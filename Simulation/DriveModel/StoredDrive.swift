@@ -12,6 +12,8 @@ package struct StoredDrive {
     private(set) var keptVersions: [UInt64: Set<UInt64>] = [:]
     private(set) var manifests: [UInt64: ManifestRow] = [:]
     private(set) var pages: [UInt64: [ManifestPage]] = [:]
+    /// The inline chunk lists of parts, by upload.
+    private(set) var parts: [UInt64: [[UInt8]]] = [:]
     /// The bytes of small files, by manifest.
     private(set) var data: [UInt64: [UInt8]] = [:]
     private(set) var comments: [UInt64: Set<UInt64>] = [:]
@@ -25,7 +27,7 @@ package struct StoredDrive {
         row = try rows.read(keys.drive).flatMap { decoded(DriveRow.self, $0) }
         let tables: [DriveKeys.Table] = [
             .item, .version, .kept, .manifest, .page, .data, .comment, .details, .grant, .link,
-            .lock,
+            .lock, .part,
         ]
         for table in tables {
             let prefix = keys.table(table)
@@ -60,6 +62,7 @@ package struct StoredDrive {
                 let token = FixedBytes<16>(array: Array(reader.remainder()))
                 locks.append(Model.Lock(item: item, token: token, row: row))
             }
+        case .part: parts[number, default: []].append(decoded(PartRow.self, value)?.chunks ?? [])
         case .data: data[number] = value
         case .comment: comments[number, default: []].insert(reader.ordered() ?? 0)
         case .details: itemsWithDetails.insert(number)
@@ -76,6 +79,9 @@ package struct StoredDrive {
         var lists = versions.values.flatMap(\.values).compactMap(\.chunks)
         for (number, pages) in pages where !ofFiles || manifests[number]?.upload == nil {
             lists += pages.map(\.chunks)
+        }
+        for (number, parts) in parts where !ofFiles || manifests[number]?.upload == nil {
+            lists += parts
         }
         return Set(lists.flatMap { Model.ids(of: $0) })
     }

@@ -35,7 +35,8 @@ extension DriveSimulation {
     }
 
     private func drawTransaction(_ model: Model, on drive: UInt64) -> DriveTransaction {
-        let drawn = workload.transaction(model, on: drive, about: draws.pick(themes))
+        var drawn = workload.transaction(model, on: drive, about: draws.pick(themes))
+        if usesParts { drawn = workload.usingParts(drawn, model) }
         return usesLocks ? workload.usingLocks(drawn, model) : drawn
     }
 
@@ -142,6 +143,7 @@ extension DriveSimulation {
         guard let model = model(of: drive) else { return try queryEarlyShares(of: drive) }
         var query = workload.query(model, on: drive)
         if usesLocks, draws.chance(40) { query.question = workload.locksQuestion(model) }
+        if usesParts, draws.chance(40) { query.question = workload.partsQuestion(model) }
         try check(query, model)
         guard moves.serves(drive), !limits.hasLowWorkBudgets else { return }
         let item = draws.pick(model.items.keys.sorted() + model.deleted.keys.sorted())

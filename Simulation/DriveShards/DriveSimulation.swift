@@ -47,12 +47,18 @@ package final class DriveSimulation {
 
     /// Whether the users also lock items, and submit tokens.
     let usesLocks: Bool
+    /// Whether the users also make multipart uploads, and copy content.
+    let usesParts: Bool
 
-    package init(seed: UInt64, usesLocks: Bool = false, keepsTimeline: Bool = false) {
+    package init(
+        seed: UInt64, usesLocks: Bool = false, usesParts: Bool = false, keepsTimeline: Bool = false
+    ) {
         var draws = SeededRandom(seed: seed)
         var drawn = Self.drawLimits(&draws)
         if usesLocks { drawn.drawLocks(&draws) }
         self.usesLocks = usesLocks
+        if usesParts { drawn.partCountMax = 4 }
+        self.usesParts = usesParts
         let machine = Drive(limits: drawn)
         let budget = AncestorCacheBudget(byteCountMax: draws.pick([100, 1_000, 4_000]) << 10)
         limits = machine.limits

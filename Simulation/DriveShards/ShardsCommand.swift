@@ -1,7 +1,9 @@
 /// `cairn-sim shards --seeds 1..1000`: runs many seeds.
 package enum ShardsCommand {
     /// Returns whether all seeds passed. For a single seed, also prints its commands.
-    package static func run(seeds: ClosedRange<UInt64>, usesLocks: Bool, print: (String) -> Void)
+    package static func run(
+        seeds: ClosedRange<UInt64>, usesLocks: Bool, usesParts: Bool, print: (String) -> Void
+    )
         -> Bool
     {
         let clock = ContinuousClock()
@@ -10,7 +12,8 @@ package enum ShardsCommand {
         var failedCount = 0
         for seed in seeds {
             let run = DriveSimulation(
-                seed: seed, usesLocks: usesLocks, keepsTimeline: seeds.count == 1)
+                seed: seed, usesLocks: usesLocks, usesParts: usesParts,
+                keepsTimeline: seeds.count == 1)
             let flaw = run.run()
             counts.merge(run.counts, uniquingKeysWith: +)
             for line in run.timeline ?? [] { print(line) }

@@ -65,6 +65,9 @@ enum SimulatorFlags {
     static let usesLocks = Key(
         "locks", Kind<Bool>.boolean, default: false,
         help: "Let the users lock items, as WebDAV clients do.", reach: .flag)
+    static let usesParts = Key(
+        "parts", Kind<Bool>.boolean, default: false,
+        help: "Let the users upload in parts and copy content, as S3 clients do.", reach: .flag)
     static let members = Key(
         optional: "members", .integer(1...9), help: "Members of each cluster; 3, 5 and 7 in turn.",
         reach: .flag)
@@ -188,7 +191,11 @@ let program = Program<SimulatorSubcommand>(
                 Example("cairn-sim shards --seeds 1..1000", "Search for a few minutes."),
                 Example("cairn-sim shards --seeds 17..17", "What happens in seed 17."),
             ],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.usesLocks])],
+            sections: [
+                HelpSection(
+                    "Runs",
+                    [SimulatorFlags.seeds, SimulatorFlags.usesLocks, SimulatorFlags.usesParts])
+            ],
             action: .shards),
         Command(
             "stores",

@@ -30,7 +30,8 @@ do throws(TextFileError) {
         case .shards:
             ShardsCommand.run(
                 seeds: settings[SimulatorFlags.seeds],
-                usesLocks: settings[SimulatorFlags.usesLocks], print: put)
+                usesLocks: settings[SimulatorFlags.usesLocks],
+                usesParts: settings[SimulatorFlags.usesParts], print: put)
         case .devices:
             SyncHuntCommand.run(
                 seeds: settings[SimulatorFlags.seeds],

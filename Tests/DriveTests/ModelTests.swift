@@ -65,6 +65,11 @@ import Testing
         #expect(DriveSimulation(seed: seed, usesLocks: true).run() == nil)
     }
 
+    @Test(arguments: 1...8 as ClosedRange<UInt64>)
+    func `answers as a naive model does while users upload in parts`(_ seed: UInt64) {
+        #expect(DriveSimulation(seed: seed, usesParts: true).run() == nil)
+    }
+
     /// A refusal contains no names, so the model must predict the name that the drive chose.
     @Test func `the model keeps an item's name where the drive does`() throws {
         var shard = try Shard(limits: Self.limits)

@@ -50,6 +50,7 @@ extension Plan {
         add("automatic-shards", \.hasAutomaticShards)
         add("files", \.hasFiles)
         add("stories", \.hasStories)
+        add("parts", \.hasParts)
         add("sync", \.hasSync)
         add("accounts", \.hasAccounts)
         add("sharing", \.hasSharing)
@@ -130,6 +131,7 @@ extension Plan {
         case "accounts": hasAccounts = try argument { Bool($0) }
         case "files": hasFiles = try argument { Bool($0) }
         case "stories": hasStories = try argument { Bool($0) }
+        case "parts": hasParts = try argument { Bool($0) }
         case "keys": keyCount = try count(1...1000)
         case "value-bytes": valueByteCount = try count(0...400)
         case "leases" where words.count == 1: usesLeases = true

@@ -30,6 +30,8 @@ package struct Plan: Equatable, Sendable {
     package var hasFiles = false
     /// Whether `StoryUser`s replace all but two of the people. Requires `hasFiles`.
     package var hasStories = false
+    /// Whether most steps of stories are multipart uploads and copies. Requires `hasStories`.
+    package var hasParts = false
     /// Whether three devices sync a folder, in place of other callers. Requires `hasFiles`.
     package var hasSync = false
     /// Whether users log in and manage credentials through each node. Requires `hasMoves`.

@@ -119,6 +119,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             plan.hasDrives = true
             plan.hasFiles = true
             plan.hasStories = true
+            plan.hasParts = seed % 4 == 3
             plan.hasMoves = random.chance(0.5)
             plan.groupCount = plan.hasMoves ? 3 : Int.random(in: 1...2, using: &random)
             plan.add([.kill], every: .seconds(4), &random)

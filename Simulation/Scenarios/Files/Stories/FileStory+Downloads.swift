@@ -46,7 +46,7 @@ extension FileStory {
     }
 
     /// Prefers ranges that begin or end next to the border of a chunk.
-    private func drawRange(of byteCount: Int, in id: ItemID) -> Range<Int> {
+    func drawRange(of byteCount: Int, in id: ItemID) -> Range<Int> {
         guard chance(0.6) else { return 0..<byteCount }
         var borders = [0, number(in: 0...byteCount)]
         var offset = 0

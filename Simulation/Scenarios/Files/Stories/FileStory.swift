@@ -26,10 +26,15 @@ final class FileStory: @unchecked Sendable {
         case copy, move
         case stolenHashes, wrongBytes, wrongLengths, wrongChecksum, wrongPages, foreignUpload
         case brokenBody, reusedKey, reusedBatchKey, wrongTransfer, guestUpload, endlessPages
+        case multipart, copyContent
+
+        /// The steps of plans that have `hasParts`.
+        static let ofParts: [Step] = [.multipart, .multipart, .copyContent]
 
         /// The steps that take little time. Those with many variants come more often.
         static let brisk =
-            allCases.filter { $0 != .slowSave } + [.save, .read, .copy, .move, .move]
+            allCases.filter { $0 != .slowSave && !ofParts.contains($0) }
+            + [.save, .read, .copy, .move, .move]
     }
 
     /// When a change is sent again (invariant 3).
@@ -123,6 +128,8 @@ final class FileStory: @unchecked Sendable {
         case .reusedBatchKey: try await reuseBatchKey()
         case .wrongTransfer: try await requestWrongTransfer()
         case .guestUpload: try await uploadAsGuest()
+        case .multipart: try await uploadInParts()
+        case .copyContent: try await copyContent()
         }
     }
 

@@ -87,7 +87,8 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
     func begin() {
         isIdle = false
         // Each seed leaves out some steps, so that it repeats the others more often.
-        let drawn = FileStory.Step.brisk.filter { _ in random.chance(0.6) }
+        var drawn = FileStory.Step.brisk.filter { _ in random.chance(0.6) }
+        if plan.hasParts { drawn += repeatElement(FileStory.Step.ofParts, count: 8).joined() }
         let steps = number == Self.count - 1 ? [.slowSave] : drawn + [.save]
         lane.run { [self] in
             Task(executorPreference: lane) { await self.play(steps) }

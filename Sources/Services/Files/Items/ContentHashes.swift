@@ -65,7 +65,7 @@ package struct ContentHeader: Equatable, Sendable {
 
     var stored: VersionHeader { VersionHeader(name: name, value: value) }
 
-    /// Refuses headers that are too large, or that would break the response that returns them.
+    /// Refuses oversized headers, and characters that would break an HTTP response.
     static func check(_ headers: [ContentHeader]) throws {
         let byteCount = headers.reduce(0) { $0 + $1.name.utf8.count + $1.value.utf8.count }
         guard headers.count <= Limits.headerCountMax, byteCount <= Limits.headersByteCountMax

@@ -126,7 +126,7 @@ final class ContentAssembler {
     private func store(_ piece: Range<Int>, of chunk: FileChunk) async throws -> Digest {
         let space = ReserveSpace(upload: try await begun(), byteCount: UInt64(piece.count))
         _ = try await files.change(.reserveSpace(space), in: drive, caller)
-        // One lease covers both buffers, so the request doesn't wait for memory while it holds some.
+        // One lease covers both buffers, because a request must not hold memory while it waits.
         let (memory, capacity) = (files.admission.memory, ChunkBuffer.capacity(for: piece.count))
         let cost = capacity + StorageClient.bufferByteCount(forChunkOf: chunk.byteCount)
         let lease = try await memory.acquire(min(cost, memory.limits.perClient), for: caller.client)

@@ -9,7 +9,7 @@ internal import World
 //
 // 1. The file's content is the chunks of the chosen parts, so no bytes are moved. They are read only
 //    if the client wants a hash of the whole file.
-// 2. All parts are read at one revision of the upload. If they change, the completion starts again.
+// 2. All parts are read at one revision of the upload. If they change, the client has to retry.
 // 3. In the uploader's own drive, one command ends the upload and saves the file, so the quota
 //    never counts the bytes twice. In another drive, the file is saved first.
 // 4. The save has an idempotency key that is derived from the upload. So a repeated completion gets
@@ -17,8 +17,6 @@ internal import World
 // 5. A refused completion leaves the upload as it was, unless its content is damaged. The client
 //    would otherwise resume it forever.
 extension Files {
-    private static let completionAttemptCountMax = 3
-
     /// Joins an upload's parts into a file, and ends the upload. Metadata that `file` lacks comes
     /// from the upload's start. Its size and checksums are verified.
     package func completeMultipartUpload(
@@ -27,20 +25,17 @@ extension Files {
         if caller.isReadOnly { throw ServiceError.readOnly }
         try file.check(for: caller)
         let key = completionKey(of: id, selection, file)
-        var (answer, attemptCount) = (nil as DriveAnswer?, 0)
-        while answer == nil {
-            attemptCount += 1
-            do {
-                answer = try await complete(id, selection, as: file, key, caller)
-            } catch let error as DriveError {
-                answer = try await firstCompletion(key, in: file.drive, caller)
-                let mayRetry =
-                    error.code == .partsChanged && attemptCount < Self.completionAttemptCountMax
-                guard answer != nil || mayRetry else { throw error }
+        let answer: DriveAnswer
+        do {
+            answer = try await complete(id, selection, as: file, key, caller)
+        } catch let error as DriveError {
+            guard let first = try await firstCompletion(key, in: file.drive, caller) else {
+                throw error
             }
+            answer = first
         }
         if file.drive != id.drive { await cancel(id.number, in: id.drive, caller, isSaved: true) }
-        return try SavedFile(answer?.results ?? [], in: file.drive, for: caller)
+        return try SavedFile(answer.results, in: file.drive, for: caller)
     }
 
     /// Invariant 4: the id depends on the upload, and the digest on the parts and the target.
