@@ -143,7 +143,7 @@ import Testing
 
     @Test func `a page that spends its read budget ends early, and the next continues`() throws {
         var limits = Limits()
-        limits.readRowCountMax = 60
+        (limits.readRowCountMax, limits.raisedChangeCount) = (60, 4)
         var shard = try Shard(limits: limits)
         _ = try shard.folder("b")
         var keys: [String] = []

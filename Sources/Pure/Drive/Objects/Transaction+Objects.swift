@@ -37,12 +37,11 @@ extension Transaction {
     /// Refuses the path unless its bucket exists.
     func lookUpObject(at path: String) throws(Failure) -> ObjectLookup {
         guard isOwner else { throw refusal(.noDrive) }
-        var names = path.utf8.split(
-            separator: UInt8(ascii: "/"), maxSplits: Int(limits.depthMax) + 1,
-            omittingEmptySubsequences: false
+        let slash = UInt8(ascii: "/")
+        let isFolder = path.utf8.last == slash
+        let names = path.utf8.dropLast(isFolder ? 1 : 0).split(
+            separator: slash, maxSplits: Int(limits.depthMax), omittingEmptySubsequences: false
         ).map { String(Substring($0)) }
-        let isFolder = names.count > 1 && names[names.count - 1].isEmpty
-        if isFolder { names.removeLast() }
         var lookup = ObjectLookup(found: [], missing: names[...], isFolder: isFolder)
         var folder = WellKnownItem.root
         // Normalising a run of combining marks takes quadratic time, so the length is checked first.
