@@ -19,7 +19,8 @@ enum ServerConfigKeys {
         HelpSection(
             "Addresses",
             [
-                clientListen, nodeListen, adminListen, storageListen, metricsListen, advertise,
+                clientListen, s3Listen, nodeListen, adminListen, storageListen, metricsListen,
+                advertise,
                 publicURL, peers,
             ]),
         HelpSection("Node certificates", [certificateLife]),
