@@ -28,7 +28,8 @@ import Testing
     @Test func `get never writes a wrong file or loses a local one`() throws {
         try withNode(
             treesComeBackWithTheirTimes, differingLocalFilesAreKept, partialFilesAreVerified,
-            linksAreNotFollowed, modesAndLinksComeBack, downloadedLinksAreNotFollowed)
+            linksAreNotFollowed, modesAndLinksComeBack, downloadedLinksAreNotFollowed,
+            resumedFoldersGetTheirAttributes)
     }
 
     // MARK: Uploads
@@ -254,6 +255,19 @@ import Testing
                 private
 
                 """)
+    }
+
+    /// The limit on file sizes kills the first `get` after it has created its folders.
+    private func resumedFoldersGetTheirAttributes(_ shell: ShellFolder) throws {
+        let output = try shell.output(
+            """
+            umask 022; mkdir -p z/new z/own out/z/own; head -c 3000000 /dev/zero >z/new/large
+            chmod 555 z/new z/own; touch -d @1700000000 z/new; cairn put -q z
+            (ulimit -c 0; ulimit -f 100; cairn get -q /z out; true) 2>/dev/null
+            stat -c %a out/z/new; cairn get -q /z out
+            stat -c '%a %Y' out/z/new; stat -c %a out/z/own; ls -A out/z/new; chmod -R u+w z out
+            """)
+        #expect(output == "755\n555 1700000000\n755\nlarge\n")
     }
 
     private func downloadedLinksAreNotFollowed(_ shell: ShellFolder) throws {

@@ -129,9 +129,30 @@ struct LocalPath: Hashable, Sendable {
         }
     }
 
+    /// An empty file of this name is in a new folder until `finishFolder`. It lets a later run tell
+    /// the folders of an interrupted download from the user's own, which keep their attributes.
+    private static let unfinishedMark = FileName.partialPrefix + "folder"
+
+    func markUnfinished() throws {
+        let flags = O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC
+        try openFolder().use { folder in
+            _ = try OwnedFileDescriptor(
+                unsafe openat(folder, Self.unfinishedMark, flags, 0o600), orCannot: "create a file")
+        }
+    }
+
+    func isUnfinished() -> Bool {
+        var status = stat()
+        return (try? openFolder())?.use { folder in
+            unsafe fstatat(folder, Self.unfinishedMark, &status, AT_SYMLINK_NOFOLLOW) == 0
+        } == true && status.st_uid == geteuid()
+    }
+
     /// Sets the final permissions and mtime of a new folder, once its content is written.
     func finishFolder(mode: mode_t?, modified: WallTime?) throws {
         try openFolder().use { folder in
+            // This comes first, because it changes the mtime and needs the permission to write.
+            _ = unsafe unlinkat(folder, Self.unfinishedMark, 0)
             if let modified, unsafe futimens(folder, modified.fileTimes) != 0 {
                 throw TransferError(cannot: "set the modification time")
             }

@@ -35,6 +35,8 @@ package struct DownloadPlan: Sendable {
     var files: [File] = []
     /// The local folders to create. Parents come first.
     var missingFolders: [Folder] = []
+    /// The folders that an interrupted download has created. Parents come first.
+    var unfinishedFolders: [Folder] = []
 }
 
 extension Transfers {
@@ -81,7 +83,8 @@ extension Transfers {
         }
         return DownloadPlan(
             files: files.compactMap(\.self),
-            missingFolders: top.missingFolders + parts.flatMap(\.missingFolders))
+            missingFolders: top.missingFolders + parts.flatMap(\.missingFolders),
+            unfinishedFolders: parts.flatMap(\.unfinishedFolders))
     }
 
     private func planSources(
@@ -162,11 +165,12 @@ extension Transfers {
         let entries = try entries(in: folder.item, at: folder.source, ancestors, past, client)
         var (plan, jobs) = planEntries(
             entries, in: job.local, isMissing: job.isMissing, past, client)
+        let local = DownloadPlan.Folder(
+            path: job.local, mode: folder.item.mode, modified: folder.item.modificationTime)
         if job.isMissing {
-            plan.missingFolders = [
-                DownloadPlan.Folder(
-                    path: job.local, mode: folder.item.mode, modified: folder.item.modificationTime)
-            ]
+            plan.missingFolders = [local]
+        } else if job.local.isUnfinished() {
+            plan.unfinishedFolders = [local]
         }
         return (plan, jobs)
     }

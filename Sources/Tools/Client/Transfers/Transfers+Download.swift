@@ -28,7 +28,12 @@ extension Transfers {
             let folder = missing.path
             do {
                 guard !failedFolders.contains(folder.parent) else { throw Self.noFolder }
-                try await run { _ in try folder.createFolder(mode: missing.mode) }
+                try await run { _ in
+                    try folder.createFolder(mode: missing.mode)
+                    if missing.mode != nil || missing.modified != nil {
+                        try folder.markUnfinished()
+                    }
+                }
                 changedFolders.insert(folder.parent)
             } catch {
                 failedFolders.insert(folder)
@@ -58,7 +63,8 @@ extension Transfers {
         }
         // Set the permissions of subfolders first, because a parent's permissions may deny access
         // to them.
-        for folder in plan.missingFolders.reversed() where !failedFolders.contains(folder.path) {
+        let unfinished = plan.unfinishedFolders + plan.missingFolders
+        for folder in unfinished.reversed() where !failedFolders.contains(folder.path) {
             do {
                 try await pool.run { _ in
                     try folder.path.finishFolder(mode: folder.mode, modified: folder.modified)
