@@ -57,13 +57,15 @@ extension Transaction {
 
     /// Creates the row that tracks a placement change. A node that already owns a partition needn't
     /// confirm it, unless there will be fewer replicas. Then the owners that leave may be the only
-    /// ones with a chunk. Nodes confirm such partitions from format version 3.
+    /// ones with a chunk. Nodes confirm such partitions from `shrinkingVersion` on.
     private func change(
         from current: PlacementTable, to next: PlacementTable
     ) -> PlacementChangeRow {
         var change = PlacementChangeRow(
             places: [UInt8](repeating: 0, count: Self.placeCount / 8), placeCount: 0)
-        if next.copyCount < current.copyCount, cluster.formatVersion >= 3 { return change }
+        if next.copyCount < current.copyCount, cluster.formatVersion >= Self.shrinkingVersion {
+            return change
+        }
         for partition in 0..<PlacementTable.partitionCount {
             let former = current.owners(of: partition)
             for (copy, owner) in next.owners(of: partition).enumerated()
@@ -113,6 +115,9 @@ extension Transaction {
     }
 
     // MARK: Rows
+
+    /// The format version from which all owners confirm a change to fewer replicas.
+    private static let shrinkingVersion: UInt32 = 3
 
     private static let placeCount = PlacementTable.partitionCount * PlacementTable.copyCountMax
 

@@ -44,14 +44,12 @@ extension NodeServer {
     static func spareCount(
         of group: UInt64, voters: [UInt64], _ problems: [UInt64: NodeProblems], unfit: NodeSet
     ) -> Int {
-        let quorum = voters.count / 2 + 1
-        guard voters.count(where: { problems[$0] != nil }) >= quorum else { return -1 }
         let halt = Health.haltPrefix(of: group)
-        let reliableCount = voters.count { node in
-            !unfit.contains(NodeID(node))
-                && problems[node]?.sentences.contains { $0.hasPrefix(halt) } == false
+        let counts = VoterCounts(voters: voters, reachable: voters.filter { problems[$0] != nil }) {
+            unfit.contains(NodeID($0))
+                || problems[$0]?.sentences.contains { $0.hasPrefix(halt) } == true
         }
-        return max(0, reliableCount - quorum)
+        return counts.hasQuorum ? counts.spareCount : -1
     }
 
     /// One node's entry in the status. `report` is nil if the node doesn't answer.

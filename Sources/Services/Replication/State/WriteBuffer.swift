@@ -10,8 +10,7 @@ internal import KeyValue
 /// `PendingWrites` on top of this buffer.
 final class WriteBuffer: StoreReader {
     private let base: any StoreReader
-    private var changes = PendingStateChanges()
-    private var aside: PendingStateChanges?
+    private(set) var layers = Layers(changes: PendingStateChanges())
     /// An empty buffer that reuses the memory of the changes that were last written in the
     /// background.
     private var spare = PendingStateChanges()
@@ -20,26 +19,25 @@ final class WriteBuffer: StoreReader {
         self.base = base
     }
 
-    var byteCount: Int { changes.byteCount }
+    var byteCount: Int { layers.changes.byteCount }
 
     func put(_ key: RawSpan, _ value: [UInt8], hash: KeyValueHash, isWorthCaching: Bool) {
-        changes.put(key, value, hash: hash, isWorthCaching: isWorthCaching)
+        layers.changes.put(key, value, hash: hash, isWorthCaching: isWorthCaching)
     }
 
     func remove(_ key: RawSpan) {
-        changes.remove(key)
+        layers.changes.remove(key)
     }
 
     // MARK: Reading
 
     /// The buffered change of a key. Nil if the key wasn't changed.
     func known(_ key: RawSpan) -> CachedKeyValueHash? {
-        changes.known(key) ?? aside?.known(key)
+        layers.changes.known(key) ?? layers.aside?.known(key)
     }
 
     func read<Result>(_ key: RawSpan, _ body: (RawSpan) -> Result) throws(StoreError) -> Result? {
-        if let aside, changes.known(key) == nil { return try aside.read(key, over: base, body) }
-        return try changes.read(key, over: base, body)
+        try layers.read(key, over: base, body)
     }
 
     func scan(
@@ -48,43 +46,41 @@ final class WriteBuffer: StoreReader {
         guard !range.isEmpty else { return }
         sort()
         // Scan a copy, because `body` may read the buffer.
+        let layers = layers
         try layers.scan(range, descending: descending, over: base, body)
     }
 
-    var layers: Layers { Layers(changes: changes, aside: aside) }
-
     func sort() {
-        changes.sort()
-        aside?.sort()
+        layers.changes.sort()
+        layers.aside?.sort()
     }
 
     // MARK: Writing out
 
     /// Adds the changes to the batch in key order.
     func add(to batch: inout WriteBatch) {
-        changes.sort()
-        changes.add(to: &batch)
+        layers.changes.sort()
+        layers.changes.add(to: &batch)
     }
 
     /// Drops the changes once they are written, and saves their hashes in `hashes`.
     func forgetChanges(keeping hashes: inout KeyValueHashCache) {
-        changes.removeAll(keeping: &hashes)
+        layers.changes.removeAll(keeping: &hashes)
     }
 
     /// Freezes the current changes for a background write, until `forgetAside`. Only one set of
     /// changes may be frozen at a time.
     func setAside() -> PendingStateChanges {
-        precondition(aside == nil, "one part is set aside at a time")
-        let aside = changes
-        self.aside = aside
-        changes = spare
+        precondition(layers.aside == nil, "one part is set aside at a time")
+        let aside = layers.changes
+        layers = Layers(changes: spare, aside: aside)
         spare = PendingStateChanges()
         return aside
     }
 
     /// Drops the frozen changes once the background write has stored them, and reuses their memory.
     func forgetAside(keeping hashes: inout KeyValueHashCache) {
-        guard var written = aside.take() else { return }
+        guard var written = layers.aside.take() else { return }
         written.removeAll(keeping: &hashes)
         spare = written
     }
@@ -92,6 +88,6 @@ final class WriteBuffer: StoreReader {
     /// Frees the unused memory of an idle group.
     func releaseMemory() {
         spare = PendingStateChanges()
-        if changes.isEmpty { changes = PendingStateChanges() }
+        if layers.changes.isEmpty { layers.changes = PendingStateChanges() }
     }
 }

@@ -10,19 +10,16 @@ package final class SystemClock: Clock {
     package func now() -> Instant {
         // This clock keeps running while the machine is suspended. A lease must not last longer
         // here than on the other machines.
-        let time = read(CLOCK_BOOTTIME)
-        return Instant(nanoseconds: UInt64(time.tv_sec) * 1_000_000_000 + UInt64(time.tv_nsec))
+        Instant(nanoseconds: UInt64(Self.nanoseconds(of: CLOCK_BOOTTIME)))
     }
 
     package func wallTime() -> WallTime {
-        let time = read(CLOCK_REALTIME)
-        return WallTime(
-            nanosecondsSince1970: Int64(time.tv_sec) * 1_000_000_000 + Int64(time.tv_nsec))
+        WallTime(nanosecondsSince1970: Self.nanoseconds(of: CLOCK_REALTIME))
     }
 
-    private func read(_ clock: clockid_t) -> timespec {
+    static func nanoseconds(of clock: clockid_t) -> Int64 {
         var time = timespec()
         unsafe clock_gettime(clock, &time)
-        return time
+        return Int64(time.tv_sec) * 1_000_000_000 + Int64(time.tv_nsec)
     }
 }

@@ -102,11 +102,7 @@ internal import World
         unsafe entry.timer.takeUnretainedValue().position = position
     }
 
-    private static var now: UInt64 {
-        var time = timespec()
-        unsafe clock_gettime(CLOCK_MONOTONIC, &time)
-        return UInt64(time.tv_sec) * 1_000_000_000 + UInt64(time.tv_nsec)
-    }
+    private static var now: UInt64 { UInt64(SystemClock.nanoseconds(of: CLOCK_MONOTONIC)) }
 }
 
 /// `@unchecked Sendable`: used on the loop's thread only, which every method checks.

@@ -62,10 +62,14 @@ struct ClusterStatus: Sendable {
         var halted: [UInt64: [UInt64]] = [:]
 
         var isHalted: Bool { !halted.isEmpty }
-        var quorum: Int { voters.count / 2 + 1 }
+        var quorum: Int { counts.quorum }
         /// How many more voters may fail.
-        var spareCount: Int { max(0, answering.count { !unreliable.contains($0) } - quorum) }
-        var isElecting: Bool { leader == nil && answering.count >= quorum }
+        var spareCount: Int { counts.spareCount }
+        var isElecting: Bool { leader == nil && counts.hasQuorum }
+
+        private var counts: VoterCounts {
+            VoterCounts(voters: voters, reachable: answering, isUnreliable: unreliable.contains)
+        }
 
         var name: String {
             switch number {
