@@ -106,6 +106,7 @@ import Testing
         Case(send: #"POST access-requests {"resource_id":"{file_id}"}"#),
         Case(send: token),
         Case(send: #"POST me/access-keys {"name":"backup"}"#),
+        Case(send: #"POST me/login-flows {"flow":"{flow}"}"#),
         Case(before: token, "GET me/tokens", send: "DELETE me/tokens/{token_id}"),
         Case(send: account),
         Case(
@@ -129,6 +130,7 @@ import Testing
     private static let casesWithoutKey = [
         (Case(send: #"POST login {"name":"zoe","password":"correct horse zoe"}"#), 200),
         (Case(before: account, send: #"POST login/link {"code":"{user_id}-{password}"}"#), 200),
+        (Case(send: #"POST login/flow {"flow":"{flow}"}"#), 200),
         (Case(before: link, send: #"POST links/{code}/open {"password":""}"#), 200),
         (Case(send: #"POST files/fetch {"ranges":[{"id":"root","version":1,"size":1}]}"#), 200),
         (Case(send: #"POST sync/uploads {"folder":"root","size":0,"digest":"{hash}"}"#), 200),
@@ -332,6 +334,11 @@ import Testing
             try learn(file)
             values["version_id"] = try file.json["version"]?.integer.map { "\($0)" }
             for request in item.before { try run(request) }
+            if item.request.contains("{flow}") {
+                let url = "http://127.0.0.1:\(ports[0])/index.php/login/v2"
+                let flow = try APIClient.value(of: connection.send(.init("POST", url)))
+                values["flow"] = flow["login"]?.string?.split(separator: "#").last.map { "\($0)" }
+            }
             return filled(item.request)
         }
 

@@ -34,6 +34,7 @@ import Testing
             GET openapi.json
             POST login {}
             POST login/link {}
+            POST login/flow {"flow":"x"}
             GET links/{code}
             POST links/{code}/open {"password":""}
             """
@@ -141,6 +142,7 @@ import Testing
             GET me/tokens
             POST me/tokens {"name":"program"}
             POST me/access-keys {"name":"backup"}
+            POST me/login-flows {"flow":"x"}
             GET gateways
             GET users
             POST files/check-hash {"checksum":"{hash}"}

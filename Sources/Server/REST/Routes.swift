@@ -3,6 +3,6 @@ extension RESTService {
         [
             serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
             commentRoutes, transferRoutes, uploadRoutes, downloadRoutes, sharingRoutes, feedRoutes,
-            searchRoutes, subtreeRoutes, commitRoutes,
+            searchRoutes, subtreeRoutes, commitRoutes, loginFlowRoutes,
         ].flatMap(\.self))
 }

@@ -72,7 +72,7 @@ package struct WebPage: Sendable {
     private static func isView(_ path: Substring) -> Bool {
         let names = path.split(separator: "/")
         return switch (names.first ?? "", names.count) {
-        case (_, 0), ("welcome", 1), ("drive", 1), ("s", 2): true
+        case (_, 0), ("welcome", 1), ("authorize", 1), ("drive", 1), ("s", 2): true
         case ("drive", 2): views.contains(names[1])
         case ("drive", 3): names[1] == "folder"
         case ("s", 4): names[2] == "folder"

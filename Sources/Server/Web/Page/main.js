@@ -15,7 +15,7 @@ import { openLink, showSharedFile, showUploadPage } from "./sharing/guest.js";
 import { followPlace, refreshWhenVisible } from "./api/live-updates.js";
 import { toastArea } from "./base/toasts.js";
 import { isPanel, panelView, setUpPanels, showPanel } from "./navigation/panels.js";
-import { hasLoginLink, placeOf, urlOf } from "./navigation/places.js";
+import { hasLoginLink, isConsentScreen, placeOf, urlOf } from "./navigation/places.js";
 import { refreshRoutes } from "./api/routes.js";
 import { searchFilters, searchForm, setUpSearch, showSearch } from "./navigation/search.js";
 import { setUpSharing } from "./sharing/share-dialog.js";
@@ -120,6 +120,7 @@ function setUp() {
 }
 
 async function start() {
+    if (isConsentScreen()) return showConsentScreen();
     setUp();
     if (initialPlace.code) return startAsGuest(initialPlace);
     if (hasLoginLink()) {
@@ -172,6 +173,35 @@ async function startAsGuest(place) {
     refreshRoutes().catch(() => {});
 }
 
+// The consent screen stands alone: it needs none of the page's other parts.
+async function showConsentScreen() {
+    applyTheme();
+    document.body.append(toastArea);
+    document.body.classList.add("logged-out");
+    try {
+        await Promise.all([import("./account/login.js"), import("./account/authorize.js")]);
+    } catch {
+        return showLoadError("Couldn't load the login page.");
+    }
+    const screen = h("cairn-authorize");
+    screen.host = {
+        logIn: () => {
+            clearSessionData();
+            return logIn();
+        },
+    };
+    document.body.append(screen);
+}
+
+// Shows the login form until the user has logged in.
+function logIn() {
+    return new Promise((finish) => {
+        const login = h("cairn-login");
+        login.host = { finish };
+        document.body.append(login);
+    });
+}
+
 let isShowingLogin = false;
 let lastUserID = null;
 
@@ -185,11 +215,7 @@ async function showLogin() {
     } catch {
         return showLoadError("Couldn't load the login page.");
     }
-    await new Promise((finish) => {
-        const login = h("cairn-login");
-        login.host = { finish };
-        document.body.append(login);
-    });
+    await logIn();
     document.body.classList.remove("logged-out");
     isShowingLogin = false;
     const user = await request("GET", "me");

@@ -131,3 +131,8 @@ export function urlOf(place) {
 export function hasLoginLink() {
     return location.pathname === "/welcome" && location.hash.length > 1;
 }
+
+// Returns whether an app has opened the page to ask for access. Its request is in the URL fragment.
+export function isConsentScreen() {
+    return location.pathname === "/authorize";
+}

@@ -1,0 +1,46 @@
+package import World
+
+// Operations of the consent screen, on which a user lets an app log in.
+extension API {
+    package struct LoginFlow: APIObject {
+        package var appName = ""
+        package var address = ""
+        package var expires = WallTime.zero
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("app_name", \.appName, "The name that the app has given itself."),
+            .required("address", \.address, "The IP address from which the app has asked."),
+            .required("expires_at", \.expires),
+        ]
+    }
+
+    package struct GetLoginFlow: APIOperation {
+        package typealias Output = LoginFlow
+        package static let definition = OperationDefinition(
+            .post, "login/flow", "Get the app that asks for access to an account.",
+            access: .anonymous, retryWithoutKey: OperationDefinition.changesNothing)
+
+        package var flow = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("flow", \.flow, "The fragment of the address that the app has opened.")
+        ]
+    }
+
+    package struct ApproveLoginFlow: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .post, "me/login-flows", "Let an app fetch an API token for your account.",
+            access: .session)
+
+        package var flow = ""
+        package var confirmation = Confirmation()
+
+        package init() {}
+        package static let fields: [Field<Self>] =
+            [.required("flow", \.flow, "The fragment of the address that the app has opened.")]
+            + Field.embedding(\.confirmation, Confirmation.fields)
+    }
+}
