@@ -28,6 +28,7 @@ extension DAVService {
         if Self.isAboveTree(names), ["GET", "HEAD", "PROPFIND"].contains(method) {
             return DAVRoute(name: "dav_root", access: .read, run: describeFolderAboveTree)
         }
+        if let route = try nextcloudRoute(for: names, method) { return route }
         throw DAVError(404, "not_found", "there is nothing here; your files are at /dav/")
     }
 
@@ -43,6 +44,7 @@ extension DAVService {
         case "LOCK": DAVRoute(name: "dav_lock", access: .write, run: lock)
         case "UNLOCK": DAVRoute(name: "dav_unlock", access: .write, run: unlock)
         case "PROPPATCH": DAVRoute(name: "dav_proppatch", access: .write, run: patchProperties)
+        case "REPORT": DAVRoute(name: "dav_report", access: .read, run: report)
         default: throw DAVError.notAllowed("method_not_allowed", "this method is not supported")
         }
     }

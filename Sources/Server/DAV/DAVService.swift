@@ -44,7 +44,9 @@ package final class DAVService: ProtocolService {
     }
 
     package func errorResponse(for error: any Error, to request: Request) -> ErrorResponse? {
-        DAVError(translating: error).map { ErrorResponse($0.response, code: $0.code) }
+        guard let error = DAVError(translating: error) else { return nil }
+        let response = OCSEnvelope(for: request)?.response(for: error) ?? error.response
+        return ErrorResponse(response, code: error.code)
     }
 
     private func authenticate(_ credentials: Credentials, for route: DAVRoute, _ request: Request)

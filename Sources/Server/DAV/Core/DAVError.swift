@@ -49,17 +49,21 @@ struct DAVError: Error {
     static let changed = DAVError(
         412, "changed", "the item doesn't meet the request's conditions; look at it again")
 
-    var response: Response {
+    var responseHeaders: [HeaderField] {
         var headers = headers
         if status == 401 {
             headers.append(
                 HeaderField("WWW-Authenticate", #"Basic realm="Cairn", charset="UTF-8""#))
         }
         if status == 503 || status == 429 { headers.append(HeaderField("Retry-After", "1")) }
+        return headers
+    }
+
+    var response: Response {
         // This name makes the desktop apps end their run and try again soon. With any other name,
         // they would skip the file for ever longer times.
         let exception = status == 503 ? #"Sabre\DAV\Exception\ServiceUnavailable"# : code
-        return .xml(status: status, headers: headers) { xml in
+        return .xml(status: status, headers: responseHeaders) { xml in
             xml.markup(#"<d:error xmlns:d="DAV:" xmlns:s="http://sabredav.org/ns">"#)
             if let condition { xml.prefixed(condition) }
             xml.element("s:exception", exception)

@@ -20,9 +20,7 @@ extension DAVService {
     func describeFolderAboveTree(_ call: DAVCall) async throws -> Response {
         guard call.request.method == "PROPFIND" else { return .folderPage() }
         let selection = try PropertySelection(propfind: try await readXML(call))
-        let properties = [
-            XMLElement(.dav("resourcetype"), children: [XMLElement(.dav("collection"))])
-        ]
+        let properties = [XMLElement].folderProperties
         let body = Multistatus()
         body.add(href: href(call.names, isFolder: true), properties, selection)
         if try call.depth() != .zero {

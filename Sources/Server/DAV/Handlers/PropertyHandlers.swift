@@ -49,7 +49,7 @@ extension DAVService {
         }
     }
 
-    private func entryWriter(_ selection: PropertySelection, hasFolders: Bool, _ call: DAVCall)
+    func entryWriter(_ selection: PropertySelection, hasFolders: Bool, _ call: DAVCall)
         async throws -> EntryWriter
     {
         var writer = EntryWriter(selection: selection, caller: call.caller, epoch: files.epoch)

@@ -30,6 +30,12 @@ extension Files {
         }
     }
 
+    /// Deletes an item permanently, unless it has been restored in the meantime.
+    package func deleteFromTrash(_ id: ItemID, for caller: Caller) async throws {
+        let delete = DeleteItem(item: id.reference)
+        _ = try await change(.deleteItem(delete), in: id.drive, caller, request: caller.request)
+    }
+
     private func trashing(_ id: ItemID, _ precondition: Precondition) -> DriveOperation {
         DriveOperation(
             expectations: precondition.expectations(of: id),
