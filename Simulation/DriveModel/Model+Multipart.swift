@@ -72,7 +72,6 @@ extension Model {
     }
 
     private mutating func begin(_ request: BeginMultipart) throws(Refusal) -> DriveResult {
-        if request.name.utf8.contains(0) { throw Refusal(code: .malformed) }
         if request.isUnique, multiparts.contains(where: { $0.name == Array(request.name.utf8) }) {
             throw Refusal(code: .nameTaken)
         }

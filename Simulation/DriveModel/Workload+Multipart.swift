@@ -31,7 +31,7 @@ extension Workload {
         return .parts(
             PartsQuery(
                 upload: draws.chance(70) ? multipart(model) : nil,
-                name: draws.pick(Self.uploadNames + ["a\0"]), first: draws.pick(Self.partNumbers),
+                name: draws.pick(Self.uploadNames), first: draws.pick(Self.partNumbers),
                 countMax: draws.pick([0, 1, .max, .max]), page: draws.pick([nil, 0, 0, 1, .max])))
     }
 
@@ -44,7 +44,7 @@ extension Workload {
         switch upload?.multipart == nil && draws.chance(70) ? 0 : draws.below(20) {
         case 0:
             let begin = BeginMultipart(
-                name: draws.pick(Self.uploadNames + ["a\0"]), isUnique: draws.chance(50),
+                name: draws.pick(Self.uploadNames), isUnique: draws.chance(50),
                 byteCount: draws.chance(20) ? uploadSize() : nil, headers: headers())
             return [step(.begin(begin))]
         case 1..<11:

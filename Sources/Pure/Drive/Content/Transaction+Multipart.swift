@@ -38,8 +38,6 @@ extension Transaction {
     }
 
     private func begin(_ begin: BeginMultipart) throws(Failure) -> DriveResult {
-        // A zero byte ends the name in its key.
-        guard !begin.name.utf8.contains(0) else { throw refusal(.malformed) }
         if begin.isUnique, try multipartUpload(named: begin.name) != nil {
             throw refusal(.nameTaken, name: begin.draft?.name)
         }
@@ -208,6 +206,7 @@ extension DriveKeys {
         return key
     }
 
+    /// The zero byte ends the name, because the schema allows none inside a string.
     func multiparts(named name: String) -> [UInt8] { table(.multipart) + name.utf8 + [0] }
 
     func multipart(_ name: String, _ upload: UInt64) -> [UInt8] {

@@ -5,7 +5,7 @@ internal import Schema
 extension Transaction {
     /// The number of the oldest multipart upload with this name.
     func multipartUpload(named name: String) throws(Failure) -> UInt64? {
-        guard isOwner, !name.utf8.contains(0) else { return nil }
+        guard isOwner else { return nil }
         var number: UInt64?
         try scan(keys.multiparts(named: name)) { (rest, _) throws(Failure) in
             var reader = KeyReader(rest)

@@ -144,7 +144,7 @@ extension Transaction {
     private func reservation(of part: CommitPart) throws(Failure) -> Reservation? {
         guard let number = part.reservation,
             let manifest = try row(ManifestRow.self, at: keys.manifest(number)),
-            let mark = manifest.upload, isActors(mark)
+            let mark = manifest.upload, isActors(mark), mark.multipart == nil
         else { return nil }
         return (number, manifest, mark)
     }
