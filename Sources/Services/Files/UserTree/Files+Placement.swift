@@ -85,8 +85,9 @@ extension Files {
             action: .place(place))
         do {
             let answer = try await change([operation], in: drive, caller, request: caller.request)
-            // A memo means that this request is a retry, whose first attempt began to copy in steps.
-            guard answer.memo == nil, let result = answer.results.first else { return nil }
+            guard let result = answer.results.first else { throw ServiceError.unexpectedAnswer }
+            // A retry gets this answer if its first attempt began to copy in steps.
+            if place.isCopy, answer.memo != nil, result.outcome == nil { return nil }
             return PlacedItem(result, in: drive)
         } catch let error as DriveError
             where place.isCopy
