@@ -618,6 +618,7 @@ package struct Model {
 
     mutating func setDetails(_ set: SetDetails) throws(Refusal) -> DriveResult {
         let number = try inTree(set.item)
+        if isLocked(number) { throw Refusal(code: .locked) }
         guard var item = items[number] else { throw Refusal(code: .noItem) }
         var properties: [String: String] = [:]
         for property in item.details.properties { properties[property.name] = property.value }

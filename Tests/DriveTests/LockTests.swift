@@ -67,6 +67,7 @@ import Testing
         let changes: [DriveOperationAction] = [
             write(file), .rename(file, "other"), trash(file),
             .setDetails(SetDetails(item: .item(file), description: "text")),
+            .setDetails(SetDetails(item: .item(file))),
             .beginUpload(BeginUpload(item: .item(file), draft: FileDraft())),
             .beginUpload(BeginUpload(item: .item(story.inner), replaced: file)),
         ]

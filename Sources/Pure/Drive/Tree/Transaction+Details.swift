@@ -15,6 +15,8 @@ extension Transaction {
         let walk = try visible(set.item)
         try requireInTree(walk)
         try require(.editor, on: walk)
+        // WebDAV requires the refusal even if the item has the new values already.
+        try requireUnlocked(walk)
         let number = walk.number
         let entry = try entry(of: walk)
         let before = try details(of: entry)
