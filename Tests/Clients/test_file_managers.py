@@ -54,7 +54,8 @@ def test_curl_uploads_from_a_pipe_and_resumes_a_download(anna, gateway):
 def test_davfs2_mounts_the_drive(anna, new_balancer):
     source, mount = make_tree(anna.home / "source", large=5 * MIB), anna.home / "mount"
     mount.mkdir()
-    (anna.home / "davfs2.conf").write_text("delay_upload 0\n")
+    # On recent kernels, listing a folder fails with EINVAL if davfs2 has its default buffer.
+    (anna.home / "davfs2.conf").write_text("delay_upload 0\nbuf_size 64\n")
     anna.run(
         "mount.davfs", f"{new_balancer(is_plain=True).url}/dav/", mount, "-o", f"conf={anna.home}/davfs2.conf",
         input=f"{anna.name}\n{anna.app_password}\n")
