@@ -137,6 +137,7 @@ def test_a_presigned_url_allows_one_request_until_it_expires(anna, s3, version, 
     s3.put_object(Bucket="box", Key="private", Body=b"secret")
     assert fetch(anna, sign("put_object"), "PUT", b"", {"x-amz-copy-source": "box/private"}).status == 403
     assert fetch(anna, sign("put_object"), "PUT", b"text").status == 200
+    assert b"private" in fetch(anna, client.generate_presigned_url("list_objects", {"Bucket": "box"})).body
     url = sign("get_object")
     assert fetch(anna, url).body == b"text"
     assert "filename=a" in fetch(anna, sign("get_object", ResponseContentDisposition="attachment; filename=a")).headers["Content-Disposition"]

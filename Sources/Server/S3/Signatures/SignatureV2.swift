@@ -38,9 +38,8 @@ package struct SignatureV2 {
         let query = head.query.filter { Self.signedParameters.contains($0.name) }
             .sorted { $0.name < $1.name }
             .map { $0.value.isEmpty ? $0.name : $0.name + "=" + $0.value }.joined(separator: "&")
-        // Clients differ in whether they sign the path of the endpoint, and a bucket's final slash.
-        var paths = [head.resource, head.path]
-        if head.key.isEmpty { paths += paths.map { $0 + "/" } }
+        // The endpoint's own path isn't signed. boto3 signs a bucket with a slash that it doesn't send.
+        let paths = [head.resource] + (head.key.isEmpty ? [head.resource + "/"] : [])
         let given = unsafe SHA256.digest(of: code.span.bytes)
         for path in paths {
             let text =
