@@ -51,5 +51,5 @@ def test_saving_through_a_temporary_file_keeps_the_id_and_the_history(anna, ben,
     assert properties(ben, "Plans/report", "oc:id") == identity
     assert ben.dav("GET", "Plans/report").body == b"x" * size
     assert (set(ben.stored()), anna.stored(), ben.api("GET", "trash")["items"]) == ({"Plans/report"}, {}, [])
-    (item,) = ben.api("GET", f"folders/{ben.api('GET', 'folders/root/children')['items'][0]['id']}/children")["items"]
+    (item,) = ben.items(ben.items("root")[0]["id"])
     assert len(ben.api("GET", f"files/{item['id']}/versions")["items"]) == 2
