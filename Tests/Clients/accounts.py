@@ -155,6 +155,8 @@ class Account(User):
     def syncer(self, program, url, folder):
         """`program` is nextcloudcmd or owncloudcmd. The function syncs the local folder with the whole drive."""
         folder.mkdir(parents=True, exist_ok=True)
+        # owncloudcmd needs a list of excluded names, and Debian's package has none.
+        (self.home / "excluded").write_text("*.tmp\n")
         return functools.partial(
             self.run, program, "--trust", "--non-interactive", "--user", self.name, "--password", self.app_password,
-            folder, url)
+            "--exclude", self.home / "excluded", folder, url)

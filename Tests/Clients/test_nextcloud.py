@@ -38,7 +38,7 @@ def members(user, target, node=1):
     return {href.removeprefix(own[0]): properties for href, properties in others}
 
 
-def ocs(user, method, path, status=200, **fields):
+def ocs(user, method, path, /, status=200, **fields):
     form = urllib.parse.urlencode(fields)
     query, body = (f"&{form}", None) if method == "GET" else ("", form)
     reply = user.request(method, f"/ocs/v2.php/{path}?format=json{query}", body, {"OCS-APIRequest": "true"})
@@ -207,8 +207,10 @@ def test_the_trash_tells_equal_names_apart_and_restores_them(anna):
     assert anna.request("DELETE", f"{trash}/{second}").status == 204
     anna.dav("DELETE", "docs")
     [folder] = members(anna, trash)
-    assert members(anna, f"{trash}/{folder}")["a.d1.txt"]["trashbin-original-location"] == "docs/a.d1.txt"
-    assert anna.request("DELETE", f"{trash}/{folder}a.d1.txt").status == 403
+    assert members(anna, f"{trash}/{folder}")[first]["trashbin-original-location"] == "docs/a.d1.txt"
+    assert anna.request("GET", f"{trash}/{folder}{first}").body == b"first"
+    assert anna.request("GET", f"{trash}/{folder}x.d{put(anna, 'outside')}").status == 404
+    assert anna.request("DELETE", f"{trash}/{folder}{first}").status == 403
     for name in "x", ".d", "x.d1", "x.d2", "x.d3", "x.d" + "9" * 30:
         assert anna.request("DELETE", f"{trash}/{name}").status == 404, name
     assert anna.request("DELETE", trash).status == 204 and members(anna, trash) == {}

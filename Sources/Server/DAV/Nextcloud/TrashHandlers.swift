@@ -38,7 +38,7 @@ extension DAVService {
             return items.compactMap { item in
                 guard let (time, from) = item.trashed else { return nil }
                 return Member(
-                    name: "\(item.name).d\(item.id.number)", isFolder: item.isFolder,
+                    name: Self.listedName(of: item), isFolder: item.isFolder,
                     properties: Self.properties(of: item, in: folders[from] ?? [], trashed: time))
             }
         }
@@ -46,8 +46,7 @@ extension DAVService {
 
     private func describeTrashed(_ path: [String], _ call: DAVCall) async throws -> Response {
         let (top, time, from) = try await trashed(path[0], call)
-        let inner = Array(path.dropFirst())
-        let item = inner.isEmpty ? top : try await files.item(top.id, path: inner, for: call.caller)
+        let (item, inner) = try await member(of: top, at: path, call)
         let location = (try await formerFolders(of: [top], call)[from] ?? []) + [top.name] + inner
         let own = Self.properties(of: item, in: location.dropLast(), trashed: time)
         guard item.isFolder else { return try await describe(own, call) }
@@ -55,7 +54,7 @@ extension DAVService {
         return try await describe(own, call) {
             try await pages.next()?.map {
                 Member(
-                    name: $0.name, isFolder: $0.isFolder,
+                    name: Self.listedName(of: $0), isFolder: $0.isFolder,
                     properties: Self.properties(of: $0, in: location, trashed: time))
             }
         }
@@ -63,9 +62,8 @@ extension DAVService {
 
     private func getTrashed(_ path: [String], _ call: DAVCall) async throws -> Response {
         let top = try await trashed(path[0], call).item
-        let content = try await files.content(
-            of: top.id, path: Array(path.dropFirst()), for: call.caller)
-        return try await download(content, call)
+        let item = try await member(of: top, at: path, call).item
+        return try await download(try await files.content(of: item.id, for: call.caller), call)
     }
 
     private func restoreTrashed(_ path: [String], _ call: DAVCall) async throws -> Response {
@@ -84,19 +82,41 @@ extension DAVService {
         return Response(status: 204)
     }
 
-    /// Finds an item that is directly in the trash by its listed name.
+    // MARK: Names
+
+    private static func listedName(of item: Item) -> String { "\(item.name).d\(item.id.number)" }
+
+    private static let notInTrash = DAVError(404, "no_item", "this item is not in the trash")
+
+    private func id(listedAs name: String, _ call: DAVCall) throws -> ItemID {
+        guard let mark = name.lastIndex(of: "."), name[mark...].hasPrefix(".d"),
+            let number = UInt64(name[mark...].dropFirst(2))
+        else { throw Self.notInTrash }
+        return ItemID(drive: call.caller.drive, number: number)
+    }
+
+    /// Finds an item that is directly in the trash.
     private func trashed(_ name: String, _ call: DAVCall) async throws -> (
         item: Item, time: WallTime, from: ItemID
     ) {
-        let missing = DAVError(404, "no_item", "the trash has no item named \(name)")
-        guard let mark = name.lastIndex(of: "."), name[mark...].hasPrefix(".d"),
-            let number = UInt64(name[mark...].dropFirst(2))
-        else { throw missing }
-        let id = ItemID(drive: call.caller.drive, number: number)
-        let item = try await files.item(id, for: call.caller)
-        guard let (time, from) = item.trashed else { throw missing }
+        let item = try await files.item(try id(listedAs: name, call), for: call.caller)
+        guard let (time, from) = item.trashed else { throw Self.notInTrash }
         return (item, time, from)
     }
+
+    /// Finds the item at the end of a path that begins with `top`, and its real names below `top`.
+    private func member(of top: Item, at path: [String], _ call: DAVCall) async throws -> (
+        item: Item, names: [String]
+    ) {
+        guard let name = path.dropFirst().last else { return (top, []) }
+        let item = try await files.item(
+            try id(listedAs: name, call), including: .ancestors, for: call.caller)
+        let folders = (item.ancestors ?? []).drop { $0.id != top.id }
+        guard !folders.isEmpty else { throw Self.notInTrash }
+        return (item, folders.dropFirst().map(\.name) + [item.name])
+    }
+
+    // MARK: Properties
 
     /// The paths of the folders that the items were in. A folder that has left the tree has no
     /// path, and its items are restored to the root.
