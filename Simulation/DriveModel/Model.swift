@@ -324,6 +324,8 @@ package struct Model {
         // `ObjectTests` compares these operations with a model of their own.
         case .putFolderMarker, .deleteObject, .deleteBucket, .buildKeyIndex:
             throw Refusal(code: .malformed)
+        // `TextTests` covers this operation.
+        case .setText: throw Refusal(code: .malformed)
         case .restore(let restore): return try self.restore(restore)
         case .deleteItem(let delete): return try self.delete(delete)
         case .emptyTrash: return try emptyTrash()

@@ -205,6 +205,12 @@ void   cairn__set_blur_hash__init
   static const Cairn__SetBlurHash init_value = CAIRN__SET_BLUR_HASH__INIT;
   *message = init_value;
 }
+void   cairn__set_text__init
+                     (Cairn__SetText         *message)
+{
+  static const Cairn__SetText init_value = CAIRN__SET_TEXT__INIT;
+  *message = init_value;
+}
 void   cairn__set_star__init
                      (Cairn__SetStar         *message)
 {
@@ -1925,7 +1931,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[45] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[46] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2467,8 +2473,20 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    410,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, set_text),
+    &cairn__set_text__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[11 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[12 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
@@ -2481,17 +2499,18 @@ static const ProtobufCIntRange cairn__drive_operation__number_ranges[11 + 1] =
   { 310, 37 },
   { 320, 40 },
   { 330, 41 },
-  { 0, 45 }
+  { 410, 45 },
+  { 0, 46 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  45,
+  46,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  11,  cairn__drive_operation__number_ranges,
+  12,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3436,6 +3455,74 @@ const ProtobufCMessageDescriptor cairn__set_blur_hash__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__set_blur_hash__number_ranges,
   (ProtobufCMessageInit) cairn__set_blur_hash__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__set_text__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SetText, file),
+    &cairn__file_tag__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SetText, summary),
+    &cairn__text_summary__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__SetText, has_data),
+    offsetof(Cairn__SetText, data),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__SetText, has_chunks),
+    offsetof(Cairn__SetText, chunks),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__set_text__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__set_text__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__SetText),
+  4,
+  cairn__set_text__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__set_text__number_ranges,
+  (ProtobufCMessageInit) cairn__set_text__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__set_star__field_descriptors[2] =

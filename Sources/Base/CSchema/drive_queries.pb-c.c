@@ -355,6 +355,18 @@ void   cairn__manifest_query__init
   static const Cairn__ManifestQuery init_value = CAIRN__MANIFEST_QUERY__INIT;
   *message = init_value;
 }
+void   cairn__text_arrivals_query__init
+                     (Cairn__TextArrivalsQuery         *message)
+{
+  static const Cairn__TextArrivalsQuery init_value = CAIRN__TEXT_ARRIVALS_QUERY__INIT;
+  *message = init_value;
+}
+void   cairn__text_arrivals_answer__init
+                     (Cairn__TextArrivalsAnswer         *message)
+{
+  static const Cairn__TextArrivalsAnswer init_value = CAIRN__TEXT_ARRIVALS_ANSWER__INIT;
+  *message = init_value;
+}
 void   cairn__manifest_answer__init
                      (Cairn__ManifestAnswer         *message)
 {
@@ -1302,7 +1314,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[36] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[37] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1736,8 +1748,20 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[36] 
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    410,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, text_arrivals),
+    &cairn__text_arrivals_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[10 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[11 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
@@ -1749,21 +1773,22 @@ static const ProtobufCIntRange cairn__drive_query__number_ranges[10 + 1] =
   { 310, 31 },
   { 320, 32 },
   { 330, 34 },
-  { 0, 36 }
+  { 410, 36 },
+  { 0, 37 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  36,
+  37,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  10,  cairn__drive_query__number_ranges,
+  11,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[30] =
+static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[31] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2125,8 +2150,20 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    410,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQueryAnswer, answer_case),
+    offsetof(Cairn__DriveQueryAnswer, text_arrivals),
+    &cairn__text_arrivals_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[8 + 1] =
+static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[9 + 1] =
 {
   { 1, 0 },
   { 20, 15 },
@@ -2136,17 +2173,18 @@ static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[8 + 1] =
   { 310, 26 },
   { 320, 27 },
   { 331, 29 },
-  { 0, 30 }
+  { 410, 30 },
+  { 0, 31 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQueryAnswer),
-  30,
+  31,
   cairn__drive_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  8,  cairn__drive_query_answer__number_ranges,
+  9,  cairn__drive_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4624,7 +4662,7 @@ const ProtobufCMessageDescriptor cairn__version__descriptor =
   (ProtobufCMessageInit) cairn__version__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__manifest_query__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__manifest_query__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4686,26 +4724,127 @@ static const ProtobufCFieldDescriptor cairn__manifest_query__field_descriptors[5
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    410,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__ManifestQuery, has_prefers_text),
+    offsetof(Cairn__ManifestQuery, prefers_text),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__manifest_query__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__manifest_query__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 300, 4 },
-  { 0, 5 }
+  { 410, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__manifest_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ManifestQuery),
-  5,
+  6,
   cairn__manifest_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__manifest_query__number_ranges,
+  3,  cairn__manifest_query__number_ranges,
   (ProtobufCMessageInit) cairn__manifest_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[12] =
+static const ProtobufCFieldDescriptor cairn__text_arrivals_query__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__TextArrivalsQuery, after),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__text_arrivals_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__text_arrivals_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__TextArrivalsQuery),
+  1,
+  cairn__text_arrivals_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__text_arrivals_query__number_ranges,
+  (ProtobufCMessageInit) cairn__text_arrivals_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__text_arrivals_answer__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__TextArrivalsAnswer, n_items),
+    offsetof(Cairn__TextArrivalsAnswer, items),
+    &cairn__item_number__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__TextArrivalsAnswer, last),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__TextArrivalsAnswer, has_more),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__text_arrivals_answer__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__text_arrivals_answer__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__TextArrivalsAnswer),
+  3,
+  cairn__text_arrivals_answer__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__text_arrivals_answer__number_ranges,
+  (ProtobufCMessageInit) cairn__text_arrivals_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[13] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4851,22 +4990,35 @@ static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    410,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ManifestAnswer, text),
+    &cairn__version_text__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__manifest_answer__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__manifest_answer__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 320, 10 },
-  { 0, 12 }
+  { 410, 12 },
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor cairn__manifest_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ManifestAnswer),
-  12,
+  13,
   cairn__manifest_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__manifest_answer__number_ranges,
+  3,  cairn__manifest_answer__number_ranges,
   (ProtobufCMessageInit) cairn__manifest_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -79,6 +79,18 @@ void   cairn__version_row__init
   static const Cairn__VersionRow init_value = CAIRN__VERSION_ROW__INIT;
   *message = init_value;
 }
+void   cairn__version_text__init
+                     (Cairn__VersionText         *message)
+{
+  static const Cairn__VersionText init_value = CAIRN__VERSION_TEXT__INIT;
+  *message = init_value;
+}
+void   cairn__text_summary__init
+                     (Cairn__TextSummary         *message)
+{
+  static const Cairn__TextSummary init_value = CAIRN__TEXT_SUMMARY__INIT;
+  *message = init_value;
+}
 void   cairn__version_hashes__init
                      (Cairn__VersionHashes         *message)
 {
@@ -229,7 +241,7 @@ void   cairn__notice_row__init
   static const Cairn__NoticeRow init_value = CAIRN__NOTICE_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[31] =
+static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[32] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -603,8 +615,20 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[31] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    410,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRow, has_text_last),
+    offsetof(Cairn__DriveRow, text_last),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_row__number_ranges[6 + 1] =
+static const ProtobufCIntRange cairn__drive_row__number_ranges[7 + 1] =
 {
   { 1, 0 },
   { 20, 14 },
@@ -612,17 +636,18 @@ static const ProtobufCIntRange cairn__drive_row__number_ranges[6 + 1] =
   { 130, 25 },
   { 200, 28 },
   { 310, 29 },
-  { 0, 31 }
+  { 410, 31 },
+  { 0, 32 }
 };
 const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRow),
-  31,
+  32,
   cairn__drive_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  6,  cairn__drive_row__number_ranges,
+  7,  cairn__drive_row__number_ranges,
   (ProtobufCMessageInit) cairn__drive_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -894,7 +919,7 @@ const ProtobufCMessageDescriptor cairn__trash_mark__descriptor =
   (ProtobufCMessageInit) cairn__trash_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[22] =
+static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[24] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1160,24 +1185,49 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[22] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    410,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__EntryRow, text),
+    &cairn__version_text__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    411,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__EntryRow, has_text_arrival),
+    offsetof(Cairn__EntryRow, text_arrival),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__entry_row__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__entry_row__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 200, 19 },
   { 320, 20 },
   { 330, 21 },
-  { 0, 22 }
+  { 410, 22 },
+  { 0, 24 }
 };
 const ProtobufCMessageDescriptor cairn__entry_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EntryRow),
-  22,
+  24,
   cairn__entry_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__entry_row__number_ranges,
+  5,  cairn__entry_row__number_ranges,
   (ProtobufCMessageInit) cairn__entry_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1540,7 +1590,7 @@ const ProtobufCMessageDescriptor cairn__change_row__descriptor =
   (ProtobufCMessageInit) cairn__change_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[13] =
+static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[14] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1698,25 +1748,162 @@ static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[13] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    410,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VersionRow, text),
+    &cairn__version_text__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__version_row__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__version_row__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 120, 8 },
   { 200, 10 },
   { 320, 11 },
-  { 0, 13 }
+  { 410, 13 },
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor cairn__version_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__VersionRow),
-  13,
+  14,
   cairn__version_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__version_row__number_ranges,
+  5,  cairn__version_row__number_ranges,
   (ProtobufCMessageInit) cairn__version_row__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__version_text__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VersionText, extracted),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__VersionText, has_manifest),
+    offsetof(Cairn__VersionText, manifest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VersionText, summary),
+    &cairn__text_summary__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__version_text__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__version_text__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__VersionText),
+  3,
+  cairn__version_text__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__version_text__number_ranges,
+  (ProtobufCMessageInit) cairn__version_text__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__text_summary__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Cairn__TextSummary, has_problem),
+    offsetof(Cairn__TextSummary, problem),
+    &cairn__text_problem__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__TextSummary, has_page_count),
+    offsetof(Cairn__TextSummary, page_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__TextSummary, has_awaits_recognition),
+    offsetof(Cairn__TextSummary, awaits_recognition),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__TextSummary, has_is_cut),
+    offsetof(Cairn__TextSummary, is_cut),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__text_summary__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__text_summary__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__TextSummary),
+  4,
+  cairn__text_summary__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__text_summary__number_ranges,
+  (ProtobufCMessageInit) cairn__text_summary__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__version_hashes__field_descriptors[3] =
@@ -4007,6 +4194,27 @@ const ProtobufCEnumDescriptor cairn__change_kind__descriptor =
   0, NULL, /* CODE_SIZE */
   1,
   cairn__change_kind__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCEnumValue cairn__text_problem__enum_values_by_number[4] =
+{
+  { NULL, NULL, 1 }, /* CODE_SIZE */
+  { NULL, NULL, 2 }, /* CODE_SIZE */
+  { NULL, NULL, 3 }, /* CODE_SIZE */
+  { NULL, NULL, 4 }, /* CODE_SIZE */
+};
+static const ProtobufCIntRange cairn__text_problem__value_ranges[] = {
+{1, 0},{0, 4}
+};
+const ProtobufCEnumDescriptor cairn__text_problem__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  4,
+  cairn__text_problem__enum_values_by_number,
+  0, NULL, /* CODE_SIZE */
+  1,
+  cairn__text_problem__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
 static const ProtobufCEnumValue cairn__principal_kind__enum_values_by_number[4] =

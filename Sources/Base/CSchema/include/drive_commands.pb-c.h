@@ -49,6 +49,7 @@ typedef struct Cairn__CopyItem Cairn__CopyItem;
 typedef struct Cairn__PlaceItem Cairn__PlaceItem;
 typedef struct Cairn__SetDetails Cairn__SetDetails;
 typedef struct Cairn__SetBlurHash Cairn__SetBlurHash;
+typedef struct Cairn__SetText Cairn__SetText;
 typedef struct Cairn__SetStar Cairn__SetStar;
 typedef struct Cairn__BeginUpload Cairn__BeginUpload;
 typedef struct Cairn__AddChunks Cairn__AddChunks;
@@ -775,6 +776,7 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_RECEIVE_CHUNK = 31,
   CAIRN__DRIVE_OPERATION__ACTION_SET_BLUR_HASH = 32,
   CAIRN__DRIVE_OPERATION__ACTION_REQUEST_ACCESS = 33,
+  CAIRN__DRIVE_OPERATION__ACTION_SET_TEXT = 410,
   CAIRN__DRIVE_OPERATION__ACTION_WRITE = 40,
   CAIRN__DRIVE_OPERATION__ACTION_RESERVE_SPACE = 130
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DRIVE_OPERATION__ACTION__CASE)
@@ -836,6 +838,7 @@ struct  Cairn__DriveOperation
     Cairn__ReceiveChunk *receive_chunk;
     Cairn__SetBlurHash *set_blur_hash;
     Cairn__RequestAccess *request_access;
+    Cairn__SetText *set_text;
     Cairn__WriteFile *write;
     Cairn__ReserveSpace *reserve_space;
   };
@@ -1185,6 +1188,33 @@ struct  Cairn__SetBlurHash
 #define CAIRN__SET_BLUR_HASH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__set_blur_hash__descriptor) \
     , NULL, 0, NULL }
+
+
+/*
+ * Stores the text that a server has extracted from a file. Only the drive's owner may be the actor.
+ */
+struct  Cairn__SetText
+{
+  ProtobufCMessage base;
+  /*
+   * Nothing happens unless this is the file's current version.
+   */
+  Cairn__FileTag *file;
+  Cairn__TextSummary *summary;
+  /*
+   * A short text. At most 65536 bytes.
+   */
+  protobuf_c_boolean has_data;
+  ProtobufCBinaryData data;
+  /*
+   * The chunks of a longer text, as in `ShortContent`. At most 288 bytes.
+   */
+  protobuf_c_boolean has_chunks;
+  ProtobufCBinaryData chunks;
+};
+#define CAIRN__SET_TEXT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__set_text__descriptor) \
+    , NULL, NULL, 0, {0,NULL}, 0, {0,NULL} }
 
 
 /*
@@ -2391,6 +2421,9 @@ void   cairn__set_details__init
 /* Cairn__SetBlurHash methods */
 void   cairn__set_blur_hash__init
                      (Cairn__SetBlurHash         *message);
+/* Cairn__SetText methods */
+void   cairn__set_text__init
+                     (Cairn__SetText         *message);
 /* Cairn__SetStar methods */
 void   cairn__set_star__init
                      (Cairn__SetStar         *message);
@@ -2636,6 +2669,9 @@ typedef void (*Cairn__SetDetails_Closure)
 typedef void (*Cairn__SetBlurHash_Closure)
                  (const Cairn__SetBlurHash *message,
                   void *closure_data);
+typedef void (*Cairn__SetText_Closure)
+                 (const Cairn__SetText *message,
+                  void *closure_data);
 typedef void (*Cairn__SetStar_Closure)
                  (const Cairn__SetStar *message,
                   void *closure_data);
@@ -2823,6 +2859,7 @@ extern const ProtobufCMessageDescriptor cairn__copy_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__place_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_details__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_blur_hash__descriptor;
+extern const ProtobufCMessageDescriptor cairn__set_text__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_star__descriptor;
 extern const ProtobufCMessageDescriptor cairn__begin_upload__descriptor;
 extern const ProtobufCMessageDescriptor cairn__add_chunks__descriptor;

@@ -27,6 +27,8 @@ typedef struct Cairn__DetailsRow Cairn__DetailsRow;
 typedef struct Cairn__Property Cairn__Property;
 typedef struct Cairn__ChangeRow Cairn__ChangeRow;
 typedef struct Cairn__VersionRow Cairn__VersionRow;
+typedef struct Cairn__VersionText Cairn__VersionText;
+typedef struct Cairn__TextSummary Cairn__TextSummary;
 typedef struct Cairn__VersionHashes Cairn__VersionHashes;
 typedef struct Cairn__VersionHeader Cairn__VersionHeader;
 typedef struct Cairn__ManifestRow Cairn__ManifestRow;
@@ -96,6 +98,13 @@ typedef enum _Cairn__ChangeKind {
   CAIRN__CHANGE_KIND__CHANGE_KIND_COMMENTED = 9
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CHANGE_KIND)
 } Cairn__ChangeKind;
+typedef enum _Cairn__TextProblem {
+  CAIRN__TEXT_PROBLEM__TEXT_PROBLEM_DAMAGED = 1,
+  CAIRN__TEXT_PROBLEM__TEXT_PROBLEM_ENCRYPTED = 2,
+  CAIRN__TEXT_PROBLEM__TEXT_PROBLEM_TOO_LARGE = 3,
+  CAIRN__TEXT_PROBLEM__TEXT_PROBLEM_TOO_SLOW = 4
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__TEXT_PROBLEM)
+} Cairn__TextProblem;
 typedef enum _Cairn__PrincipalKind {
   CAIRN__PRINCIPAL_KIND__PRINCIPAL_KIND_USER = 1,
   CAIRN__PRINCIPAL_KIND__PRINCIPAL_KIND_GROUP = 2,
@@ -248,6 +257,11 @@ struct  Cairn__DriveRow
   protobuf_c_boolean has_sweep_due;
   uint64_t sweep_due;
   /*
+   * The position of the latest arrival of extracted text; absent before the first.
+   */
+  protobuf_c_boolean has_text_last;
+  uint64_t text_last;
+  /*
    * The number of grants on all items.
    */
   protobuf_c_boolean has_grant_count;
@@ -327,7 +341,7 @@ struct  Cairn__DriveRow
 };
 #define CAIRN__DRIVE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0 }
 
 
 /*
@@ -500,6 +514,15 @@ struct  Cairn__EntryRow
    */
   char *blur_hash;
   /*
+   * The extracted text of a file's current version, repeated here for listings.
+   */
+  Cairn__VersionText *text;
+  /*
+   * The file's position in the log of text arrivals, if it is listed there.
+   */
+  protobuf_c_boolean has_text_arrival;
+  uint64_t text_arrival;
+  /*
    * The checksum of a file's current version, repeated here for listings. Exactly 32 bytes.
    */
   protobuf_c_boolean has_checksum;
@@ -526,7 +549,7 @@ struct  Cairn__EntryRow
 };
 #define CAIRN__ENTRY_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__entry_row__descriptor) \
-    , 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, CAIRN__FOLDER_ORIGIN__FOLDER_ORIGIN_IMPLICIT, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, NULL, 0, 0, 0, 0, 0, {0,NULL} }
+    , 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, CAIRN__FOLDER_ORIGIN__FOLDER_ORIGIN_IMPLICIT, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, {0,NULL}, NULL, 0, 0, 0, 0, 0, {0,NULL} }
 
 
 struct  Cairn__FolderShape
@@ -714,10 +737,65 @@ struct  Cairn__VersionRow
    */
   size_t n_headers;
   Cairn__VersionHeader **headers;
+  /*
+   * The outcome of text extraction; absent until it has run.
+   */
+  Cairn__VersionText *text;
 };
 #define CAIRN__VERSION_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__version_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, NULL, 0,NULL }
+    , 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, NULL, 0,NULL, NULL }
+
+
+/*
+ * The text that was extracted from a version. It costs no quota.
+ */
+struct  Cairn__VersionText
+{
+  ProtobufCMessage base;
+  /*
+   * When the text was stored. A later text of the same version has a later time.
+   */
+  uint64_t extracted;
+  /*
+   * The number of the `ManifestRow` with the text, in UTF-8; absent if the version has no text.
+   */
+  protobuf_c_boolean has_manifest;
+  uint64_t manifest;
+  Cairn__TextSummary *summary;
+};
+#define CAIRN__VERSION_TEXT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__version_text__descriptor) \
+    , 0, 0, 0, NULL }
+
+
+struct  Cairn__TextSummary
+{
+  ProtobufCMessage base;
+  /*
+   * Why text is missing.
+   */
+  protobuf_c_boolean has_problem;
+  Cairn__TextProblem problem;
+  /*
+   * The number of pages, if the file has pages. In the text, a form feed ends each of them.
+   */
+  protobuf_c_boolean has_page_count;
+  uint32_t page_count;
+  /*
+   * Some pages have no text, and character recognition hasn't run yet.
+   */
+  protobuf_c_boolean has_awaits_recognition;
+  protobuf_c_boolean awaits_recognition;
+  /*
+   * The text covers only the beginning of the file.
+   */
+  protobuf_c_boolean has_is_cut;
+  protobuf_c_boolean is_cut;
+};
+#define CAIRN__TEXT_SUMMARY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__text_summary__descriptor) \
+    , 0, CAIRN__TEXT_PROBLEM__TEXT_PROBLEM_DAMAGED, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -1512,6 +1590,12 @@ void   cairn__change_row__init
 /* Cairn__VersionRow methods */
 void   cairn__version_row__init
                      (Cairn__VersionRow         *message);
+/* Cairn__VersionText methods */
+void   cairn__version_text__init
+                     (Cairn__VersionText         *message);
+/* Cairn__TextSummary methods */
+void   cairn__text_summary__init
+                     (Cairn__TextSummary         *message);
 /* Cairn__VersionHashes methods */
 void   cairn__version_hashes__init
                      (Cairn__VersionHashes         *message);
@@ -1625,6 +1709,12 @@ typedef void (*Cairn__ChangeRow_Closure)
 typedef void (*Cairn__VersionRow_Closure)
                  (const Cairn__VersionRow *message,
                   void *closure_data);
+typedef void (*Cairn__VersionText_Closure)
+                 (const Cairn__VersionText *message,
+                  void *closure_data);
+typedef void (*Cairn__TextSummary_Closure)
+                 (const Cairn__TextSummary *message,
+                  void *closure_data);
 typedef void (*Cairn__VersionHashes_Closure)
                  (const Cairn__VersionHashes *message,
                   void *closure_data);
@@ -1709,6 +1799,7 @@ typedef void (*Cairn__NoticeRow_Closure)
 extern const ProtobufCEnumDescriptor    cairn__item_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__folder_origin__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__change_kind__descriptor;
+extern const ProtobufCEnumDescriptor    cairn__text_problem__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__principal_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__access_role__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__slot_state__descriptor;
@@ -1726,6 +1817,8 @@ extern const ProtobufCMessageDescriptor cairn__details_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__property__descriptor;
 extern const ProtobufCMessageDescriptor cairn__change_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__version_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__version_text__descriptor;
+extern const ProtobufCMessageDescriptor cairn__text_summary__descriptor;
 extern const ProtobufCMessageDescriptor cairn__version_hashes__descriptor;
 extern const ProtobufCMessageDescriptor cairn__version_header__descriptor;
 extern const ProtobufCMessageDescriptor cairn__manifest_row__descriptor;

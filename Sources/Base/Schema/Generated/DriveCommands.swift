@@ -1096,6 +1096,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case receiveChunk(ReceiveChunk)
     case setBlurHash(SetBlurHash)
     case requestAccess(RequestAccess)
+    case setText(SetText)
     case write(WriteFile)
     case reserveSpace(ReserveSpace)
 }
@@ -1208,6 +1209,8 @@ package struct DriveOperation: Message {
             action = unsafe try .setBlurHash(SetBlurHash(Native(c.pointee.set_blur_hash)))
         case 33:
             action = unsafe try .requestAccess(RequestAccess(Native(c.pointee.request_access)))
+        case 410:
+            action = unsafe try .setText(SetText(Native(c.pointee.set_text)))
         case 40:
             action = unsafe try .write(WriteFile(Native(c.pointee.write)))
         case 130:
@@ -1366,6 +1369,9 @@ package struct DriveOperation: Message {
             unsafe c.pointee.action_case = .init(rawValue: 33)
             unsafe c.pointee.request_access = try value.fill(arena).bound(
                 to: Cairn__RequestAccess.self)
+        case .setText(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 410)
+            unsafe c.pointee.set_text = try value.fill(arena).bound(to: Cairn__SetText.self)
         case .write(let value):
             unsafe c.pointee.action_case = .init(rawValue: 40)
             unsafe c.pointee.write = try value.fill(arena).bound(to: Cairn__WriteFile.self)
@@ -2027,6 +2033,54 @@ package struct SetBlurHash: Message {
         unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         unsafe c.pointee.version = version
         unsafe c.pointee.blur_hash = try arena.text(blurHash, max: 64, "SetBlurHash.blur_hash")
+        return unsafe Native(c)
+    }
+}
+
+/// Stores the text that a server has extracted from a file. Only the drive's owner may be the actor.
+package struct SetText: Message {
+    /// Nothing happens unless this is the file's current version.
+    package var file: FileTag
+    package var summary: TextSummary
+    /// A short text. At most 65536 bytes.
+    package var data: [UInt8]?
+    /// The chunks of a longer text, as in `ShortContent`. At most 288 bytes.
+    package var chunks: [UInt8]?
+
+    package init(file: FileTag, summary: TextSummary, data: [UInt8]? = nil, chunks: [UInt8]? = nil)
+    {
+        self.file = file
+        self.summary = summary
+        self.data = data
+        self.chunks = chunks
+    }
+
+    package static let layout = unsafe Layout(cairn__set_text__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SetText.self)
+        file = unsafe try FileTag(Native(c.pointee.file))
+        summary = unsafe try TextSummary(Native(c.pointee.summary))
+        data =
+            unsafe try c.pointee.has_data != 0
+            ? readBytes(c.pointee.data, max: 65536, "SetText.data") : nil
+        chunks =
+            unsafe try c.pointee.has_chunks != 0
+            ? readBytes(c.pointee.chunks, max: 288, "SetText.chunks") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__set_text__init, for: "SetText")
+        unsafe c.pointee.file = try file.fill(arena).bound(to: Cairn__FileTag.self)
+        unsafe c.pointee.summary = try summary.fill(arena).bound(to: Cairn__TextSummary.self)
+        if let data {
+            unsafe c.pointee.has_data = 1
+            unsafe c.pointee.data = try arena.bytes(data, max: 65536, "SetText.data")
+        }
+        if let chunks {
+            unsafe c.pointee.has_chunks = 1
+            unsafe c.pointee.chunks = try arena.bytes(chunks, max: 288, "SetText.chunks")
+        }
         return unsafe Native(c)
     }
 }

@@ -505,6 +505,7 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case changes(ChangesQuery)
     case driveStat(DriveStatQuery)
     case versions(VersionsQuery)
+    case textArrivals(TextArrivalsQuery)
     case manifest(ManifestQuery)
     case upload(UploadQuery)
     case multiparts(MultipartsQuery)
@@ -575,6 +576,8 @@ package struct DriveQuery: Message {
             question = unsafe try .driveStat(DriveStatQuery(Native(c.pointee.drive_stat)))
         case 8:
             question = unsafe try .versions(VersionsQuery(Native(c.pointee.versions)))
+        case 410:
+            question = unsafe try .textArrivals(TextArrivalsQuery(Native(c.pointee.text_arrivals)))
         case 9:
             question = unsafe try .manifest(ManifestQuery(Native(c.pointee.manifest)))
         case 10:
@@ -663,6 +666,10 @@ package struct DriveQuery: Message {
         case .versions(let value):
             unsafe c.pointee.question_case = .init(rawValue: 8)
             unsafe c.pointee.versions = try value.fill(arena).bound(to: Cairn__VersionsQuery.self)
+        case .textArrivals(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 410)
+            unsafe c.pointee.text_arrivals = try value.fill(arena).bound(
+                to: Cairn__TextArrivalsQuery.self)
         case .manifest(let value):
             unsafe c.pointee.question_case = .init(rawValue: 9)
             unsafe c.pointee.manifest = try value.fill(arena).bound(to: Cairn__ManifestQuery.self)
@@ -750,6 +757,7 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case changes(ChangesAnswer)
     case driveStat(DriveStatAnswer)
     case versions(VersionsAnswer)
+    case textArrivals(TextArrivalsAnswer)
     case manifest(ManifestAnswer)
     case upload(UploadAnswer)
     case multiparts(MultipartsAnswer)
@@ -803,6 +811,8 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .driveStat(DriveStatAnswer(Native(c.pointee.drive_stat)))
         case 6:
             answer = unsafe try .versions(VersionsAnswer(Native(c.pointee.versions)))
+        case 410:
+            answer = unsafe try .textArrivals(TextArrivalsAnswer(Native(c.pointee.text_arrivals)))
         case 7:
             answer = unsafe try .manifest(ManifestAnswer(Native(c.pointee.manifest)))
         case 8:
@@ -881,6 +891,10 @@ package struct DriveQueryAnswer: Message {
         case .versions(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 6)
             unsafe c.pointee.versions = try value.fill(arena).bound(to: Cairn__VersionsAnswer.self)
+        case .textArrivals(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 410)
+            unsafe c.pointee.text_arrivals = try value.fill(arena).bound(
+                to: Cairn__TextArrivalsAnswer.self)
         case .manifest(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 7)
             unsafe c.pointee.manifest = try value.fill(arena).bound(to: Cairn__ManifestAnswer.self)
@@ -2667,16 +2681,19 @@ package struct ManifestQuery: Message {
     package var offset: UInt64?
     /// A slash-separated path that leads from `item` to the file. At most 32 KiB.
     package var path: String?
+    /// If the version has a `VersionText`, the answer has the text's bytes or chunks instead.
+    package var prefersText: Bool?
 
     package init(
         item: UInt64, version: UInt64? = nil, page: UInt32, offset: UInt64? = nil,
-        path: String? = nil
+        path: String? = nil, prefersText: Bool? = nil
     ) {
         self.item = item
         self.version = version
         self.page = page
         self.offset = offset
         self.path = path
+        self.prefersText = prefersText
     }
 
     package static let layout = unsafe Layout(cairn__manifest_query__init)
@@ -2690,6 +2707,7 @@ package struct ManifestQuery: Message {
         path =
             unsafe try c.pointee.path != nil
             ? readText(c.pointee.path, max: 32768, "ManifestQuery.path") : nil
+        prefersText = unsafe c.pointee.has_prefers_text != 0 ? c.pointee.prefers_text != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2707,6 +2725,70 @@ package struct ManifestQuery: Message {
         if let path {
             unsafe c.pointee.path = try arena.text(path, max: 32768, "ManifestQuery.path")
         }
+        if let prefersText {
+            unsafe c.pointee.has_prefers_text = 1
+            unsafe c.pointee.prefers_text = prefersText ? 1 : 0
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Lists the files whose current versions have received their text, in the order of arrival.
+package struct TextArrivalsQuery: Message {
+    /// The `last` of the previous answer, or 0.
+    package var after: UInt64
+
+    package init(after: UInt64) {
+        self.after = after
+    }
+
+    package static let layout = unsafe Layout(cairn__text_arrivals_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__TextArrivalsQuery.self)
+        after = unsafe c.pointee.after
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__text_arrivals_query__init, for: "TextArrivalsQuery")
+        unsafe c.pointee.after = after
+        return unsafe Native(c)
+    }
+}
+
+package struct TextArrivalsAnswer: Message {
+    /// At most 1000 items.
+    package var items: [ItemNumber]
+    /// The position up to which the answer covers the arrivals.
+    package var last: UInt64
+    package var hasMore: Bool
+
+    package init(items: [ItemNumber] = [], last: UInt64, hasMore: Bool) {
+        self.items = items
+        self.last = last
+        self.hasMore = hasMore
+    }
+
+    package static let layout = unsafe Layout(cairn__text_arrivals_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__TextArrivalsAnswer.self)
+        items = unsafe try readList(
+            c.pointee.items, count: c.pointee.n_items, max: 1000, "TextArrivalsAnswer.items"
+        ) { item throws(SchemaError) in unsafe try ItemNumber(Native(item)) }
+        last = unsafe c.pointee.last
+        hasMore = unsafe c.pointee.has_more != 0
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__text_arrivals_answer__init, for: "TextArrivalsAnswer")
+        unsafe (c.pointee.items, c.pointee.n_items) = try arena.list(
+            items, max: 1000, "TextArrivalsAnswer.items"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ItemNumber.self)
+        }
+        unsafe c.pointee.last = last
+        unsafe c.pointee.has_more = hasMore ? 1 : 0
         return unsafe Native(c)
     }
 }
@@ -2731,11 +2813,14 @@ package struct ManifestAnswer: Message {
     package var hashes: VersionHashes?
     /// The version's headers, which are returned with `info`. At most 64 items.
     package var headers: [VersionHeader]
+    /// Set if the answer describes the version's text instead of its content.
+    package var text: VersionText?
 
     package init(
         version: UInt64, byteCount: UInt64, chunks: [UInt8], pageCount: UInt32, page: UInt32,
         start: UInt64, data: [UInt8]? = nil, info: ItemInfo? = nil, checksum: FixedBytes<32>? = nil,
-        saved: UInt64? = nil, hashes: VersionHashes? = nil, headers: [VersionHeader] = []
+        saved: UInt64? = nil, hashes: VersionHashes? = nil, headers: [VersionHeader] = [],
+        text: VersionText? = nil
     ) {
         self.version = version
         self.byteCount = byteCount
@@ -2749,6 +2834,7 @@ package struct ManifestAnswer: Message {
         self.saved = saved
         self.hashes = hashes
         self.headers = headers
+        self.text = text
     }
 
     package static let layout = unsafe Layout(cairn__manifest_answer__init)
@@ -2773,6 +2859,7 @@ package struct ManifestAnswer: Message {
         headers = unsafe try readList(
             c.pointee.headers, count: c.pointee.n_headers, max: 64, "ManifestAnswer.headers"
         ) { item throws(SchemaError) in unsafe try VersionHeader(Native(item)) }
+        text = unsafe try c.pointee.text != nil ? VersionText(Native(c.pointee.text)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2805,6 +2892,9 @@ package struct ManifestAnswer: Message {
             headers, max: 64, "ManifestAnswer.headers"
         ) { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__VersionHeader.self)
+        }
+        if let text {
+            unsafe c.pointee.text = try text.fill(arena).bound(to: Cairn__VersionText.self)
         }
         return unsafe Native(c)
     }

@@ -31,6 +31,13 @@ package enum ChangeKind: UInt32, CaseIterable, Sendable {
     case commented = 9
 }
 
+package enum TextProblem: UInt32, CaseIterable, Sendable {
+    case damaged = 1
+    case encrypted = 2
+    case tooLarge = 3
+    case tooSlow = 4
+}
+
 package enum PrincipalKind: UInt32, CaseIterable, Sendable {
     case user = 1
     case group = 2
@@ -118,6 +125,8 @@ package struct DriveRow: Message {
     package var lockExpiry: UInt64?
     /// The time of the drive's next background cleanup; absent if none is needed.
     package var sweepDue: UInt64?
+    /// The position of the latest arrival of extracted text; absent before the first.
+    package var textLast: UInt64?
     /// The number of grants on all items.
     package var grantCount: UInt64?
     /// The number of messages to other drives that are still in this drive's outbox.
@@ -158,13 +167,14 @@ package struct DriveRow: Message {
         owner: UInt64, created: UInt64, numberNext: UInt64, changeNext: UInt64, changeFirst: UInt64,
         byteCountMax: UInt64, byteCountUsed: UInt64, byteCountReserved: UInt64, itemCount: UInt64,
         uploadCount: UInt32, lockCount: UInt32? = nil, lockExpiry: UInt64? = nil,
-        sweepDue: UInt64? = nil, grantCount: UInt64? = nil, deliveryCount: UInt64? = nil,
-        sharedCount: UInt64? = nil, auditNext: UInt64? = nil, auditFirst: UInt64? = nil,
-        noticeNext: UInt64? = nil, noticeFirst: UInt64? = nil, noticeSeen: UInt64? = nil,
-        downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil, requestCount: UInt64? = nil,
-        changeRaised: UInt64? = nil, deleted: UInt64? = nil, fees: UInt64? = nil,
-        abandonedByOwner: AbandonedBytes? = nil, abandonedByOthers: AbandonedBytes? = nil,
-        uploadCheck: [UInt8]? = nil, trimmedTime: UInt64? = nil
+        sweepDue: UInt64? = nil, textLast: UInt64? = nil, grantCount: UInt64? = nil,
+        deliveryCount: UInt64? = nil, sharedCount: UInt64? = nil, auditNext: UInt64? = nil,
+        auditFirst: UInt64? = nil, noticeNext: UInt64? = nil, noticeFirst: UInt64? = nil,
+        noticeSeen: UInt64? = nil, downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil,
+        requestCount: UInt64? = nil, changeRaised: UInt64? = nil, deleted: UInt64? = nil,
+        fees: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
+        abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil,
+        trimmedTime: UInt64? = nil
     ) {
         self.owner = owner
         self.created = created
@@ -179,6 +189,7 @@ package struct DriveRow: Message {
         self.lockCount = lockCount
         self.lockExpiry = lockExpiry
         self.sweepDue = sweepDue
+        self.textLast = textLast
         self.grantCount = grantCount
         self.deliveryCount = deliveryCount
         self.sharedCount = sharedCount
@@ -216,6 +227,7 @@ package struct DriveRow: Message {
         lockCount = unsafe c.pointee.has_lock_count != 0 ? c.pointee.lock_count : nil
         lockExpiry = unsafe c.pointee.has_lock_expiry != 0 ? c.pointee.lock_expiry : nil
         sweepDue = unsafe c.pointee.has_sweep_due != 0 ? c.pointee.sweep_due : nil
+        textLast = unsafe c.pointee.has_text_last != 0 ? c.pointee.text_last : nil
         grantCount = unsafe c.pointee.has_grant_count != 0 ? c.pointee.grant_count : nil
         deliveryCount = unsafe c.pointee.has_delivery_count != 0 ? c.pointee.delivery_count : nil
         sharedCount = unsafe c.pointee.has_shared_count != 0 ? c.pointee.shared_count : nil
@@ -265,6 +277,10 @@ package struct DriveRow: Message {
         if let sweepDue {
             unsafe c.pointee.has_sweep_due = 1
             unsafe c.pointee.sweep_due = sweepDue
+        }
+        if let textLast {
+            unsafe c.pointee.has_text_last = 1
+            unsafe c.pointee.text_last = textLast
         }
         if let grantCount {
             unsafe c.pointee.has_grant_count = 1
@@ -545,6 +561,10 @@ package struct EntryRow: Message {
     package var hasAccess: Bool?
     /// An image's placeholder, as described at https://blurha.sh. At most 64 bytes.
     package var blurHash: String?
+    /// The extracted text of a file's current version, repeated here for listings.
+    package var text: VersionText?
+    /// The file's position in the log of text arrivals, if it is listed there.
+    package var textArrival: UInt64?
     /// The checksum of a file's current version, repeated here for listings. Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
     /// The other hashes of a file's current version, repeated here for listings.
@@ -561,9 +581,9 @@ package struct EntryRow: Message {
         revision: UInt64, byteCount: UInt64? = nil, version: UInt64? = nil, type: String? = nil,
         folder: FolderShape? = nil, origin: FolderOrigin? = nil, aging: UInt64? = nil,
         hasDetails: Bool? = nil, hasStars: Bool? = nil, commentCount: UInt32? = nil,
-        hasAccess: Bool? = nil, blurHash: String? = nil, checksum: FixedBytes<32>? = nil,
-        hashes: VersionHashes? = nil, saved: UInt64? = nil, mode: UInt32? = nil,
-        digest: FixedBytes<32>? = nil
+        hasAccess: Bool? = nil, blurHash: String? = nil, text: VersionText? = nil,
+        textArrival: UInt64? = nil, checksum: FixedBytes<32>? = nil, hashes: VersionHashes? = nil,
+        saved: UInt64? = nil, mode: UInt32? = nil, digest: FixedBytes<32>? = nil
     ) {
         self.item = item
         self.kind = kind
@@ -582,6 +602,8 @@ package struct EntryRow: Message {
         self.commentCount = commentCount
         self.hasAccess = hasAccess
         self.blurHash = blurHash
+        self.text = text
+        self.textArrival = textArrival
         self.checksum = checksum
         self.hashes = hashes
         self.saved = saved
@@ -616,6 +638,8 @@ package struct EntryRow: Message {
         blurHash =
             unsafe try c.pointee.blur_hash != nil
             ? readText(c.pointee.blur_hash, max: 64, "EntryRow.blur_hash") : nil
+        text = unsafe try c.pointee.text != nil ? VersionText(Native(c.pointee.text)) : nil
+        textArrival = unsafe c.pointee.has_text_arrival != 0 ? c.pointee.text_arrival : nil
         checksum =
             unsafe try c.pointee.has_checksum != 0
             ? readFixedBytes(c.pointee.checksum, "EntryRow.checksum") : nil
@@ -675,6 +699,13 @@ package struct EntryRow: Message {
         }
         if let blurHash {
             unsafe c.pointee.blur_hash = try arena.text(blurHash, max: 64, "EntryRow.blur_hash")
+        }
+        if let text {
+            unsafe c.pointee.text = try text.fill(arena).bound(to: Cairn__VersionText.self)
+        }
+        if let textArrival {
+            unsafe c.pointee.has_text_arrival = 1
+            unsafe c.pointee.text_arrival = textArrival
         }
         if let checksum {
             unsafe c.pointee.has_checksum = 1
@@ -965,12 +996,14 @@ package struct VersionRow: Message {
     package var hashes: VersionHashes?
     /// At most 64 items.
     package var headers: [VersionHeader]
+    /// The outcome of text extraction; absent until it has run.
+    package var text: VersionText?
 
     package init(
         byteCount: UInt64, created: UInt64, user: UInt64, device: UInt64? = nil, modified: UInt64,
         checksum: FixedBytes<32>? = nil, chunks: [UInt8]? = nil, manifest: UInt64? = nil,
         byteCountShared: UInt64? = nil, fee: UInt64? = nil, digest: FixedBytes<32>? = nil,
-        hashes: VersionHashes? = nil, headers: [VersionHeader] = []
+        hashes: VersionHashes? = nil, headers: [VersionHeader] = [], text: VersionText? = nil
     ) {
         self.byteCount = byteCount
         self.created = created
@@ -985,6 +1018,7 @@ package struct VersionRow: Message {
         self.digest = digest
         self.hashes = hashes
         self.headers = headers
+        self.text = text
     }
 
     package static let layout = unsafe Layout(cairn__version_row__init)
@@ -1013,6 +1047,7 @@ package struct VersionRow: Message {
         headers = unsafe try readList(
             c.pointee.headers, count: c.pointee.n_headers, max: 64, "VersionRow.headers"
         ) { item throws(SchemaError) in unsafe try VersionHeader(Native(item)) }
+        text = unsafe try c.pointee.text != nil ? VersionText(Native(c.pointee.text)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1056,6 +1091,99 @@ package struct VersionRow: Message {
             headers, max: 64, "VersionRow.headers"
         ) { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__VersionHeader.self)
+        }
+        if let text {
+            unsafe c.pointee.text = try text.fill(arena).bound(to: Cairn__VersionText.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The text that was extracted from a version. It costs no quota.
+package struct VersionText: Message {
+    /// When the text was stored. A later text of the same version has a later time.
+    package var extracted: UInt64
+    /// The number of the `ManifestRow` with the text, in UTF-8; absent if the version has no text.
+    package var manifest: UInt64?
+    package var summary: TextSummary
+
+    package init(extracted: UInt64, manifest: UInt64? = nil, summary: TextSummary) {
+        self.extracted = extracted
+        self.manifest = manifest
+        self.summary = summary
+    }
+
+    package static let layout = unsafe Layout(cairn__version_text__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__VersionText.self)
+        extracted = unsafe c.pointee.extracted
+        manifest = unsafe c.pointee.has_manifest != 0 ? c.pointee.manifest : nil
+        summary = unsafe try TextSummary(Native(c.pointee.summary))
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__version_text__init, for: "VersionText")
+        unsafe c.pointee.extracted = extracted
+        if let manifest {
+            unsafe c.pointee.has_manifest = 1
+            unsafe c.pointee.manifest = manifest
+        }
+        unsafe c.pointee.summary = try summary.fill(arena).bound(to: Cairn__TextSummary.self)
+        return unsafe Native(c)
+    }
+}
+
+package struct TextSummary: Message {
+    /// Why text is missing.
+    package var problem: TextProblem?
+    /// The number of pages, if the file has pages. In the text, a form feed ends each of them.
+    package var pageCount: UInt32?
+    /// Some pages have no text, and character recognition hasn't run yet.
+    package var awaitsRecognition: Bool?
+    /// The text covers only the beginning of the file.
+    package var isCut: Bool?
+
+    package init(
+        problem: TextProblem? = nil, pageCount: UInt32? = nil, awaitsRecognition: Bool? = nil,
+        isCut: Bool? = nil
+    ) {
+        self.problem = problem
+        self.pageCount = pageCount
+        self.awaitsRecognition = awaitsRecognition
+        self.isCut = isCut
+    }
+
+    package static let layout = unsafe Layout(cairn__text_summary__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__TextSummary.self)
+        problem =
+            unsafe try c.pointee.has_problem != 0
+            ? readValue(c.pointee.problem.rawValue, "TextSummary.problem") : nil
+        pageCount = unsafe c.pointee.has_page_count != 0 ? c.pointee.page_count : nil
+        awaitsRecognition =
+            unsafe c.pointee.has_awaits_recognition != 0 ? c.pointee.awaits_recognition != 0 : nil
+        isCut = unsafe c.pointee.has_is_cut != 0 ? c.pointee.is_cut != 0 : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__text_summary__init, for: "TextSummary")
+        if let problem {
+            unsafe c.pointee.has_problem = 1
+            unsafe c.pointee.problem = Cairn__TextProblem(rawValue: problem.rawValue)
+        }
+        if let pageCount {
+            unsafe c.pointee.has_page_count = 1
+            unsafe c.pointee.page_count = pageCount
+        }
+        if let awaitsRecognition {
+            unsafe c.pointee.has_awaits_recognition = 1
+            unsafe c.pointee.awaits_recognition = awaitsRecognition ? 1 : 0
+        }
+        if let isCut {
+            unsafe c.pointee.has_is_cut = 1
+            unsafe c.pointee.is_cut = isCut ? 1 : 0
         }
         return unsafe Native(c)
     }

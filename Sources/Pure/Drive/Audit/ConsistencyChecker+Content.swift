@@ -29,6 +29,7 @@ extension ConsistencyChecker {
         try auditFees()
         try auditSharedBytes()
         try auditAging()
+        try auditTextArrivals()
         try auditRequests()
         if let due = rows.drive.sweepDue, try rows.bytes(at: rows.keys.sweep(at: due)) == nil {
             report("no sweep at \(due)")
@@ -41,6 +42,7 @@ extension ConsistencyChecker {
             let version = try rows.decode(VersionRow.self, value, at: fullKey)
             used += version.byteCountCharged
             if let manifest = version.manifest { manifests.add(manifest) }
+            if let manifest = version.text?.manifest { manifests.add(manifest) }
             if let chunks = version.chunks.flatMap({ ChunkList($0) }) {
                 expectReferences(to: chunks, from: fullKey)
                 if chunks.byteCount != version.byteCount {
@@ -66,6 +68,9 @@ extension ConsistencyChecker {
             }
             if number == entry.version, entry.hashes != version.hashes {
                 report("\(file) has other hashes than its version")
+            }
+            if number == entry.version, entry.text != version.text {
+                report("\(file) has another text than its version")
             }
             if number == entry.version, entry.digest != version.digest {
                 report("\(file) has another digest than its version")

@@ -126,6 +126,7 @@ extension Drive {
             case .create(let create): ids(of: create.content)
             case .save(let save): ids(of: save.content)
             case .write(let write): ids(of: write.content)
+            case .setText(let set): ids(in: set.chunks ?? [])
             case .addChunks(let pages): ids(in: pages.chunks)
             case .multipart(let change):
                 if case .put(let put) = change.step { ids(of: put.content) } else { [UInt8]() }

@@ -79,6 +79,8 @@ extension Transaction {
         try compare(&version, with: earlier)
         try charge(version.byteCountCharged)
         if let manifest = version.manifest { try share(manifest: manifest) }
+        version.text = original.text
+        try shareText(of: version)
     }
 
     /// The file's latest versions. A new version costs no quota for bytes that it shares with them.

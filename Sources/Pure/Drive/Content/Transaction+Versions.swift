@@ -28,6 +28,7 @@ extension Transaction {
         version.device = actor.device
         version.byteCountShared = nil
         if let manifest = version.manifest { try share(manifest: manifest) }
+        try shareText(of: version)
         return version
     }
 
@@ -43,6 +44,7 @@ extension Transaction {
             try abandon(chunks, of: maker(of: version))
         }
         if let manifest = version.manifest { try drop(manifest: manifest, of: maker(of: version)) }
+        try dropText(of: version)
         if let checksum = version.checksum { try remove(keys.checksum(checksum, file, number)) }
         try remove(key)
     }
@@ -68,6 +70,7 @@ extension Transaction {
         entry.checksum = version.checksum
         entry.digest = version.digest
         entry.hashes = version.hashes
+        try replaceText(of: &entry, with: version.text)
         entry.saved = version.created
         entry.blurHash = nil
         let key = keys.version(entry.item, number)
@@ -334,7 +337,9 @@ extension Transaction {
             saved: number == entry.version ? entry.saved : version.created)
         answer.hashes = version.hashes
         if info != nil { answer.headers = version.headers }
-        if let manifest = version.manifest {
+        if query.prefersText == true, let text = version.text {
+            try describe(text, in: &answer)
+        } else if let manifest = version.manifest {
             answer.pageCount = try self.manifest(manifest).pageCount
             if answer.pageCount == 0 { answer.data = try data(of: manifest) }
             if let offset = query.offset {

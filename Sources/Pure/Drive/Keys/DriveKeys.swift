@@ -50,6 +50,7 @@ internal import Schema
 ///    44  part     | upload | number               → PartRow
 ///    45  multipart | name | 0 | upload            → nothing: multipart uploads by name
 ///   130  checksum | checksum (32) | file | number → nothing: that version has the checksum
+///    53  text arrival | time (8) | file          → nothing: the file's text arrived then
 ///   200  pauses                                  → FeedPauses
 ///
 /// These keys belong to the shard as a whole:
@@ -105,6 +106,7 @@ package struct DriveKeys: Sendable {
         case multipart = 45
         case checksum = 130
         case pauses = 200
+        case textArrival = 53
     }
 
     static let space: UInt8 = 1

@@ -135,6 +135,7 @@ extension Transaction {
             guard try removeRows(of: entry, countMax: limits.sweptItemCount) else { return }
             try removeAccess(of: number, item)
             try setAging(nil, of: &entry)
+            try replaceText(of: &entry, with: nil)
             try unlink(number, item, entry)
             drive.itemCount -= 1
             number = item.parent

@@ -1,0 +1,129 @@
+internal import KeyValue
+internal import Schema
+
+// The text that servers extract from documents and images.
+//
+// 1. A text belongs to a version, and is stored in a manifest. So copies share it, and backups,
+//    slot moves and garbage collection treat it like content.
+// 2. It costs no quota. Instead, the size of its version limits it.
+// 3. Its arrival changes no revision, ETag or feed. Indexers read the log of arrivals, which has at
+//    most one row for each file and so is never trimmed.
+// 4. A position in that log is a time. So a reader's position stays valid after a rollback.
+extension Transaction {
+    func setText(_ set: SetText) throws(Failure) -> DriveResult {
+        guard isOwner else { throw refusal(.noDrive) }
+        let walk = try visible(set.file.item)
+        var entry = try entry(of: walk)
+        // Only character recognition replaces a text, so that repeated work has no effect.
+        let isWanted =
+            entry.text.map {
+                $0.summary.awaitsRecognition == true && set.summary.awaitsRecognition != true
+            } ?? true
+        guard entry.version == set.file.version, entry.saved ?? 0 == set.file.saved, isWanted else {
+            return result(walk.number, walk.item.name, entry)
+        }
+        var version = try storedVersion(set.file.version, of: walk.number)
+        let position = max(time, (drive.textLast ?? 0) + 1)
+        let manifest = try makeManifest(of: set, for: version)
+        try dropText(of: version)
+        version.text = VersionText(extracted: position, manifest: manifest, summary: set.summary)
+        try put(version, at: keys.version(walk.number, set.file.version))
+        try replaceText(of: &entry, with: version.text)
+        entry.textArrival = position
+        drive.textLast = position
+        try put(bytes: [], at: keys.textArrival(position, walk.number), isNew: true)
+        try putEntry(entry, walk.item)
+        return result(walk.number, walk.item.name, entry)
+    }
+
+    private func makeManifest(of set: SetText, for version: VersionRow) throws(Failure) -> UInt64? {
+        let data = set.data ?? []
+        guard let chunks = ChunkList(set.chunks ?? []), data.isEmpty || chunks.count == 0 else {
+            throw refusal(.chunksMalformed)
+        }
+        let byteCount = chunks.byteCount + UInt64(data.count)
+        let limit = UInt64(Limits.textByteCountMax(forFileOf: version.byteCount))
+        guard byteCount <= limit else {
+            throw refusal(.fileTooLarge, value: byteCount, limit: limit)
+        }
+        guard byteCount > 0 else { return nil }
+        guard data.isEmpty else { return try makeManifest(of: data) }
+        try requireFreshCheck()
+        let number = takeNumber()
+        try put(
+            ManifestRow(versionCount: 1, pageCount: 1, byteCount: byteCount),
+            at: keys.manifest(number), isNew: true)
+        try put(ManifestPage(chunks: chunks.bytes, start: 0), at: keys.page(number, 0), isNew: true)
+        try addReferences(chunks, from: keys.page(number, 0))
+        return number
+    }
+
+    /// Counts another version that uses the text of `version`.
+    func shareText(of version: VersionRow) throws(Failure) {
+        if let manifest = version.text?.manifest { try share(manifest: manifest) }
+    }
+
+    func dropText(of version: VersionRow) throws(Failure) {
+        if let manifest = version.text?.manifest { try drop(manifest: manifest, of: nil) }
+    }
+
+    /// Also removes the file from the log of arrivals. The caller persists the changed entry.
+    func replaceText(of entry: inout EntryRow, with text: VersionText?) throws(Failure) {
+        if let position = entry.textArrival { try remove(keys.textArrival(position, entry.item)) }
+        (entry.text, entry.textArrival) = (text, nil)
+    }
+
+    // MARK: Reading
+
+    /// Makes an answer about a version describe the version's text.
+    func describe(_ text: VersionText, in answer: inout ManifestAnswer) throws(Failure) {
+        answer.text = text
+        (answer.byteCount, answer.pageCount, answer.page, answer.checksum) = (0, 0, 0, nil)
+        guard let number = text.manifest else { return }
+        let manifest = try manifest(number)
+        (answer.byteCount, answer.pageCount) = (manifest.byteCount, manifest.pageCount)
+        if manifest.pageCount == 0 {
+            answer.data = try data(of: number)
+        } else {
+            answer.chunks = try pageRow(0, of: number).chunks
+        }
+    }
+
+    func textArrivals(_ query: TextArrivalsQuery) throws(Failure) -> TextArrivalsAnswer {
+        guard isOwner else { throw refusal(.noDrive) }
+        var answer = TextArrivalsAnswer(last: query.after, hasMore: false)
+        guard let last = drive.textLast, last > query.after else { return answer }
+        let prefix = keys.table(.textArrival)
+        try scan(prefix, after: [UInt8](fixed: query.after + 1)[...]) { (rest, _) throws(Failure) in
+            var reader = KeyReader(rest)
+            guard let position = reader.fixed(), let item = reader.ordered() else {
+                throw damaged("a text's arrival", prefix + rest)
+            }
+            answer.hasMore = answer.items.count >= limits.pageCountMax
+            guard !answer.hasMore else { return false }
+            answer.items.append(ItemNumber(item: item))
+            answer.last = position
+            return true
+        }
+        if !answer.hasMore { answer.last = last }
+        return answer
+    }
+}
+
+extension DriveKeys {
+    func textArrival(_ position: UInt64, _ file: UInt64) -> [UInt8] {
+        var key = table(.textArrival)
+        key.append(fixed: position)
+        key.append(ordered: file)
+        return key
+    }
+}
+
+extension Limits {
+    package static let textByteCountMax = 1 << 20
+
+    /// A small, highly compressed file must not take much storage that no quota covers.
+    package static func textByteCountMax(forFileOf byteCount: UInt64) -> Int {
+        min(textByteCountMax, (16 << 10) + 64 * Int(min(byteCount, UInt64(textByteCountMax))))
+    }
+}
