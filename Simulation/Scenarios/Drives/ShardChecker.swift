@@ -155,6 +155,7 @@ final class ShardChecker: @unchecked Sendable {
                         + "\(saidAt[place])")
             }
         case .clear(let clear): drive = clear.drive
+        case .job(let job): drive = job.drive
         case .deleteDrive(let delete): drive = delete.drive
         case .openSlots(let open):
             for slot in open.first..<(open.first + open.slotCount)
@@ -278,7 +279,7 @@ final class ShardChecker: @unchecked Sendable {
         guard model != nil else { return DriveAnswer(refused: DriveError(code: .noDrive)) }
         switch command.body {
         // No caller in the simulation deletes a drive.
-        case .createDrive, .deleteDrive, .openSlots, .stepSlot, .importRows: break
+        case .createDrive, .deleteDrive, .openSlots, .stepSlot, .importRows, .job: break
         case .setQuota(let set): model?.byteCountMax = set.byteCountMax
         case .sweep:
             model?.sweep(time: time, leaving: left)

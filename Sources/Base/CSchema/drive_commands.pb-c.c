@@ -499,7 +499,7 @@ void   cairn__drive_error__init
   static const Cairn__DriveError init_value = CAIRN__DRIVE_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_command__field_descriptors[10] =
+static const ProtobufCFieldDescriptor cairn__drive_command__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -621,22 +621,35 @@ static const ProtobufCFieldDescriptor cairn__drive_command__field_descriptors[10
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    400,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveCommand, body_case),
+    offsetof(Cairn__DriveCommand, job),
+    &cairn__job_command__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_command__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__drive_command__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 20, 7 },
-  { 0, 10 }
+  { 400, 10 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__drive_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveCommand),
-  10,
+  11,
   cairn__drive_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__drive_command__number_ranges,
+  3,  cairn__drive_command__number_ranges,
   (ProtobufCMessageInit) cairn__drive_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1183,7 +1196,7 @@ const ProtobufCMessageDescriptor cairn__sweep_drives__descriptor =
   (ProtobufCMessageInit) cairn__sweep_drives__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_transaction__field_descriptors[9] =
+static const ProtobufCFieldDescriptor cairn__drive_transaction__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1293,24 +1306,37 @@ static const ProtobufCFieldDescriptor cairn__drive_transaction__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    400,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveTransaction, job),
+    &cairn__job_lease__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_transaction__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__drive_transaction__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 15, 5 },
   { 20, 7 },
   { 220, 8 },
-  { 0, 9 }
+  { 400, 9 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__drive_transaction__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveTransaction),
-  9,
+  10,
   cairn__drive_transaction__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__drive_transaction__number_ranges,
+  5,  cairn__drive_transaction__number_ranges,
   (ProtobufCMessageInit) cairn__drive_transaction__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -6046,7 +6072,7 @@ const ProtobufCMessageDescriptor cairn__see_notices__descriptor =
   (ProtobufCMessageInit) cairn__see_notices__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_answer__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__drive_answer__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -6120,23 +6146,36 @@ static const ProtobufCFieldDescriptor cairn__drive_answer__field_descriptors[6] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    400,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveAnswer, job),
+    &cairn__job_answer__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_answer__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__drive_answer__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 10, 4 },
   { 220, 5 },
-  { 0, 6 }
+  { 400, 6 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__drive_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveAnswer),
-  6,
+  7,
   cairn__drive_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__drive_answer__number_ranges,
+  4,  cairn__drive_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -6820,7 +6859,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[82] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[84] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -6904,18 +6943,20 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[8
   { NULL, NULL, 323 }, /* CODE_SIZE */
   { NULL, NULL, 330 }, /* CODE_SIZE */
   { NULL, NULL, 331 }, /* CODE_SIZE */
+  { NULL, NULL, 400 }, /* CODE_SIZE */
+  { NULL, NULL, 401 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{220, 66},{300, 71},{310, 73},{320, 76},{330, 80},{0, 82}
+{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{220, 66},{300, 71},{310, 73},{320, 76},{330, 80},{400, 82},{0, 84}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  82,
+  84,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  12,
+  13,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -625,7 +625,7 @@ void   cairn__notice__init
   static const Cairn__Notice init_value = CAIRN__NOTICE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__shard_query__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__shard_query__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -699,26 +699,39 @@ static const ProtobufCFieldDescriptor cairn__shard_query__field_descriptors[6] =
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    400,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ShardQuery, question_case),
+    offsetof(Cairn__ShardQuery, jobs),
+    &cairn__jobs_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__shard_query__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__shard_query__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 20, 5 },
-  { 0, 6 }
+  { 400, 6 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__shard_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ShardQuery),
-  6,
+  7,
   cairn__shard_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__shard_query__number_ranges,
+  3,  cairn__shard_query__number_ranges,
   (ProtobufCMessageInit) cairn__shard_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__shard_query_answer__field_descriptors[7] =
+static const ProtobufCFieldDescriptor cairn__shard_query_answer__field_descriptors[8] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -804,22 +817,35 @@ static const ProtobufCFieldDescriptor cairn__shard_query_answer__field_descripto
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    400,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ShardQueryAnswer, answer_case),
+    offsetof(Cairn__ShardQueryAnswer, jobs),
+    &cairn__jobs_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__shard_query_answer__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__shard_query_answer__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 20, 6 },
-  { 0, 7 }
+  { 400, 7 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor cairn__shard_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ShardQueryAnswer),
-  7,
+  8,
   cairn__shard_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__shard_query_answer__number_ranges,
+  3,  cairn__shard_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__shard_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -81,6 +81,7 @@ package struct Drive: Sendable {
                     (drive) throws(Failure) in
                     drive.deleteDrive()
                 }
+            case .job: throw refusal(.malformed)
             case .openSlots(let open): try openSlots(open, on: state, ancestors)
             case .stepSlot(let step): try take(step, on: state, ancestors)
             case .importRows(let piece): try take(piece, on: state, ancestors)
@@ -251,6 +252,7 @@ package struct Drive: Sendable {
                 return .references(try references(query, in: state))
             case .referencedChunks(let query):
                 return .referencedChunks(try referencedChunks(query, in: state))
+            case .jobs: throw refusal(.malformed)
             case .due:
                 let next = try nextSweep(in: state)
                 return .due(DueAnswer(due: next?.due, drive: next?.drive))

@@ -15,6 +15,7 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "drive_commands.pb-c.h"
+#include "drive_jobs.pb-c.h"
 #include "drive_rows.pb-c.h"
 
 typedef struct Cairn__ShardQuery Cairn__ShardQuery;
@@ -145,6 +146,7 @@ typedef enum {
   CAIRN__SHARD_QUERY__QUESTION_DRIVE = 1,
   CAIRN__SHARD_QUERY__QUESTION_REFERENCES = 2,
   CAIRN__SHARD_QUERY__QUESTION_DUE = 3,
+  CAIRN__SHARD_QUERY__QUESTION_JOBS = 400,
   CAIRN__SHARD_QUERY__QUESTION_DELIVERIES = 4,
   CAIRN__SHARD_QUERY__QUESTION_REFERENCED_CHUNKS = 5,
   CAIRN__SHARD_QUERY__QUESTION_EXPORT = 20
@@ -162,6 +164,7 @@ struct  Cairn__ShardQuery
     Cairn__DriveQuery *drive;
     Cairn__ReferencesQuery *references;
     Cairn__DueQuery *due;
+    Cairn__JobsQuery *jobs;
     Cairn__DeliveriesQuery *deliveries;
     Cairn__ReferencedChunksQuery *referenced_chunks;
     Cairn__ExportQuery *export;
@@ -178,6 +181,7 @@ typedef enum {
   CAIRN__SHARD_QUERY_ANSWER__ANSWER_DRIVE = 2,
   CAIRN__SHARD_QUERY_ANSWER__ANSWER_REFERENCES = 3,
   CAIRN__SHARD_QUERY_ANSWER__ANSWER_DUE = 4,
+  CAIRN__SHARD_QUERY_ANSWER__ANSWER_JOBS = 400,
   CAIRN__SHARD_QUERY_ANSWER__ANSWER_DELIVERIES = 5,
   CAIRN__SHARD_QUERY_ANSWER__ANSWER_REFERENCED_CHUNKS = 6,
   CAIRN__SHARD_QUERY_ANSWER__ANSWER_EXPORT = 20
@@ -193,6 +197,7 @@ struct  Cairn__ShardQueryAnswer
     Cairn__DriveQueryAnswer *drive;
     Cairn__ReferencesAnswer *references;
     Cairn__DueAnswer *due;
+    Cairn__JobsAnswer *jobs;
     Cairn__DeliveriesAnswer *deliveries;
     Cairn__ReferencedChunksAnswer *referenced_chunks;
     Cairn__ExportAnswer *export;

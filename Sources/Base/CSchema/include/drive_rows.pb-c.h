@@ -16,6 +16,9 @@ PROTOBUF_C__BEGIN_DECLS
 
 
 typedef struct Cairn__DriveRow Cairn__DriveRow;
+typedef struct Cairn__JobQueue Cairn__JobQueue;
+typedef struct Cairn__JobRow Cairn__JobRow;
+typedef struct Cairn__JobSchedule Cairn__JobSchedule;
 typedef struct Cairn__FeedPauses Cairn__FeedPauses;
 typedef struct Cairn__FeedPause Cairn__FeedPause;
 typedef struct Cairn__AbandonedBytes Cairn__AbandonedBytes;
@@ -58,6 +61,21 @@ typedef struct Cairn__NoticeRow Cairn__NoticeRow;
 
 /* --- enums --- */
 
+/*
+ * Workers prefer the kinds with lower numbers.
+ */
+typedef enum _Cairn__JobKind {
+  CAIRN__JOB_KIND__JOB_KIND_SCAN = 1,
+  CAIRN__JOB_KIND__JOB_KIND_EDIT = 2,
+  CAIRN__JOB_KIND__JOB_KIND_MAIL = 3,
+  CAIRN__JOB_KIND__JOB_KIND_PUSH = 4,
+  CAIRN__JOB_KIND__JOB_KIND_TEXT = 5,
+  CAIRN__JOB_KIND__JOB_KIND_THUMBNAIL = 6,
+  CAIRN__JOB_KIND__JOB_KIND_EMBED = 7,
+  CAIRN__JOB_KIND__JOB_KIND_OCR = 8,
+  CAIRN__JOB_KIND__JOB_KIND_MAINTENANCE = 9
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__JOB_KIND)
+} Cairn__JobKind;
 typedef enum _Cairn__ItemKind {
   CAIRN__ITEM_KIND__ITEM_KIND_FOLDER = 1,
   CAIRN__ITEM_KIND__ITEM_KIND_FILE = 2
@@ -338,10 +356,108 @@ struct  Cairn__DriveRow
    */
   protobuf_c_boolean has_trimmed_time;
   uint64_t trimmed_time;
+  /*
+   * The kinds of background jobs that are enabled or have jobs, in order. At most 32 items.
+   */
+  size_t n_job_queues;
+  Cairn__JobQueue **job_queues;
 };
 #define CAIRN__DRIVE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0,NULL }
+
+
+/*
+ * The summary of a drive's jobs of one kind.
+ */
+struct  Cairn__JobQueue
+{
+  ProtobufCMessage base;
+  Cairn__JobKind kind;
+  /*
+   * Whether saves create jobs of this kind.
+   */
+  protobuf_c_boolean is_enabled;
+  /*
+   * The number of jobs, and how many of them are dead and how many are schedules.
+   */
+  uint64_t count;
+  uint64_t dead_count;
+  uint64_t schedule_count;
+  /*
+   * Set while files may lack their jobs: the lowest number of such a file.
+   */
+  protobuf_c_boolean has_backfill;
+  uint64_t backfill;
+  /*
+   * When a worker should next try to lease a job. All bits are set if only dead jobs are left.
+   * Absent if there is nothing to do.
+   */
+  protobuf_c_boolean has_due;
+  uint64_t due;
+  /*
+   * The time of the last command that changed the queue.
+   */
+  uint64_t changed;
+};
+#define CAIRN__JOB_QUEUE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__job_queue__descriptor) \
+    , CAIRN__JOB_KIND__JOB_KIND_SCAN, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+
+
+struct  Cairn__JobRow
+{
+  ProtobufCMessage base;
+  uint64_t created;
+  /*
+   * When the job may be leased, or when its lease lapses. All bits are set if the job is dead.
+   */
+  uint64_t due;
+  /*
+   * The number of failed attempts.
+   */
+  uint32_t attempt_count;
+  /*
+   * The number of the current lease.
+   */
+  protobuf_c_boolean has_lease;
+  uint64_t lease;
+  /*
+   * Why the last attempt failed. At most 512 bytes.
+   */
+  char *error;
+  /*
+   * Set if the job's subject is a file: the version that the job is for.
+   */
+  protobuf_c_boolean has_version;
+  uint64_t version;
+  /*
+   * At most 4 KiB.
+   */
+  protobuf_c_boolean has_payload;
+  ProtobufCBinaryData payload;
+  Cairn__JobSchedule *schedule;
+};
+#define CAIRN__JOB_ROW__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__job_row__descriptor) \
+    , 0, 0, 0, 0, 0, NULL, 0, 0, 0, {0,NULL}, NULL }
+
+
+struct  Cairn__JobSchedule
+{
+  ProtobufCMessage base;
+  /*
+   * The time for which the job's next or current run was planned.
+   */
+  uint64_t planned;
+  /*
+   * The nanoseconds between two runs.
+   */
+  uint64_t interval;
+};
+#define CAIRN__JOB_SCHEDULE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__job_schedule__descriptor) \
+    , 0, 0 }
 
 
 /*
@@ -1557,6 +1673,15 @@ struct  Cairn__NoticeRow
 /* Cairn__DriveRow methods */
 void   cairn__drive_row__init
                      (Cairn__DriveRow         *message);
+/* Cairn__JobQueue methods */
+void   cairn__job_queue__init
+                     (Cairn__JobQueue         *message);
+/* Cairn__JobRow methods */
+void   cairn__job_row__init
+                     (Cairn__JobRow         *message);
+/* Cairn__JobSchedule methods */
+void   cairn__job_schedule__init
+                     (Cairn__JobSchedule         *message);
 /* Cairn__FeedPauses methods */
 void   cairn__feed_pauses__init
                      (Cairn__FeedPauses         *message);
@@ -1675,6 +1800,15 @@ void   cairn__notice_row__init
 
 typedef void (*Cairn__DriveRow_Closure)
                  (const Cairn__DriveRow *message,
+                  void *closure_data);
+typedef void (*Cairn__JobQueue_Closure)
+                 (const Cairn__JobQueue *message,
+                  void *closure_data);
+typedef void (*Cairn__JobRow_Closure)
+                 (const Cairn__JobRow *message,
+                  void *closure_data);
+typedef void (*Cairn__JobSchedule_Closure)
+                 (const Cairn__JobSchedule *message,
                   void *closure_data);
 typedef void (*Cairn__FeedPauses_Closure)
                  (const Cairn__FeedPauses *message,
@@ -1796,6 +1930,7 @@ typedef void (*Cairn__NoticeRow_Closure)
 
 /* --- descriptors --- */
 
+extern const ProtobufCEnumDescriptor    cairn__job_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__item_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__folder_origin__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__change_kind__descriptor;
@@ -1806,6 +1941,9 @@ extern const ProtobufCEnumDescriptor    cairn__slot_state__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__drive_audit_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__notice_kind__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__job_queue__descriptor;
+extern const ProtobufCMessageDescriptor cairn__job_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__job_schedule__descriptor;
 extern const ProtobufCMessageDescriptor cairn__feed_pauses__descriptor;
 extern const ProtobufCMessageDescriptor cairn__feed_pause__descriptor;
 extern const ProtobufCMessageDescriptor cairn__abandoned_bytes__descriptor;

@@ -1697,16 +1697,19 @@ package struct NodeReport: Message {
     package var storage: StorageReport?
     /// The recent requests of this node's gateway, for each shard that got any. At most 4096 items.
     package var loads: [ShardLoad]
+    /// The kinds of jobs that this node knows. Empty unless it is a gateway. At most 32 items.
+    package var jobs: [JobWorkerReport]
 
     package init(
         status: NodeStatus, problems: [HealthProblem] = [], metrics: [UInt8]? = nil,
-        storage: StorageReport? = nil, loads: [ShardLoad] = []
+        storage: StorageReport? = nil, loads: [ShardLoad] = [], jobs: [JobWorkerReport] = []
     ) {
         self.status = status
         self.problems = problems
         self.metrics = metrics
         self.storage = storage
         self.loads = loads
+        self.jobs = jobs
     }
 
     package static let layout = unsafe Layout(cairn__node_report__init)
@@ -1725,6 +1728,9 @@ package struct NodeReport: Message {
         loads = unsafe try readList(
             c.pointee.loads, count: c.pointee.n_loads, max: 4096, "NodeReport.loads"
         ) { item throws(SchemaError) in unsafe try ShardLoad(Native(item)) }
+        jobs = unsafe try readList(
+            c.pointee.jobs, count: c.pointee.n_jobs, max: 32, "NodeReport.jobs"
+        ) { item throws(SchemaError) in unsafe try JobWorkerReport(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1745,6 +1751,46 @@ package struct NodeReport: Message {
         unsafe (c.pointee.loads, c.pointee.n_loads) = try arena.list(
             loads, max: 4096, "NodeReport.loads"
         ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__ShardLoad.self)
+        }
+        unsafe (c.pointee.jobs, c.pointee.n_jobs) = try arena.list(jobs, max: 32, "NodeReport.jobs")
+        { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__JobWorkerReport.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// What one node does with one kind of job.
+package struct JobWorkerReport: Message {
+    package var kind: JobKind
+    package var runningCount: UInt32
+    /// Why the node runs no jobs of this kind, or only some. At most 512 bytes.
+    package var obstacle: String?
+
+    package init(kind: JobKind, runningCount: UInt32, obstacle: String? = nil) {
+        self.kind = kind
+        self.runningCount = runningCount
+        self.obstacle = obstacle
+    }
+
+    package static let layout = unsafe Layout(cairn__job_worker_report__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__JobWorkerReport.self)
+        kind = unsafe try readValue(c.pointee.kind.rawValue, "JobWorkerReport.kind")
+        runningCount = unsafe c.pointee.running_count
+        obstacle =
+            unsafe try c.pointee.obstacle != nil
+            ? readText(c.pointee.obstacle, max: 512, "JobWorkerReport.obstacle") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__job_worker_report__init, for: "JobWorkerReport")
+        unsafe c.pointee.kind = Cairn__JobKind(rawValue: kind.rawValue)
+        unsafe c.pointee.running_count = runningCount
+        if let obstacle {
+            unsafe c.pointee.obstacle = try arena.text(
+                obstacle, max: 512, "JobWorkerReport.obstacle")
         }
         return unsafe Native(c)
     }

@@ -86,6 +86,8 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case locked = 310
     case noLock = 311
     case tooManyLocks = 312
+    case leaseLost = 400
+    case tooManyJobs = 401
     case noComment = 44
     case tooManyDevices = 45
     case noDevice = 46
@@ -127,6 +129,7 @@ package enum DriveCommandBody: Equatable, Sendable {
     case deliver(DeliverToDrive)
     case clear(ClearDelivery)
     case deleteDrive(DeleteDrive)
+    case job(JobCommand)
     case openSlots(OpenSlots)
     case stepSlot(StepSlot)
     case importRows(ImportRows)
@@ -159,6 +162,8 @@ package struct DriveCommand: Message {
             body = unsafe try .clear(ClearDelivery(Native(c.pointee.clear)))
         case 7:
             body = unsafe try .deleteDrive(DeleteDrive(Native(c.pointee.delete_drive)))
+        case 400:
+            body = unsafe try .job(JobCommand(Native(c.pointee.job)))
         case 20:
             body = unsafe try .openSlots(OpenSlots(Native(c.pointee.open_slots)))
         case 21:
@@ -194,6 +199,9 @@ package struct DriveCommand: Message {
         case .deleteDrive(let value):
             unsafe c.pointee.body_case = .init(rawValue: 7)
             unsafe c.pointee.delete_drive = try value.fill(arena).bound(to: Cairn__DeleteDrive.self)
+        case .job(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 400)
+            unsafe c.pointee.job = try value.fill(arena).bound(to: Cairn__JobCommand.self)
         case .openSlots(let value):
             unsafe c.pointee.body_case = .init(rawValue: 20)
             unsafe c.pointee.open_slots = try value.fill(arena).bound(to: Cairn__OpenSlots.self)
@@ -558,11 +566,14 @@ package struct DriveTransaction: Message {
     package var memo: [UInt8]?
     /// Changes from a sync device. The transaction then has a `request`, and no operations.
     package var commit: CommitPart?
+    /// The job that this transaction finishes. The operations store its result.
+    package var job: JobLease?
 
     package init(
         drive: UInt64, actor: Actor, operations: [DriveOperation] = [],
         request: FixedBytes<16>? = nil, checked: UInt64? = nil, isIndependent: Bool? = nil,
-        requestDigest: FixedBytes<32>? = nil, memo: [UInt8]? = nil, commit: CommitPart? = nil
+        requestDigest: FixedBytes<32>? = nil, memo: [UInt8]? = nil, commit: CommitPart? = nil,
+        job: JobLease? = nil
     ) {
         self.drive = drive
         self.actor = actor
@@ -573,6 +584,7 @@ package struct DriveTransaction: Message {
         self.requestDigest = requestDigest
         self.memo = memo
         self.commit = commit
+        self.job = job
     }
 
     package static let layout = unsafe Layout(cairn__drive_transaction__init)
@@ -598,6 +610,7 @@ package struct DriveTransaction: Message {
             unsafe try c.pointee.has_memo != 0
             ? readBytes(c.pointee.memo, max: 512, "DriveTransaction.memo") : nil
         commit = unsafe try c.pointee.commit != nil ? CommitPart(Native(c.pointee.commit)) : nil
+        job = unsafe try c.pointee.job != nil ? JobLease(Native(c.pointee.job)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -632,6 +645,9 @@ package struct DriveTransaction: Message {
         }
         if let commit {
             unsafe c.pointee.commit = try commit.fill(arena).bound(to: Cairn__CommitPart.self)
+        }
+        if let job {
+            unsafe c.pointee.job = try job.fill(arena).bound(to: Cairn__JobLease.self)
         }
         return unsafe Native(c)
     }
@@ -3763,10 +3779,12 @@ package struct DriveAnswer: Message {
     package var memo: [UInt8]?
     /// For a commit: the number of its changes. It is zero if the commit was closed before it arrived.
     package var commitChangeCount: UInt32?
+    package var job: JobAnswer?
 
     package init(
         refused: DriveError? = nil, results: [DriveResult] = [], changeLast: UInt64? = nil,
-        slot: SlotRow? = nil, memo: [UInt8]? = nil, commitChangeCount: UInt32? = nil
+        slot: SlotRow? = nil, memo: [UInt8]? = nil, commitChangeCount: UInt32? = nil,
+        job: JobAnswer? = nil
     ) {
         self.refused = refused
         self.results = results
@@ -3774,6 +3792,7 @@ package struct DriveAnswer: Message {
         self.slot = slot
         self.memo = memo
         self.commitChangeCount = commitChangeCount
+        self.job = job
     }
 
     package static let layout = unsafe Layout(cairn__drive_answer__init)
@@ -3791,6 +3810,7 @@ package struct DriveAnswer: Message {
             ? readBytes(c.pointee.memo, max: 512, "DriveAnswer.memo") : nil
         commitChangeCount =
             unsafe c.pointee.has_commit_change_count != 0 ? c.pointee.commit_change_count : nil
+        job = unsafe try c.pointee.job != nil ? JobAnswer(Native(c.pointee.job)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -3817,6 +3837,9 @@ package struct DriveAnswer: Message {
         if let commitChangeCount {
             unsafe c.pointee.has_commit_change_count = 1
             unsafe c.pointee.commit_change_count = commitChangeCount
+        }
+        if let job {
+            unsafe c.pointee.job = try job.fill(arena).bound(to: Cairn__JobAnswer.self)
         }
         return unsafe Native(c)
     }

@@ -16,6 +16,7 @@ package enum ShardQueryQuestion: Equatable, Sendable {
     case drive(DriveQuery)
     case references(ReferencesQuery)
     case due(DueQuery)
+    case jobs(JobsQuery)
     case deliveries(DeliveriesQuery)
     case referencedChunks(ReferencedChunksQuery)
     case export(ExportQuery)
@@ -40,6 +41,8 @@ package struct ShardQuery: Message {
             question = unsafe try .references(ReferencesQuery(Native(c.pointee.references)))
         case 3:
             question = unsafe try .due(DueQuery(Native(c.pointee.due)))
+        case 400:
+            question = unsafe try .jobs(JobsQuery(Native(c.pointee.jobs)))
         case 4:
             question = unsafe try .deliveries(DeliveriesQuery(Native(c.pointee.deliveries)))
         case 5:
@@ -64,6 +67,9 @@ package struct ShardQuery: Message {
         case .due(let value):
             unsafe c.pointee.question_case = .init(rawValue: 3)
             unsafe c.pointee.due = try value.fill(arena).bound(to: Cairn__DueQuery.self)
+        case .jobs(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 400)
+            unsafe c.pointee.jobs = try value.fill(arena).bound(to: Cairn__JobsQuery.self)
         case .deliveries(let value):
             unsafe c.pointee.question_case = .init(rawValue: 4)
             unsafe c.pointee.deliveries = try value.fill(arena).bound(
@@ -85,6 +91,7 @@ package enum ShardQueryAnswerAnswer: Equatable, Sendable {
     case drive(DriveQueryAnswer)
     case references(ReferencesAnswer)
     case due(DueAnswer)
+    case jobs(JobsAnswer)
     case deliveries(DeliveriesAnswer)
     case referencedChunks(ReferencedChunksAnswer)
     case export(ExportAnswer)
@@ -110,6 +117,8 @@ package struct ShardQueryAnswer: Message {
             answer = unsafe try .references(ReferencesAnswer(Native(c.pointee.references)))
         case 4:
             answer = unsafe try .due(DueAnswer(Native(c.pointee.due)))
+        case 400:
+            answer = unsafe try .jobs(JobsAnswer(Native(c.pointee.jobs)))
         case 5:
             answer = unsafe try .deliveries(DeliveriesAnswer(Native(c.pointee.deliveries)))
         case 6:
@@ -137,6 +146,9 @@ package struct ShardQueryAnswer: Message {
         case .due(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 4)
             unsafe c.pointee.due = try value.fill(arena).bound(to: Cairn__DueAnswer.self)
+        case .jobs(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 400)
+            unsafe c.pointee.jobs = try value.fill(arena).bound(to: Cairn__JobsAnswer.self)
         case .deliveries(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 5)
             unsafe c.pointee.deliveries = try value.fill(arena).bound(

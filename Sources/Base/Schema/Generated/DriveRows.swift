@@ -3,6 +3,19 @@
 internal import CProtobufC
 internal import CSchema
 
+/// Workers prefer the kinds with lower numbers.
+package enum JobKind: UInt32, CaseIterable, Sendable {
+    case scan = 1
+    case edit = 2
+    case mail = 3
+    case push = 4
+    case text = 5
+    case thumbnail = 6
+    case embed = 7
+    case ocr = 8
+    case maintenance = 9
+}
+
 package enum ItemKind: UInt32, CaseIterable, Sendable {
     case folder = 1
     case file = 2
@@ -162,6 +175,8 @@ package struct DriveRow: Message {
     package var uploadCheck: [UInt8]?
     /// The time of the last change that was trimmed from the feed.
     package var trimmedTime: UInt64?
+    /// The kinds of background jobs that are enabled or have jobs, in order. At most 32 items.
+    package var jobQueues: [JobQueue]
 
     package init(
         owner: UInt64, created: UInt64, numberNext: UInt64, changeNext: UInt64, changeFirst: UInt64,
@@ -174,7 +189,7 @@ package struct DriveRow: Message {
         requestCount: UInt64? = nil, changeRaised: UInt64? = nil, deleted: UInt64? = nil,
         fees: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
         abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil,
-        trimmedTime: UInt64? = nil
+        trimmedTime: UInt64? = nil, jobQueues: [JobQueue] = []
     ) {
         self.owner = owner
         self.created = created
@@ -208,6 +223,7 @@ package struct DriveRow: Message {
         self.abandonedByOthers = abandonedByOthers
         self.uploadCheck = uploadCheck
         self.trimmedTime = trimmedTime
+        self.jobQueues = jobQueues
     }
 
     package static let layout = unsafe Layout(cairn__drive_row__init)
@@ -252,6 +268,9 @@ package struct DriveRow: Message {
             unsafe try c.pointee.has_upload_check != 0
             ? readBytes(c.pointee.upload_check, max: 32, "DriveRow.upload_check") : nil
         trimmedTime = unsafe c.pointee.has_trimmed_time != 0 ? c.pointee.trimmed_time : nil
+        jobQueues = unsafe try readList(
+            c.pointee.job_queues, count: c.pointee.n_job_queues, max: 32, "DriveRow.job_queues"
+        ) { item throws(SchemaError) in unsafe try JobQueue(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -355,6 +374,179 @@ package struct DriveRow: Message {
             unsafe c.pointee.has_trimmed_time = 1
             unsafe c.pointee.trimmed_time = trimmedTime
         }
+        unsafe (c.pointee.job_queues, c.pointee.n_job_queues) = try arena.list(
+            jobQueues, max: 32, "DriveRow.job_queues"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__JobQueue.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The summary of a drive's jobs of one kind.
+package struct JobQueue: Message {
+    package var kind: JobKind
+    /// Whether saves create jobs of this kind.
+    package var isEnabled: Bool
+    /// The number of jobs, and how many of them are dead and how many are schedules.
+    package var count: UInt64
+    package var deadCount: UInt64
+    package var scheduleCount: UInt64
+    /// Set while files may lack their jobs: the lowest number of such a file.
+    package var backfill: UInt64?
+    /// When a worker should next try to lease a job. All bits are set if only dead jobs are left.
+    /// Absent if there is nothing to do.
+    package var due: UInt64?
+    /// The time of the last command that changed the queue.
+    package var changed: UInt64
+
+    package init(
+        kind: JobKind, isEnabled: Bool, count: UInt64, deadCount: UInt64, scheduleCount: UInt64,
+        backfill: UInt64? = nil, due: UInt64? = nil, changed: UInt64
+    ) {
+        self.kind = kind
+        self.isEnabled = isEnabled
+        self.count = count
+        self.deadCount = deadCount
+        self.scheduleCount = scheduleCount
+        self.backfill = backfill
+        self.due = due
+        self.changed = changed
+    }
+
+    package static let layout = unsafe Layout(cairn__job_queue__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__JobQueue.self)
+        kind = unsafe try readValue(c.pointee.kind.rawValue, "JobQueue.kind")
+        isEnabled = unsafe c.pointee.is_enabled != 0
+        count = unsafe c.pointee.count
+        deadCount = unsafe c.pointee.dead_count
+        scheduleCount = unsafe c.pointee.schedule_count
+        backfill = unsafe c.pointee.has_backfill != 0 ? c.pointee.backfill : nil
+        due = unsafe c.pointee.has_due != 0 ? c.pointee.due : nil
+        changed = unsafe c.pointee.changed
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__job_queue__init, for: "JobQueue")
+        unsafe c.pointee.kind = Cairn__JobKind(rawValue: kind.rawValue)
+        unsafe c.pointee.is_enabled = isEnabled ? 1 : 0
+        unsafe c.pointee.count = count
+        unsafe c.pointee.dead_count = deadCount
+        unsafe c.pointee.schedule_count = scheduleCount
+        if let backfill {
+            unsafe c.pointee.has_backfill = 1
+            unsafe c.pointee.backfill = backfill
+        }
+        if let due {
+            unsafe c.pointee.has_due = 1
+            unsafe c.pointee.due = due
+        }
+        unsafe c.pointee.changed = changed
+        return unsafe Native(c)
+    }
+}
+
+package struct JobRow: Message {
+    package var created: UInt64
+    /// When the job may be leased, or when its lease lapses. All bits are set if the job is dead.
+    package var due: UInt64
+    /// The number of failed attempts.
+    package var attemptCount: UInt32
+    /// The number of the current lease.
+    package var lease: UInt64?
+    /// Why the last attempt failed. At most 512 bytes.
+    package var error: String?
+    /// Set if the job's subject is a file: the version that the job is for.
+    package var version: UInt64?
+    /// At most 4 KiB.
+    package var payload: [UInt8]?
+    package var schedule: JobSchedule?
+
+    package init(
+        created: UInt64, due: UInt64, attemptCount: UInt32, lease: UInt64? = nil,
+        error: String? = nil, version: UInt64? = nil, payload: [UInt8]? = nil,
+        schedule: JobSchedule? = nil
+    ) {
+        self.created = created
+        self.due = due
+        self.attemptCount = attemptCount
+        self.lease = lease
+        self.error = error
+        self.version = version
+        self.payload = payload
+        self.schedule = schedule
+    }
+
+    package static let layout = unsafe Layout(cairn__job_row__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__JobRow.self)
+        created = unsafe c.pointee.created
+        due = unsafe c.pointee.due
+        attemptCount = unsafe c.pointee.attempt_count
+        lease = unsafe c.pointee.has_lease != 0 ? c.pointee.lease : nil
+        error =
+            unsafe try c.pointee.error != nil
+            ? readText(c.pointee.error, max: 512, "JobRow.error") : nil
+        version = unsafe c.pointee.has_version != 0 ? c.pointee.version : nil
+        payload =
+            unsafe try c.pointee.has_payload != 0
+            ? readBytes(c.pointee.payload, max: 4096, "JobRow.payload") : nil
+        schedule =
+            unsafe try c.pointee.schedule != nil ? JobSchedule(Native(c.pointee.schedule)) : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__job_row__init, for: "JobRow")
+        unsafe c.pointee.created = created
+        unsafe c.pointee.due = due
+        unsafe c.pointee.attempt_count = attemptCount
+        if let lease {
+            unsafe c.pointee.has_lease = 1
+            unsafe c.pointee.lease = lease
+        }
+        if let error {
+            unsafe c.pointee.error = try arena.text(error, max: 512, "JobRow.error")
+        }
+        if let version {
+            unsafe c.pointee.has_version = 1
+            unsafe c.pointee.version = version
+        }
+        if let payload {
+            unsafe c.pointee.has_payload = 1
+            unsafe c.pointee.payload = try arena.bytes(payload, max: 4096, "JobRow.payload")
+        }
+        if let schedule {
+            unsafe c.pointee.schedule = try schedule.fill(arena).bound(to: Cairn__JobSchedule.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct JobSchedule: Message {
+    /// The time for which the job's next or current run was planned.
+    package var planned: UInt64
+    /// The nanoseconds between two runs.
+    package var interval: UInt64
+
+    package init(planned: UInt64, interval: UInt64) {
+        self.planned = planned
+        self.interval = interval
+    }
+
+    package static let layout = unsafe Layout(cairn__job_schedule__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__JobSchedule.self)
+        planned = unsafe c.pointee.planned
+        interval = unsafe c.pointee.interval
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__job_schedule__init, for: "JobSchedule")
+        unsafe c.pointee.planned = planned
+        unsafe c.pointee.interval = interval
         return unsafe Native(c)
     }
 }

@@ -103,7 +103,7 @@ extension Drive {
         case .transaction(let transaction): ids(in: transaction)
         case .importRows(let piece): piece.rows.flatMap { ids(in: $0) }
         case .createDrive, .sweep, .setQuota, .deliver, .clear, .deleteDrive, .openSlots, .stepSlot,
-            nil:
+            .job, nil:
             []
         }
     }

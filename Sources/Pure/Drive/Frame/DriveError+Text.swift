@@ -10,6 +10,8 @@ extension DriveErrorCode {
         case .driveExists: "drive_exists"
         case .noItem: "no_item"
         case .noReference: "no_reference"
+        case .leaseLost: "lease_lost"
+        case .tooManyJobs: "too_many_jobs"
         case .noBucket: "no_bucket"
         case .bucketNotEmpty: "bucket_not_empty"
         case .notAFolder: "not_a_folder"
@@ -154,6 +156,8 @@ extension DriveError: CustomStringConvertible {
         case .rewound:
             "the cluster was restored to an earlier state after this cursor was issued; "
                 + "list the drive again, and start without a cursor"
+        case .leaseLost: "the job's lease has ended, or its file has changed"
+        case .tooManyJobs: "the drive has too many waiting jobs; see `cairn admin jobs`"
         case .folderGone:
             "the synced folder was deleted, or is no longer shared with you; restore it from the "
                 + "trash, or ask its owner"
