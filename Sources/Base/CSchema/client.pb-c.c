@@ -115,6 +115,18 @@ void   cairn__client_scrub_chunks__init
   static const Cairn__ClientScrubChunks init_value = CAIRN__CLIENT_SCRUB_CHUNKS__INIT;
   *message = init_value;
 }
+void   cairn__client_search_indexes__init
+                     (Cairn__ClientSearchIndexes         *message)
+{
+  static const Cairn__ClientSearchIndexes init_value = CAIRN__CLIENT_SEARCH_INDEXES__INIT;
+  *message = init_value;
+}
+void   cairn__search_index_report__init
+                     (Cairn__SearchIndexReport         *message)
+{
+  static const Cairn__SearchIndexReport init_value = CAIRN__SEARCH_INDEX_REPORT__INIT;
+  *message = init_value;
+}
 void   cairn__chunk_contents__init
                      (Cairn__ChunkContents         *message)
 {
@@ -563,7 +575,7 @@ const ProtobufCMessageDescriptor cairn__client_requests__descriptor =
   (ProtobufCMessageInit) cairn__client_requests__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[20] =
+static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[21] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -805,23 +817,36 @@ static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[2
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    430,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ClientRequest, body_case),
+    offsetof(Cairn__ClientRequest, search_indexes),
+    &cairn__client_search_indexes__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__client_request__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__client_request__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 20, 9 },
   { 40, 19 },
-  { 0, 20 }
+  { 430, 20 },
+  { 0, 21 }
 };
 const ProtobufCMessageDescriptor cairn__client_request__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClientRequest),
-  20,
+  21,
   cairn__client_request__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__client_request__number_ranges,
+  4,  cairn__client_request__number_ranges,
   (ProtobufCMessageInit) cairn__client_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1317,6 +1342,154 @@ const ProtobufCMessageDescriptor cairn__client_scrub_chunks__descriptor =
   NULL, /* CODE_SIZE */
   0,  cairn__client_scrub_chunks__number_ranges,
   (ProtobufCMessageInit) cairn__client_scrub_chunks__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__client_search_indexes__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ClientSearchIndexes, rebuilds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__ClientSearchIndexes, has_drive),
+    offsetof(Cairn__ClientSearchIndexes, drive),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__client_search_indexes__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__client_search_indexes__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ClientSearchIndexes),
+  2,
+  cairn__client_search_indexes__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__client_search_indexes__number_ranges,
+  (ProtobufCMessageInit) cairn__client_search_indexes__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__search_index_report__field_descriptors[7] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SearchIndexReport, drive_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SearchIndexReport, text_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SearchIndexReport, byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SearchIndexReport, building_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SearchIndexReport, behind_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SearchIndexReport, lag_milliseconds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SearchIndexReport, problem),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__search_index_report__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor cairn__search_index_report__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__SearchIndexReport),
+  7,
+  cairn__search_index_report__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__search_index_report__number_ranges,
+  (ProtobufCMessageInit) cairn__search_index_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__chunk_contents__field_descriptors[1] =
@@ -1990,7 +2163,7 @@ const ProtobufCMessageDescriptor cairn__client_answers__descriptor =
   (ProtobufCMessageInit) cairn__client_answers__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__client_answer__field_descriptors[16] =
+static const ProtobufCFieldDescriptor cairn__client_answer__field_descriptors[17] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2184,23 +2357,36 @@ static const ProtobufCFieldDescriptor cairn__client_answer__field_descriptors[16
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    430,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ClientAnswer, body_case),
+    offsetof(Cairn__ClientAnswer, search_indexes),
+    &cairn__search_index_report__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__client_answer__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__client_answer__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 20, 8 },
   { 40, 15 },
-  { 0, 16 }
+  { 430, 16 },
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor cairn__client_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClientAnswer),
-  16,
+  17,
   cairn__client_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__client_answer__number_ranges,
+  4,  cairn__client_answer__number_ranges,
   (ProtobufCMessageInit) cairn__client_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -121,6 +121,12 @@ void   cairn__storage_report__init
   static const Cairn__StorageReport init_value = CAIRN__STORAGE_REPORT__INIT;
   *message = init_value;
 }
+void   cairn__index_message__init
+                     (Cairn__IndexMessage         *message)
+{
+  static const Cairn__IndexMessage init_value = CAIRN__INDEX_MESSAGE__INIT;
+  *message = init_value;
+}
 void   cairn__list_problems__init
                      (Cairn__ListProblems         *message)
 {
@@ -145,7 +151,7 @@ void   cairn__storage_failure__init
   static const Cairn__StorageFailure init_value = CAIRN__STORAGE_FAILURE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[11] =
+static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[12] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -279,21 +285,34 @@ static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[11]
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    430,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__StorageCall, call_case),
+    offsetof(Cairn__StorageCall, index),
+    &cairn__index_message__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__storage_call__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__storage_call__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 430, 11 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor cairn__storage_call__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageCall),
-  11,
+  12,
   cairn__storage_call__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__storage_call__number_ranges,
+  2,  cairn__storage_call__number_ranges,
   (ProtobufCMessageInit) cairn__storage_call__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -760,7 +779,7 @@ const ProtobufCMessageDescriptor cairn__describe_chunk__descriptor =
   (ProtobufCMessageInit) cairn__describe_chunk__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__storage_reply__field_descriptors[11] =
+static const ProtobufCFieldDescriptor cairn__storage_reply__field_descriptors[12] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -894,21 +913,34 @@ static const ProtobufCFieldDescriptor cairn__storage_reply__field_descriptors[11
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    430,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__StorageReply, reply_case),
+    offsetof(Cairn__StorageReply, index),
+    &cairn__index_message__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__storage_reply__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__storage_reply__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 430, 11 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor cairn__storage_reply__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageReply),
-  11,
+  12,
   cairn__storage_reply__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__storage_reply__number_ranges,
+  2,  cairn__storage_reply__number_ranges,
   (ProtobufCMessageInit) cairn__storage_reply__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1497,6 +1529,21 @@ const ProtobufCMessageDescriptor cairn__storage_report__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__storage_report__number_ranges,
   (ProtobufCMessageInit) cairn__storage_report__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define cairn__index_message__field_descriptors NULL
+#define cairn__index_message__field_indices_by_name NULL
+#define cairn__index_message__number_ranges NULL
+const ProtobufCMessageDescriptor cairn__index_message__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__IndexMessage),
+  0,
+  cairn__index_message__field_descriptors,
+  NULL, /* CODE_SIZE */
+  0,  cairn__index_message__number_ranges,
+  (ProtobufCMessageInit) cairn__index_message__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 #define cairn__list_problems__field_descriptors NULL

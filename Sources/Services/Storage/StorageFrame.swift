@@ -7,7 +7,7 @@ struct StorageFrame: ~Copyable {
     /// processor's cache from its decryption to its checksum.
     static let pieceByteCount = 128 << 10
     /// The maximum number of raw bytes in one message.
-    private static let pieceByteCountMax = 1 << 20
+    static let pieceByteCountMax = 1 << 20
     private static let lengthByteCount = 2
     private var coder = Coder()
     private var head: [UInt8] = []

@@ -39,6 +39,8 @@ typedef struct Cairn__LocatedChunk Cairn__LocatedChunk;
 typedef struct Cairn__ChunkReplica Cairn__ChunkReplica;
 typedef struct Cairn__ClientReadChunks Cairn__ClientReadChunks;
 typedef struct Cairn__ClientScrubChunks Cairn__ClientScrubChunks;
+typedef struct Cairn__ClientSearchIndexes Cairn__ClientSearchIndexes;
+typedef struct Cairn__SearchIndexReport Cairn__SearchIndexReport;
 typedef struct Cairn__ChunkContents Cairn__ChunkContents;
 typedef struct Cairn__ChunkContent Cairn__ChunkContent;
 typedef struct Cairn__ClientOpen Cairn__ClientOpen;
@@ -210,7 +212,8 @@ typedef enum {
   CAIRN__CLIENT_REQUEST__BODY_LOCATE = 27,
   CAIRN__CLIENT_REQUEST__BODY_READ_CHUNKS = 28,
   CAIRN__CLIENT_REQUEST__BODY_VERIFY_CHUNKS = 29,
-  CAIRN__CLIENT_REQUEST__BODY_SKIP_ENTRY = 40
+  CAIRN__CLIENT_REQUEST__BODY_SKIP_ENTRY = 40,
+  CAIRN__CLIENT_REQUEST__BODY_SEARCH_INDEXES = 430
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CLIENT_REQUEST__BODY__CASE)
 } Cairn__ClientRequest__BodyCase;
 
@@ -242,6 +245,7 @@ struct  Cairn__ClientRequest
     Cairn__ClientReadChunks *read_chunks;
     Cairn__ClientScrubChunks *verify_chunks;
     Cairn__ClientSkipEntry *skip_entry;
+    Cairn__ClientSearchIndexes *search_indexes;
   };
 };
 #define CAIRN__CLIENT_REQUEST__INIT \
@@ -444,6 +448,55 @@ struct  Cairn__ClientScrubChunks
 #define CAIRN__CLIENT_SCRUB_CHUNKS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__client_scrub_chunks__descriptor) \
      }
+
+
+/*
+ * Requests a report on the node's search indexes. From format version 5 on.
+ */
+struct  Cairn__ClientSearchIndexes
+{
+  ProtobufCMessage base;
+  /*
+   * Discards the indexes first, so that they are built again.
+   */
+  protobuf_c_boolean rebuilds;
+  /*
+   * Discards only the index of this drive.
+   */
+  protobuf_c_boolean has_drive;
+  uint64_t drive;
+};
+#define CAIRN__CLIENT_SEARCH_INDEXES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__client_search_indexes__descriptor) \
+    , 0, 0, 0 }
+
+
+struct  Cairn__SearchIndexReport
+{
+  ProtobufCMessage base;
+  /*
+   * The number of drives that have an index on the node, and the totals of these indexes.
+   */
+  uint64_t drive_count;
+  uint64_t text_count;
+  uint64_t byte_count;
+  /*
+   * The number of indexes that are being built or repaired.
+   */
+  uint64_t building_count;
+  /*
+   * The number of drives with changes that aren't indexed yet, and the longest wait among them.
+   */
+  uint64_t behind_count;
+  uint64_t lag_milliseconds;
+  /*
+   * Why some index makes no progress. At most 1 KiB.
+   */
+  char *problem;
+};
+#define CAIRN__SEARCH_INDEX_REPORT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__search_index_report__descriptor) \
+    , 0, 0, 0, 0, 0, 0, NULL }
 
 
 struct  Cairn__ChunkContents
@@ -718,7 +771,8 @@ typedef enum {
   CAIRN__CLIENT_ANSWER__BODY_LOG = 23,
   CAIRN__CLIENT_ANSWER__BODY_RECOVERY_REPORTS = 24,
   CAIRN__CLIENT_ANSWER__BODY_LOCATED = 25,
-  CAIRN__CLIENT_ANSWER__BODY_CONTENTS = 26
+  CAIRN__CLIENT_ANSWER__BODY_CONTENTS = 26,
+  CAIRN__CLIENT_ANSWER__BODY_SEARCH_INDEXES = 430
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CLIENT_ANSWER__BODY__CASE)
 } Cairn__ClientAnswer__BodyCase;
 
@@ -747,6 +801,7 @@ struct  Cairn__ClientAnswer
     Cairn__RecoveryReports *recovery_reports;
     Cairn__LocatedChunk *located;
     Cairn__ChunkContents *contents;
+    Cairn__SearchIndexReport *search_indexes;
   };
 };
 #define CAIRN__CLIENT_ANSWER__INIT \
@@ -1159,6 +1214,12 @@ void   cairn__client_read_chunks__init
 /* Cairn__ClientScrubChunks methods */
 void   cairn__client_scrub_chunks__init
                      (Cairn__ClientScrubChunks         *message);
+/* Cairn__ClientSearchIndexes methods */
+void   cairn__client_search_indexes__init
+                     (Cairn__ClientSearchIndexes         *message);
+/* Cairn__SearchIndexReport methods */
+void   cairn__search_index_report__init
+                     (Cairn__SearchIndexReport         *message);
 /* Cairn__ChunkContents methods */
 void   cairn__chunk_contents__init
                      (Cairn__ChunkContents         *message);
@@ -1311,6 +1372,12 @@ typedef void (*Cairn__ClientReadChunks_Closure)
 typedef void (*Cairn__ClientScrubChunks_Closure)
                  (const Cairn__ClientScrubChunks *message,
                   void *closure_data);
+typedef void (*Cairn__ClientSearchIndexes_Closure)
+                 (const Cairn__ClientSearchIndexes *message,
+                  void *closure_data);
+typedef void (*Cairn__SearchIndexReport_Closure)
+                 (const Cairn__SearchIndexReport *message,
+                  void *closure_data);
 typedef void (*Cairn__ChunkContents_Closure)
                  (const Cairn__ChunkContents *message,
                   void *closure_data);
@@ -1433,6 +1500,8 @@ extern const ProtobufCMessageDescriptor cairn__located_chunk__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_replica__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_read_chunks__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_scrub_chunks__descriptor;
+extern const ProtobufCMessageDescriptor cairn__client_search_indexes__descriptor;
+extern const ProtobufCMessageDescriptor cairn__search_index_report__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_contents__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_content__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_open__descriptor;

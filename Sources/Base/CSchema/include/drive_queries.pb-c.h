@@ -121,6 +121,17 @@ typedef struct Cairn__DriveAuditRowInfo Cairn__DriveAuditRowInfo;
 typedef struct Cairn__NoticesQuery Cairn__NoticesQuery;
 typedef struct Cairn__NoticesAnswer Cairn__NoticesAnswer;
 typedef struct Cairn__Notice Cairn__Notice;
+typedef struct Cairn__IndexChangesQuery Cairn__IndexChangesQuery;
+typedef struct Cairn__IndexChangesAnswer Cairn__IndexChangesAnswer;
+typedef struct Cairn__IndexItemsQuery Cairn__IndexItemsQuery;
+typedef struct Cairn__IndexItemsAnswer Cairn__IndexItemsAnswer;
+typedef struct Cairn__IndexEntry Cairn__IndexEntry;
+typedef struct Cairn__SearchScopeQuery Cairn__SearchScopeQuery;
+typedef struct Cairn__SearchScopeAnswer Cairn__SearchScopeAnswer;
+typedef struct Cairn__CheckHitsQuery Cairn__CheckHitsQuery;
+typedef struct Cairn__StampedItem Cairn__StampedItem;
+typedef struct Cairn__CheckHitsAnswer Cairn__CheckHitsAnswer;
+typedef struct Cairn__CheckedHit Cairn__CheckedHit;
 
 
 /* --- enums --- */
@@ -425,6 +436,10 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_COMMENTS = 13,
   CAIRN__DRIVE_QUERY__QUESTION_DEVICES = 14,
   CAIRN__DRIVE_QUERY__QUESTION_SEARCH = 15,
+  CAIRN__DRIVE_QUERY__QUESTION_INDEX_CHANGES = 430,
+  CAIRN__DRIVE_QUERY__QUESTION_INDEX_ITEMS = 431,
+  CAIRN__DRIVE_QUERY__QUESTION_SEARCH_SCOPE = 432,
+  CAIRN__DRIVE_QUERY__QUESTION_CHECK_HITS = 433,
   CAIRN__DRIVE_QUERY__QUESTION_STARS = 16,
   CAIRN__DRIVE_QUERY__QUESTION_SHARED = 17,
   CAIRN__DRIVE_QUERY__QUESTION_SHARES = 18,
@@ -480,6 +495,10 @@ struct  Cairn__DriveQuery
     Cairn__CommentsQuery *comments;
     Cairn__DevicesQuery *devices;
     Cairn__SearchQuery *search;
+    Cairn__IndexChangesQuery *index_changes;
+    Cairn__IndexItemsQuery *index_items;
+    Cairn__SearchScopeQuery *search_scope;
+    Cairn__CheckHitsQuery *check_hits;
     Cairn__StarsQuery *stars;
     Cairn__SharedQuery *shared;
     Cairn__SharesQuery *shares;
@@ -521,6 +540,10 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_COMMENTS = 11,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_DEVICES = 12,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_FOUND = 13,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_INDEX_CHANGES = 430,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_INDEX_ITEMS = 431,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_SEARCH_SCOPE = 432,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_CHECK_HITS = 433,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_SHARED = 14,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_SHARES = 15,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_ACTIVITY = 20,
@@ -560,6 +583,10 @@ struct  Cairn__DriveQueryAnswer
     Cairn__CommentsAnswer *comments;
     Cairn__DevicesAnswer *devices;
     Cairn__SearchAnswer *found;
+    Cairn__IndexChangesAnswer *index_changes;
+    Cairn__IndexItemsAnswer *index_items;
+    Cairn__SearchScopeAnswer *search_scope;
+    Cairn__CheckHitsAnswer *check_hits;
     Cairn__SharedAnswer *shared;
     Cairn__SharesAnswer *shares;
     Cairn__ActivityAnswer *activity;
@@ -2443,6 +2470,242 @@ struct  Cairn__Notice
     , 0, NULL }
 
 
+/*
+ * Lists the current states of the items that have changed, for a search index. Owner only.
+ */
+struct  Cairn__IndexChangesQuery
+{
+  ProtobufCMessage base;
+  /*
+   * If absent, the answer has no items, and its positions are the latest ones.
+   */
+  Cairn__FeedPosition *feed;
+  /*
+   * The position in the log of text arrivals.
+   */
+  uint64_t text;
+};
+#define CAIRN__INDEX_CHANGES_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__index_changes_query__descriptor) \
+    , NULL, 0 }
+
+
+struct  Cairn__IndexChangesAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * At most 2000 items.
+   */
+  size_t n_entries;
+  Cairn__IndexEntry **entries;
+  /*
+   * The positions up to which the answer covers the changes and the text arrivals.
+   */
+  Cairn__FeedPosition *feed;
+  uint64_t text;
+  protobuf_c_boolean has_more;
+  /*
+   * The sequence number of the drive's latest change.
+   */
+  uint64_t sequence_last;
+};
+#define CAIRN__INDEX_CHANGES_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__index_changes_answer__descriptor) \
+    , 0,NULL, NULL, 0, 0, 0 }
+
+
+/*
+ * Lists the items that belong in a search index, by number. Owner only.
+ */
+struct  Cairn__IndexItemsQuery
+{
+  ProtobufCMessage base;
+  uint64_t after;
+};
+#define CAIRN__INDEX_ITEMS_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__index_items_query__descriptor) \
+    , 0 }
+
+
+struct  Cairn__IndexItemsAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * A page can be short, or empty. At most 1000 items.
+   */
+  size_t n_entries;
+  Cairn__IndexEntry **entries;
+  /*
+   * The last item that was examined; absent on the last page.
+   */
+  protobuf_c_boolean has_last;
+  uint64_t last;
+  /*
+   * The sequence number of the drive's latest change.
+   */
+  uint64_t sequence_last;
+};
+#define CAIRN__INDEX_ITEMS_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__index_items_answer__descriptor) \
+    , 0,NULL, 0, 0, 0 }
+
+
+struct  Cairn__IndexEntry
+{
+  ProtobufCMessage base;
+  uint64_t item;
+  /*
+   * Absent if the item doesn't belong in an index: it is deleted, or it is a file without text.
+   */
+  protobuf_c_boolean has_parent;
+  uint64_t parent;
+  /*
+   * Identifies a file's text. Absent for a folder.
+   */
+  protobuf_c_boolean has_stamp;
+  uint64_t stamp;
+  /*
+   * The file's current version.
+   */
+  protobuf_c_boolean has_version;
+  uint64_t version;
+};
+#define CAIRN__INDEX_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__index_entry__descriptor) \
+    , 0, 0, 0, 0, 0, 0, 0 }
+
+
+/*
+ * Asks which part of a search index the actor may search.
+ */
+struct  Cairn__SearchScopeQuery
+{
+  ProtobufCMessage base;
+  /*
+   * The positions of the index. Absent if it doesn't exist yet.
+   */
+  Cairn__FeedPosition *feed;
+  uint64_t text;
+  /*
+   * Narrows the scope to this folder.
+   */
+  protobuf_c_boolean has_folder;
+  uint64_t folder;
+  /*
+   * Items that may be shared with the actor, for drives with too many grants to examine.
+   * At most 256 items.
+   */
+  size_t n_shared_items;
+  Cairn__ItemNumber **shared_items;
+};
+#define CAIRN__SEARCH_SCOPE_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__search_scope_query__descriptor) \
+    , NULL, 0, 0, 0, 0,NULL }
+
+
+/*
+ * An item is in the scope if the nearest listed item on its way up is one of `roots`.
+ */
+struct  Cairn__SearchScopeAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * At most 4000 items.
+   */
+  size_t n_roots;
+  Cairn__ItemNumber **roots;
+  /*
+   * At most 4000 items.
+   */
+  size_t n_excluded;
+  Cairn__ItemNumber **excluded;
+  /*
+   * If false, the scope may have files that the actor can't read.
+   */
+  protobuf_c_boolean is_exact;
+  /*
+   * The changes and texts that the index lacks. Other actors than the owner get 0 or 1.
+   */
+  uint64_t pending_count;
+  /*
+   * The sequence number of the drive's latest change.
+   */
+  uint64_t sequence_last;
+};
+#define CAIRN__SEARCH_SCOPE_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__search_scope_answer__descriptor) \
+    , 0,NULL, 0,NULL, 0, 0, 0 }
+
+
+/*
+ * Checks the hits of a search index: the actor sees the file, it is in the tree, it still has that
+ * text, and it meets the filters.
+ */
+struct  Cairn__CheckHitsQuery
+{
+  ProtobufCMessage base;
+  /*
+   * At most 1000 items.
+   */
+  size_t n_files;
+  Cairn__StampedItem **files;
+  /*
+   * The filters. Its `text` only decides `CheckedHit.is_name_match`.
+   */
+  Cairn__SearchQuery *filters;
+  protobuf_c_boolean wants_paths;
+};
+#define CAIRN__CHECK_HITS_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__check_hits_query__descriptor) \
+    , 0,NULL, NULL, 0 }
+
+
+struct  Cairn__StampedItem
+{
+  ProtobufCMessage base;
+  uint64_t item;
+  /*
+   * The `IndexEntry.stamp` of the text that was indexed.
+   */
+  uint64_t stamp;
+};
+#define CAIRN__STAMPED_ITEM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__stamped_item__descriptor) \
+    , 0, 0 }
+
+
+struct  Cairn__CheckHitsAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * The files that have passed. At most 1000 items.
+   */
+  size_t n_hits;
+  Cairn__CheckedHit **hits;
+  /*
+   * How many of the requested files the answer covers: as many as fit, and at least one.
+   */
+  uint32_t examined_count;
+};
+#define CAIRN__CHECK_HITS_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__check_hits_answer__descriptor) \
+    , 0,NULL, 0 }
+
+
+struct  Cairn__CheckedHit
+{
+  ProtobufCMessage base;
+  Cairn__ItemInfo *info;
+  /*
+   * The search by names finds the file too.
+   */
+  protobuf_c_boolean is_name_match;
+};
+#define CAIRN__CHECKED_HIT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__checked_hit__descriptor) \
+    , NULL, 0 }
+
+
 /* Cairn__ShardQuery methods */
 void   cairn__shard_query__init
                      (Cairn__ShardQuery         *message);
@@ -2752,6 +3015,39 @@ void   cairn__notices_answer__init
 /* Cairn__Notice methods */
 void   cairn__notice__init
                      (Cairn__Notice         *message);
+/* Cairn__IndexChangesQuery methods */
+void   cairn__index_changes_query__init
+                     (Cairn__IndexChangesQuery         *message);
+/* Cairn__IndexChangesAnswer methods */
+void   cairn__index_changes_answer__init
+                     (Cairn__IndexChangesAnswer         *message);
+/* Cairn__IndexItemsQuery methods */
+void   cairn__index_items_query__init
+                     (Cairn__IndexItemsQuery         *message);
+/* Cairn__IndexItemsAnswer methods */
+void   cairn__index_items_answer__init
+                     (Cairn__IndexItemsAnswer         *message);
+/* Cairn__IndexEntry methods */
+void   cairn__index_entry__init
+                     (Cairn__IndexEntry         *message);
+/* Cairn__SearchScopeQuery methods */
+void   cairn__search_scope_query__init
+                     (Cairn__SearchScopeQuery         *message);
+/* Cairn__SearchScopeAnswer methods */
+void   cairn__search_scope_answer__init
+                     (Cairn__SearchScopeAnswer         *message);
+/* Cairn__CheckHitsQuery methods */
+void   cairn__check_hits_query__init
+                     (Cairn__CheckHitsQuery         *message);
+/* Cairn__StampedItem methods */
+void   cairn__stamped_item__init
+                     (Cairn__StampedItem         *message);
+/* Cairn__CheckHitsAnswer methods */
+void   cairn__check_hits_answer__init
+                     (Cairn__CheckHitsAnswer         *message);
+/* Cairn__CheckedHit methods */
+void   cairn__checked_hit__init
+                     (Cairn__CheckedHit         *message);
 /* --- per-message closures --- */
 
 typedef void (*Cairn__ShardQuery_Closure)
@@ -3063,6 +3359,39 @@ typedef void (*Cairn__NoticesAnswer_Closure)
 typedef void (*Cairn__Notice_Closure)
                  (const Cairn__Notice *message,
                   void *closure_data);
+typedef void (*Cairn__IndexChangesQuery_Closure)
+                 (const Cairn__IndexChangesQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__IndexChangesAnswer_Closure)
+                 (const Cairn__IndexChangesAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__IndexItemsQuery_Closure)
+                 (const Cairn__IndexItemsQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__IndexItemsAnswer_Closure)
+                 (const Cairn__IndexItemsAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__IndexEntry_Closure)
+                 (const Cairn__IndexEntry *message,
+                  void *closure_data);
+typedef void (*Cairn__SearchScopeQuery_Closure)
+                 (const Cairn__SearchScopeQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__SearchScopeAnswer_Closure)
+                 (const Cairn__SearchScopeAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__CheckHitsQuery_Closure)
+                 (const Cairn__CheckHitsQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__StampedItem_Closure)
+                 (const Cairn__StampedItem *message,
+                  void *closure_data);
+typedef void (*Cairn__CheckHitsAnswer_Closure)
+                 (const Cairn__CheckHitsAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__CheckedHit_Closure)
+                 (const Cairn__CheckedHit *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -3173,6 +3502,17 @@ extern const ProtobufCMessageDescriptor cairn__drive_audit_row_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__notices_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__notices_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__notice__descriptor;
+extern const ProtobufCMessageDescriptor cairn__index_changes_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__index_changes_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__index_items_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__index_items_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__index_entry__descriptor;
+extern const ProtobufCMessageDescriptor cairn__search_scope_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__search_scope_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__check_hits_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__stamped_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__check_hits_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__checked_hit__descriptor;
 
 PROTOBUF_C__END_DECLS
 

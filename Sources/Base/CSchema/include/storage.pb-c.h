@@ -34,6 +34,7 @@ typedef struct Cairn__ChunkDigests Cairn__ChunkDigests;
 typedef struct Cairn__ChunkNumbers Cairn__ChunkNumbers;
 typedef struct Cairn__ChunkState Cairn__ChunkState;
 typedef struct Cairn__StorageReport Cairn__StorageReport;
+typedef struct Cairn__IndexMessage Cairn__IndexMessage;
 typedef struct Cairn__ListProblems Cairn__ListProblems;
 typedef struct Cairn__NodeProblems Cairn__NodeProblems;
 typedef struct Cairn__LedGroup Cairn__LedGroup;
@@ -76,7 +77,8 @@ typedef enum {
   CAIRN__STORAGE_CALL__CALL_CONDEMN = 8,
   CAIRN__STORAGE_CALL__CALL_DELETE_CHUNKS = 9,
   CAIRN__STORAGE_CALL__CALL_DESCRIBE = 10,
-  CAIRN__STORAGE_CALL__CALL_PROBLEMS = 11
+  CAIRN__STORAGE_CALL__CALL_PROBLEMS = 11,
+  CAIRN__STORAGE_CALL__CALL_INDEX = 430
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__STORAGE_CALL__CALL__CASE)
 } Cairn__StorageCall__CallCase;
 
@@ -104,6 +106,7 @@ struct  Cairn__StorageCall
     Cairn__DeleteChunks *delete_chunks;
     Cairn__DescribeChunk *describe;
     Cairn__ListProblems *problems;
+    Cairn__IndexMessage *index;
   };
 };
 #define CAIRN__STORAGE_CALL__INIT \
@@ -300,7 +303,8 @@ typedef enum {
   CAIRN__STORAGE_REPLY__REPLY_DIGESTS = 7,
   CAIRN__STORAGE_REPLY__REPLY_NUMBERS = 8,
   CAIRN__STORAGE_REPLY__REPLY_STATE = 9,
-  CAIRN__STORAGE_REPLY__REPLY_PROBLEMS = 11
+  CAIRN__STORAGE_REPLY__REPLY_PROBLEMS = 11,
+  CAIRN__STORAGE_REPLY__REPLY_INDEX = 430
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__STORAGE_REPLY__REPLY__CASE)
 } Cairn__StorageReply__ReplyCase;
 
@@ -324,6 +328,7 @@ struct  Cairn__StorageReply
     Cairn__ChunkNumbers *numbers;
     Cairn__ChunkState *state;
     Cairn__NodeProblems *problems;
+    Cairn__IndexMessage *index;
   };
 };
 #define CAIRN__STORAGE_REPLY__INIT \
@@ -535,6 +540,18 @@ struct  Cairn__StorageReport
     , 0, 0, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL }
 
 
+/*
+ * The raw bytes that follow are an `IndexRequest` or an `IndexResponse`. From format version 5 on.
+ */
+struct  Cairn__IndexMessage
+{
+  ProtobufCMessage base;
+};
+#define CAIRN__INDEX_MESSAGE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__index_message__descriptor) \
+     }
+
+
 struct  Cairn__ListProblems
 {
   ProtobufCMessage base;
@@ -653,6 +670,9 @@ void   cairn__chunk_state__init
 /* Cairn__StorageReport methods */
 void   cairn__storage_report__init
                      (Cairn__StorageReport         *message);
+/* Cairn__IndexMessage methods */
+void   cairn__index_message__init
+                     (Cairn__IndexMessage         *message);
 /* Cairn__ListProblems methods */
 void   cairn__list_problems__init
                      (Cairn__ListProblems         *message);
@@ -724,6 +744,9 @@ typedef void (*Cairn__ChunkState_Closure)
 typedef void (*Cairn__StorageReport_Closure)
                  (const Cairn__StorageReport *message,
                   void *closure_data);
+typedef void (*Cairn__IndexMessage_Closure)
+                 (const Cairn__IndexMessage *message,
+                  void *closure_data);
 typedef void (*Cairn__ListProblems_Closure)
                  (const Cairn__ListProblems *message,
                   void *closure_data);
@@ -762,6 +785,7 @@ extern const ProtobufCMessageDescriptor cairn__chunk_digests__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_numbers__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_state__descriptor;
 extern const ProtobufCMessageDescriptor cairn__storage_report__descriptor;
+extern const ProtobufCMessageDescriptor cairn__index_message__descriptor;
 extern const ProtobufCMessageDescriptor cairn__list_problems__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_problems__descriptor;
 extern const ProtobufCMessageDescriptor cairn__led_group__descriptor;

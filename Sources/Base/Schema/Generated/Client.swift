@@ -212,6 +212,7 @@ package enum ClientRequestBody: Equatable, Sendable {
     case readChunks(ClientReadChunks)
     case verifyChunks(ClientScrubChunks)
     case skipEntry(ClientSkipEntry)
+    case searchIndexes(ClientSearchIndexes)
 }
 
 package struct ClientRequest: Message {
@@ -269,6 +270,8 @@ package struct ClientRequest: Message {
             body = unsafe try .verifyChunks(ClientScrubChunks(Native(c.pointee.verify_chunks)))
         case 40:
             body = unsafe try .skipEntry(ClientSkipEntry(Native(c.pointee.skip_entry)))
+        case 430:
+            body = unsafe try .searchIndexes(ClientSearchIndexes(Native(c.pointee.search_indexes)))
         default: throw .missing(field: "ClientRequest.body")
         }
     }
@@ -340,6 +343,10 @@ package struct ClientRequest: Message {
             unsafe c.pointee.body_case = .init(rawValue: 40)
             unsafe c.pointee.skip_entry = try value.fill(arena).bound(
                 to: Cairn__ClientSkipEntry.self)
+        case .searchIndexes(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 430)
+            unsafe c.pointee.search_indexes = try value.fill(arena).bound(
+                to: Cairn__ClientSearchIndexes.self)
         }
         return unsafe Native(c)
     }
@@ -677,6 +684,95 @@ package struct ClientScrubChunks: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__client_scrub_chunks__init, for: "ClientScrubChunks")
+        return unsafe Native(c)
+    }
+}
+
+/// Requests a report on the node's search indexes. From format version 5 on.
+package struct ClientSearchIndexes: Message {
+    /// Discards the indexes first, so that they are built again.
+    package var rebuilds: Bool
+    /// Discards only the index of this drive.
+    package var drive: UInt64?
+
+    package init(rebuilds: Bool, drive: UInt64? = nil) {
+        self.rebuilds = rebuilds
+        self.drive = drive
+    }
+
+    package static let layout = unsafe Layout(cairn__client_search_indexes__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ClientSearchIndexes.self)
+        rebuilds = unsafe c.pointee.rebuilds != 0
+        drive = unsafe c.pointee.has_drive != 0 ? c.pointee.drive : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(
+            cairn__client_search_indexes__init, for: "ClientSearchIndexes")
+        unsafe c.pointee.rebuilds = rebuilds ? 1 : 0
+        if let drive {
+            unsafe c.pointee.has_drive = 1
+            unsafe c.pointee.drive = drive
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct SearchIndexReport: Message {
+    /// The number of drives that have an index on the node, and the totals of these indexes.
+    package var driveCount: UInt64
+    package var textCount: UInt64
+    package var byteCount: UInt64
+    /// The number of indexes that are being built or repaired.
+    package var buildingCount: UInt64
+    /// The number of drives with changes that aren't indexed yet, and the longest wait among them.
+    package var behindCount: UInt64
+    package var lagMilliseconds: UInt64
+    /// Why some index makes no progress. At most 1 KiB.
+    package var problem: String?
+
+    package init(
+        driveCount: UInt64, textCount: UInt64, byteCount: UInt64, buildingCount: UInt64,
+        behindCount: UInt64, lagMilliseconds: UInt64, problem: String? = nil
+    ) {
+        self.driveCount = driveCount
+        self.textCount = textCount
+        self.byteCount = byteCount
+        self.buildingCount = buildingCount
+        self.behindCount = behindCount
+        self.lagMilliseconds = lagMilliseconds
+        self.problem = problem
+    }
+
+    package static let layout = unsafe Layout(cairn__search_index_report__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SearchIndexReport.self)
+        driveCount = unsafe c.pointee.drive_count
+        textCount = unsafe c.pointee.text_count
+        byteCount = unsafe c.pointee.byte_count
+        buildingCount = unsafe c.pointee.building_count
+        behindCount = unsafe c.pointee.behind_count
+        lagMilliseconds = unsafe c.pointee.lag_milliseconds
+        problem =
+            unsafe try c.pointee.problem != nil
+            ? readText(c.pointee.problem, max: 1024, "SearchIndexReport.problem") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__search_index_report__init, for: "SearchIndexReport")
+        unsafe c.pointee.drive_count = driveCount
+        unsafe c.pointee.text_count = textCount
+        unsafe c.pointee.byte_count = byteCount
+        unsafe c.pointee.building_count = buildingCount
+        unsafe c.pointee.behind_count = behindCount
+        unsafe c.pointee.lag_milliseconds = lagMilliseconds
+        if let problem {
+            unsafe c.pointee.problem = try arena.text(
+                problem, max: 1024, "SearchIndexReport.problem")
+        }
         return unsafe Native(c)
     }
 }
@@ -1136,6 +1232,7 @@ package enum ClientAnswerBody: Equatable, Sendable {
     case recoveryReports(RecoveryReports)
     case located(LocatedChunk)
     case contents(ChunkContents)
+    case searchIndexes(SearchIndexReport)
 }
 
 package struct ClientAnswer: Message {
@@ -1185,6 +1282,8 @@ package struct ClientAnswer: Message {
             body = unsafe try .located(LocatedChunk(Native(c.pointee.located)))
         case 26:
             body = unsafe try .contents(ChunkContents(Native(c.pointee.contents)))
+        case 430:
+            body = unsafe try .searchIndexes(SearchIndexReport(Native(c.pointee.search_indexes)))
         default: throw .missing(field: "ClientAnswer.body")
         }
     }
@@ -1240,6 +1339,10 @@ package struct ClientAnswer: Message {
         case .contents(let value):
             unsafe c.pointee.body_case = .init(rawValue: 26)
             unsafe c.pointee.contents = try value.fill(arena).bound(to: Cairn__ChunkContents.self)
+        case .searchIndexes(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 430)
+            unsafe c.pointee.search_indexes = try value.fill(arena).bound(
+                to: Cairn__SearchIndexReport.self)
         }
         return unsafe Native(c)
     }

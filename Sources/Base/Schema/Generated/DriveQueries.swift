@@ -530,6 +530,10 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case comments(CommentsQuery)
     case devices(DevicesQuery)
     case search(SearchQuery)
+    case indexChanges(IndexChangesQuery)
+    case indexItems(IndexItemsQuery)
+    case searchScope(SearchScopeQuery)
+    case checkHits(CheckHitsQuery)
     case stars(StarsQuery)
     case shared(SharedQuery)
     case shares(SharesQuery)
@@ -612,6 +616,14 @@ package struct DriveQuery: Message {
             question = unsafe try .devices(DevicesQuery(Native(c.pointee.devices)))
         case 15:
             question = unsafe try .search(SearchQuery(Native(c.pointee.search)))
+        case 430:
+            question = unsafe try .indexChanges(IndexChangesQuery(Native(c.pointee.index_changes)))
+        case 431:
+            question = unsafe try .indexItems(IndexItemsQuery(Native(c.pointee.index_items)))
+        case 432:
+            question = unsafe try .searchScope(SearchScopeQuery(Native(c.pointee.search_scope)))
+        case 433:
+            question = unsafe try .checkHits(CheckHitsQuery(Native(c.pointee.check_hits)))
         case 16:
             question = unsafe try .stars(StarsQuery(Native(c.pointee.stars)))
         case 17:
@@ -716,6 +728,22 @@ package struct DriveQuery: Message {
         case .search(let value):
             unsafe c.pointee.question_case = .init(rawValue: 15)
             unsafe c.pointee.search = try value.fill(arena).bound(to: Cairn__SearchQuery.self)
+        case .indexChanges(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 430)
+            unsafe c.pointee.index_changes = try value.fill(arena).bound(
+                to: Cairn__IndexChangesQuery.self)
+        case .indexItems(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 431)
+            unsafe c.pointee.index_items = try value.fill(arena).bound(
+                to: Cairn__IndexItemsQuery.self)
+        case .searchScope(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 432)
+            unsafe c.pointee.search_scope = try value.fill(arena).bound(
+                to: Cairn__SearchScopeQuery.self)
+        case .checkHits(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 433)
+            unsafe c.pointee.check_hits = try value.fill(arena).bound(
+                to: Cairn__CheckHitsQuery.self)
         case .stars(let value):
             unsafe c.pointee.question_case = .init(rawValue: 16)
             unsafe c.pointee.stars = try value.fill(arena).bound(to: Cairn__StarsQuery.self)
@@ -780,6 +808,10 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case comments(CommentsAnswer)
     case devices(DevicesAnswer)
     case found(SearchAnswer)
+    case indexChanges(IndexChangesAnswer)
+    case indexItems(IndexItemsAnswer)
+    case searchScope(SearchScopeAnswer)
+    case checkHits(CheckHitsAnswer)
     case shared(SharedAnswer)
     case shares(SharesAnswer)
     case activity(ActivityAnswer)
@@ -845,6 +877,14 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .devices(DevicesAnswer(Native(c.pointee.devices)))
         case 13:
             answer = unsafe try .found(SearchAnswer(Native(c.pointee.found)))
+        case 430:
+            answer = unsafe try .indexChanges(IndexChangesAnswer(Native(c.pointee.index_changes)))
+        case 431:
+            answer = unsafe try .indexItems(IndexItemsAnswer(Native(c.pointee.index_items)))
+        case 432:
+            answer = unsafe try .searchScope(SearchScopeAnswer(Native(c.pointee.search_scope)))
+        case 433:
+            answer = unsafe try .checkHits(CheckHitsAnswer(Native(c.pointee.check_hits)))
         case 14:
             answer = unsafe try .shared(SharedAnswer(Native(c.pointee.shared)))
         case 15:
@@ -938,6 +978,22 @@ package struct DriveQueryAnswer: Message {
         case .found(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 13)
             unsafe c.pointee.found = try value.fill(arena).bound(to: Cairn__SearchAnswer.self)
+        case .indexChanges(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 430)
+            unsafe c.pointee.index_changes = try value.fill(arena).bound(
+                to: Cairn__IndexChangesAnswer.self)
+        case .indexItems(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 431)
+            unsafe c.pointee.index_items = try value.fill(arena).bound(
+                to: Cairn__IndexItemsAnswer.self)
+        case .searchScope(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 432)
+            unsafe c.pointee.search_scope = try value.fill(arena).bound(
+                to: Cairn__SearchScopeAnswer.self)
+        case .checkHits(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 433)
+            unsafe c.pointee.check_hits = try value.fill(arena).bound(
+                to: Cairn__CheckHitsAnswer.self)
         case .shared(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 14)
             unsafe c.pointee.shared = try value.fill(arena).bound(to: Cairn__SharedAnswer.self)
@@ -4511,6 +4567,429 @@ package struct Notice: Message {
         let c = unsafe try arena.make(cairn__notice__init, for: "Notice")
         unsafe c.pointee.sequence = sequence
         unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__NoticeRow.self)
+        return unsafe Native(c)
+    }
+}
+
+/// Lists the current states of the items that have changed, for a search index. Owner only.
+package struct IndexChangesQuery: Message {
+    /// If absent, the answer has no items, and its positions are the latest ones.
+    package var feed: FeedPosition?
+    /// The position in the log of text arrivals.
+    package var text: UInt64
+
+    package init(feed: FeedPosition? = nil, text: UInt64) {
+        self.feed = feed
+        self.text = text
+    }
+
+    package static let layout = unsafe Layout(cairn__index_changes_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__IndexChangesQuery.self)
+        feed = unsafe try c.pointee.feed != nil ? FeedPosition(Native(c.pointee.feed)) : nil
+        text = unsafe c.pointee.text
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__index_changes_query__init, for: "IndexChangesQuery")
+        if let feed {
+            unsafe c.pointee.feed = try feed.fill(arena).bound(to: Cairn__FeedPosition.self)
+        }
+        unsafe c.pointee.text = text
+        return unsafe Native(c)
+    }
+}
+
+package struct IndexChangesAnswer: Message {
+    /// At most 2000 items.
+    package var entries: [IndexEntry]
+    /// The positions up to which the answer covers the changes and the text arrivals.
+    package var feed: FeedPosition
+    package var text: UInt64
+    package var hasMore: Bool
+    /// The sequence number of the drive's latest change.
+    package var sequenceLast: UInt64
+
+    package init(
+        entries: [IndexEntry] = [], feed: FeedPosition, text: UInt64, hasMore: Bool,
+        sequenceLast: UInt64
+    ) {
+        self.entries = entries
+        self.feed = feed
+        self.text = text
+        self.hasMore = hasMore
+        self.sequenceLast = sequenceLast
+    }
+
+    package static let layout = unsafe Layout(cairn__index_changes_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__IndexChangesAnswer.self)
+        entries = unsafe try readList(
+            c.pointee.entries, count: c.pointee.n_entries, max: 2000, "IndexChangesAnswer.entries"
+        ) { item throws(SchemaError) in unsafe try IndexEntry(Native(item)) }
+        feed = unsafe try FeedPosition(Native(c.pointee.feed))
+        text = unsafe c.pointee.text
+        hasMore = unsafe c.pointee.has_more != 0
+        sequenceLast = unsafe c.pointee.sequence_last
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__index_changes_answer__init, for: "IndexChangesAnswer")
+        unsafe (c.pointee.entries, c.pointee.n_entries) = try arena.list(
+            entries, max: 2000, "IndexChangesAnswer.entries"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__IndexEntry.self)
+        }
+        unsafe c.pointee.feed = try feed.fill(arena).bound(to: Cairn__FeedPosition.self)
+        unsafe c.pointee.text = text
+        unsafe c.pointee.has_more = hasMore ? 1 : 0
+        unsafe c.pointee.sequence_last = sequenceLast
+        return unsafe Native(c)
+    }
+}
+
+/// Lists the items that belong in a search index, by number. Owner only.
+package struct IndexItemsQuery: Message {
+    package var after: UInt64
+
+    package init(after: UInt64) {
+        self.after = after
+    }
+
+    package static let layout = unsafe Layout(cairn__index_items_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__IndexItemsQuery.self)
+        after = unsafe c.pointee.after
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__index_items_query__init, for: "IndexItemsQuery")
+        unsafe c.pointee.after = after
+        return unsafe Native(c)
+    }
+}
+
+package struct IndexItemsAnswer: Message {
+    /// A page can be short, or empty. At most 1000 items.
+    package var entries: [IndexEntry]
+    /// The last item that was examined; absent on the last page.
+    package var last: UInt64?
+    /// The sequence number of the drive's latest change.
+    package var sequenceLast: UInt64
+
+    package init(entries: [IndexEntry] = [], last: UInt64? = nil, sequenceLast: UInt64) {
+        self.entries = entries
+        self.last = last
+        self.sequenceLast = sequenceLast
+    }
+
+    package static let layout = unsafe Layout(cairn__index_items_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__IndexItemsAnswer.self)
+        entries = unsafe try readList(
+            c.pointee.entries, count: c.pointee.n_entries, max: 1000, "IndexItemsAnswer.entries"
+        ) { item throws(SchemaError) in unsafe try IndexEntry(Native(item)) }
+        last = unsafe c.pointee.has_last != 0 ? c.pointee.last : nil
+        sequenceLast = unsafe c.pointee.sequence_last
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__index_items_answer__init, for: "IndexItemsAnswer")
+        unsafe (c.pointee.entries, c.pointee.n_entries) = try arena.list(
+            entries, max: 1000, "IndexItemsAnswer.entries"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__IndexEntry.self)
+        }
+        if let last {
+            unsafe c.pointee.has_last = 1
+            unsafe c.pointee.last = last
+        }
+        unsafe c.pointee.sequence_last = sequenceLast
+        return unsafe Native(c)
+    }
+}
+
+package struct IndexEntry: Message {
+    package var item: UInt64
+    /// Absent if the item doesn't belong in an index: it is deleted, or it is a file without text.
+    package var parent: UInt64?
+    /// Identifies a file's text. Absent for a folder.
+    package var stamp: UInt64?
+    /// The file's current version.
+    package var version: UInt64?
+
+    package init(item: UInt64, parent: UInt64? = nil, stamp: UInt64? = nil, version: UInt64? = nil)
+    {
+        self.item = item
+        self.parent = parent
+        self.stamp = stamp
+        self.version = version
+    }
+
+    package static let layout = unsafe Layout(cairn__index_entry__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__IndexEntry.self)
+        item = unsafe c.pointee.item
+        parent = unsafe c.pointee.has_parent != 0 ? c.pointee.parent : nil
+        stamp = unsafe c.pointee.has_stamp != 0 ? c.pointee.stamp : nil
+        version = unsafe c.pointee.has_version != 0 ? c.pointee.version : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__index_entry__init, for: "IndexEntry")
+        unsafe c.pointee.item = item
+        if let parent {
+            unsafe c.pointee.has_parent = 1
+            unsafe c.pointee.parent = parent
+        }
+        if let stamp {
+            unsafe c.pointee.has_stamp = 1
+            unsafe c.pointee.stamp = stamp
+        }
+        if let version {
+            unsafe c.pointee.has_version = 1
+            unsafe c.pointee.version = version
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Asks which part of a search index the actor may search.
+package struct SearchScopeQuery: Message {
+    /// The positions of the index. Absent if it doesn't exist yet.
+    package var feed: FeedPosition?
+    package var text: UInt64
+    /// Narrows the scope to this folder.
+    package var folder: UInt64?
+    /// Items that may be shared with the actor, for drives with too many grants to examine.
+    /// At most 256 items.
+    package var sharedItems: [ItemNumber]
+
+    package init(
+        feed: FeedPosition? = nil, text: UInt64, folder: UInt64? = nil,
+        sharedItems: [ItemNumber] = []
+    ) {
+        self.feed = feed
+        self.text = text
+        self.folder = folder
+        self.sharedItems = sharedItems
+    }
+
+    package static let layout = unsafe Layout(cairn__search_scope_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SearchScopeQuery.self)
+        feed = unsafe try c.pointee.feed != nil ? FeedPosition(Native(c.pointee.feed)) : nil
+        text = unsafe c.pointee.text
+        folder = unsafe c.pointee.has_folder != 0 ? c.pointee.folder : nil
+        sharedItems = unsafe try readList(
+            c.pointee.shared_items, count: c.pointee.n_shared_items, max: 256,
+            "SearchScopeQuery.shared_items"
+        ) { item throws(SchemaError) in unsafe try ItemNumber(Native(item)) }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__search_scope_query__init, for: "SearchScopeQuery")
+        if let feed {
+            unsafe c.pointee.feed = try feed.fill(arena).bound(to: Cairn__FeedPosition.self)
+        }
+        unsafe c.pointee.text = text
+        if let folder {
+            unsafe c.pointee.has_folder = 1
+            unsafe c.pointee.folder = folder
+        }
+        unsafe (c.pointee.shared_items, c.pointee.n_shared_items) = try arena.list(
+            sharedItems, max: 256, "SearchScopeQuery.shared_items"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ItemNumber.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// An item is in the scope if the nearest listed item on its way up is one of `roots`.
+package struct SearchScopeAnswer: Message {
+    /// At most 4000 items.
+    package var roots: [ItemNumber]
+    /// At most 4000 items.
+    package var excluded: [ItemNumber]
+    /// If false, the scope may have files that the actor can't read.
+    package var isExact: Bool
+    /// The changes and texts that the index lacks. Other actors than the owner get 0 or 1.
+    package var pendingCount: UInt64
+    /// The sequence number of the drive's latest change.
+    package var sequenceLast: UInt64
+
+    package init(
+        roots: [ItemNumber] = [], excluded: [ItemNumber] = [], isExact: Bool, pendingCount: UInt64,
+        sequenceLast: UInt64
+    ) {
+        self.roots = roots
+        self.excluded = excluded
+        self.isExact = isExact
+        self.pendingCount = pendingCount
+        self.sequenceLast = sequenceLast
+    }
+
+    package static let layout = unsafe Layout(cairn__search_scope_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SearchScopeAnswer.self)
+        roots = unsafe try readList(
+            c.pointee.roots, count: c.pointee.n_roots, max: 4000, "SearchScopeAnswer.roots"
+        ) { item throws(SchemaError) in unsafe try ItemNumber(Native(item)) }
+        excluded = unsafe try readList(
+            c.pointee.excluded, count: c.pointee.n_excluded, max: 4000, "SearchScopeAnswer.excluded"
+        ) { item throws(SchemaError) in unsafe try ItemNumber(Native(item)) }
+        isExact = unsafe c.pointee.is_exact != 0
+        pendingCount = unsafe c.pointee.pending_count
+        sequenceLast = unsafe c.pointee.sequence_last
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__search_scope_answer__init, for: "SearchScopeAnswer")
+        unsafe (c.pointee.roots, c.pointee.n_roots) = try arena.list(
+            roots, max: 4000, "SearchScopeAnswer.roots"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ItemNumber.self)
+        }
+        unsafe (c.pointee.excluded, c.pointee.n_excluded) = try arena.list(
+            excluded, max: 4000, "SearchScopeAnswer.excluded"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ItemNumber.self)
+        }
+        unsafe c.pointee.is_exact = isExact ? 1 : 0
+        unsafe c.pointee.pending_count = pendingCount
+        unsafe c.pointee.sequence_last = sequenceLast
+        return unsafe Native(c)
+    }
+}
+
+/// Checks the hits of a search index: the actor sees the file, it is in the tree, it still has that
+/// text, and it meets the filters.
+package struct CheckHitsQuery: Message {
+    /// At most 1000 items.
+    package var files: [StampedItem]
+    /// The filters. Its `text` only decides `CheckedHit.is_name_match`.
+    package var filters: SearchQuery
+    package var wantsPaths: Bool
+
+    package init(files: [StampedItem] = [], filters: SearchQuery, wantsPaths: Bool) {
+        self.files = files
+        self.filters = filters
+        self.wantsPaths = wantsPaths
+    }
+
+    package static let layout = unsafe Layout(cairn__check_hits_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__CheckHitsQuery.self)
+        files = unsafe try readList(
+            c.pointee.files, count: c.pointee.n_files, max: 1000, "CheckHitsQuery.files"
+        ) { item throws(SchemaError) in unsafe try StampedItem(Native(item)) }
+        filters = unsafe try SearchQuery(Native(c.pointee.filters))
+        wantsPaths = unsafe c.pointee.wants_paths != 0
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__check_hits_query__init, for: "CheckHitsQuery")
+        unsafe (c.pointee.files, c.pointee.n_files) = try arena.list(
+            files, max: 1000, "CheckHitsQuery.files"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__StampedItem.self)
+        }
+        unsafe c.pointee.filters = try filters.fill(arena).bound(to: Cairn__SearchQuery.self)
+        unsafe c.pointee.wants_paths = wantsPaths ? 1 : 0
+        return unsafe Native(c)
+    }
+}
+
+package struct StampedItem: Message {
+    package var item: UInt64
+    /// The `IndexEntry.stamp` of the text that was indexed.
+    package var stamp: UInt64
+
+    package init(item: UInt64, stamp: UInt64) {
+        self.item = item
+        self.stamp = stamp
+    }
+
+    package static let layout = unsafe Layout(cairn__stamped_item__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__StampedItem.self)
+        item = unsafe c.pointee.item
+        stamp = unsafe c.pointee.stamp
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__stamped_item__init, for: "StampedItem")
+        unsafe c.pointee.item = item
+        unsafe c.pointee.stamp = stamp
+        return unsafe Native(c)
+    }
+}
+
+package struct CheckHitsAnswer: Message {
+    /// The files that have passed. At most 1000 items.
+    package var hits: [CheckedHit]
+    /// How many of the requested files the answer covers: as many as fit, and at least one.
+    package var examinedCount: UInt32
+
+    package init(hits: [CheckedHit] = [], examinedCount: UInt32) {
+        self.hits = hits
+        self.examinedCount = examinedCount
+    }
+
+    package static let layout = unsafe Layout(cairn__check_hits_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__CheckHitsAnswer.self)
+        hits = unsafe try readList(
+            c.pointee.hits, count: c.pointee.n_hits, max: 1000, "CheckHitsAnswer.hits"
+        ) { item throws(SchemaError) in unsafe try CheckedHit(Native(item)) }
+        examinedCount = unsafe c.pointee.examined_count
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__check_hits_answer__init, for: "CheckHitsAnswer")
+        unsafe (c.pointee.hits, c.pointee.n_hits) = try arena.list(
+            hits, max: 1000, "CheckHitsAnswer.hits"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__CheckedHit.self)
+        }
+        unsafe c.pointee.examined_count = examinedCount
+        return unsafe Native(c)
+    }
+}
+
+package struct CheckedHit: Message {
+    package var info: ItemInfo
+    /// The search by names finds the file too.
+    package var isNameMatch: Bool
+
+    package init(info: ItemInfo, isNameMatch: Bool) {
+        self.info = info
+        self.isNameMatch = isNameMatch
+    }
+
+    package static let layout = unsafe Layout(cairn__checked_hit__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__CheckedHit.self)
+        info = unsafe try ItemInfo(Native(c.pointee.info))
+        isNameMatch = unsafe c.pointee.is_name_match != 0
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__checked_hit__init, for: "CheckedHit")
+        unsafe c.pointee.info = try info.fill(arena).bound(to: Cairn__ItemInfo.self)
+        unsafe c.pointee.is_name_match = isNameMatch ? 1 : 0
         return unsafe Native(c)
     }
 }

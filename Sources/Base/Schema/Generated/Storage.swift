@@ -28,6 +28,7 @@ package enum StorageCallCall: Equatable, Sendable {
     case deleteChunks(DeleteChunks)
     case describe(DescribeChunk)
     case problems(ListProblems)
+    case index(IndexMessage)
 }
 
 /// A request to a storage node. Such requests use separate connections, so that chunks never delay a
@@ -69,6 +70,8 @@ package struct StorageCall: Message {
             call = unsafe try .describe(DescribeChunk(Native(c.pointee.describe)))
         case 11:
             call = unsafe try .problems(ListProblems(Native(c.pointee.problems)))
+        case 430:
+            call = unsafe try .index(IndexMessage(Native(c.pointee.index)))
         default: throw .missing(field: "StorageCall.call")
         }
     }
@@ -108,6 +111,9 @@ package struct StorageCall: Message {
         case .problems(let value):
             unsafe c.pointee.call_case = .init(rawValue: 11)
             unsafe c.pointee.problems = try value.fill(arena).bound(to: Cairn__ListProblems.self)
+        case .index(let value):
+            unsafe c.pointee.call_case = .init(rawValue: 430)
+            unsafe c.pointee.index = try value.fill(arena).bound(to: Cairn__IndexMessage.self)
         }
         return unsafe Native(c)
     }
@@ -416,6 +422,7 @@ package enum StorageReplyReply: Equatable, Sendable {
     case numbers(ChunkNumbers)
     case state(ChunkState)
     case problems(NodeProblems)
+    case index(IndexMessage)
 }
 
 package struct StorageReply: Message {
@@ -455,6 +462,8 @@ package struct StorageReply: Message {
             reply = unsafe try .state(ChunkState(Native(c.pointee.state)))
         case 11:
             reply = unsafe try .problems(NodeProblems(Native(c.pointee.problems)))
+        case 430:
+            reply = unsafe try .index(IndexMessage(Native(c.pointee.index)))
         default: throw .missing(field: "StorageReply.reply")
         }
     }
@@ -494,6 +503,9 @@ package struct StorageReply: Message {
         case .problems(let value):
             unsafe c.pointee.reply_case = .init(rawValue: 11)
             unsafe c.pointee.problems = try value.fill(arena).bound(to: Cairn__NodeProblems.self)
+        case .index(let value):
+            unsafe c.pointee.reply_case = .init(rawValue: 430)
+            unsafe c.pointee.index = try value.fill(arena).bound(to: Cairn__IndexMessage.self)
         }
         return unsafe Native(c)
     }
@@ -868,6 +880,23 @@ package struct StorageReport: Message {
             unsafe c.pointee.disk_failure = try arena.text(
                 diskFailure, max: 1024, "StorageReport.disk_failure")
         }
+        return unsafe Native(c)
+    }
+}
+
+/// The raw bytes that follow are an `IndexRequest` or an `IndexResponse`. From format version 5 on.
+package struct IndexMessage: Message {
+
+    package init() {
+    }
+
+    package static let layout = unsafe Layout(cairn__index_message__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__index_message__init, for: "IndexMessage")
         return unsafe Native(c)
     }
 }

@@ -23,6 +23,8 @@ package struct Setting: Sendable {
 
     /// The format version from which shards follow the nodes.
     package static let shardsVersion: UInt32 = 3
+    /// The format version from which the text of files can be searched.
+    package static let searchVersion: UInt32 = 5
 
     init(
         _ name: String, _ kind: Kind, since version: UInt32 = 0, formerDefault: UInt64? = nil,
@@ -75,7 +77,8 @@ package struct Setting: Sendable {
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
         auditTime, clusterTitle, trustedProxies, clusterURL, garbageCollectionInterval,
         linksAllowed, nodeLostTime, repairRate,
-        repairRateBusy, requestsOfAccount, requestsOfAddress, scrubTime, automaticShards,
+        repairRateBusy, requestsOfAccount, requestsOfAddress, scrubTime, searchEnabled,
+        searchLanguage, automaticShards,
         replicaCount, replicaCountPerNode, shardSettleTime, concurrentMovesMax,
         manualUpgrades,
     ]
@@ -139,6 +142,12 @@ package struct Setting: Sendable {
     package static let scrubTime = Setting(
         "scrub.interval", .duration(hour...365 * day, default: 30 * day),
         "The time in which the background scrub reads every chunk once.")
+    package static let searchEnabled = Setting(
+        "search.enabled", .flag(default: true), since: searchVersion,
+        "Whether the text of files is extracted and indexed. Names can always be searched.")
+    package static let searchLanguage = Setting(
+        "search.language", .text(byteCountMax: 32, default: "english"), since: searchVersion,
+        "The language in which search matches word forms, or none. A change rebuilds the indexes.")
     package static let automaticShards = Setting(
         "shard.auto", .flag(default: true), since: shardsVersion,
         "Whether shards are added, filled and removed automatically as nodes join and leave.")

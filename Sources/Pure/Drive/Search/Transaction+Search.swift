@@ -253,7 +253,7 @@ extension Transaction {
     }
 
     /// The item as a result, if the actor may see it and the filters let it through.
-    private func found(
+    func found(
         _ number: UInt64, _ item: ItemRow, _ query: SearchQuery
     ) throws(Failure) -> ItemInfo? {
         let entry = try entry(of: number, item)

@@ -91,10 +91,14 @@ extension Transaction {
 
     func textArrivals(_ query: TextArrivalsQuery) throws(Failure) -> TextArrivalsAnswer {
         guard isOwner else { throw refusal(.noDrive) }
-        var answer = TextArrivalsAnswer(last: query.after, hasMore: false)
-        guard let last = drive.textLast, last > query.after else { return answer }
+        return try textArrivals(after: query.after)
+    }
+
+    func textArrivals(after start: UInt64) throws(Failure) -> TextArrivalsAnswer {
+        var answer = TextArrivalsAnswer(last: start, hasMore: false)
+        guard let last = drive.textLast, last > start else { return answer }
         let prefix = keys.table(.textArrival)
-        try scan(prefix, after: [UInt8](fixed: query.after + 1)[...]) { (rest, _) throws(Failure) in
+        try scan(prefix, after: [UInt8](fixed: start + 1)[...]) { (rest, _) throws(Failure) in
             var reader = KeyReader(rest)
             guard let position = reader.fixed(), let item = reader.ordered() else {
                 throw damaged("a text's arrival", prefix + rest)

@@ -273,7 +273,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 }
                 return .success(.read(read))
             case .status, .report, .locate, .readChunks, .verifyChunks, .transfer, .mark, .export,
-                .page, .log:
+                .page, .log, .searchIndexes:
                 return .success(body)
             case .recoveryReports, .recover, .skipEntry:
                 return .failure(

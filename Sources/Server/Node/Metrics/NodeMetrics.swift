@@ -159,6 +159,7 @@ package final class NodeMetrics: ReplicaMetricsSink {
             case .locate: "locate"
             case .readChunks: "read_chunks"
             case .verifyChunks: "verify_chunks"
+            case .searchIndexes: "search_indexes"
             case .transfer: "transfer"
             case .join: "join"
             case .mark: "mark"

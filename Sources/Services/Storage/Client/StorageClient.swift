@@ -1,5 +1,6 @@
 internal import Chunks
 internal import Crypto
+internal import KeyValue
 internal import Schema
 internal import Synchronization
 package import World
@@ -51,6 +52,9 @@ package actor StorageClient {
     private var timerDue: Instant?
     /// Delayed calls, for example to ask another node for a chunk.
     private var alarms: [ScheduledCallback] = []
+    /// The callers that wait for this node's own search indexes.
+    var indexWaiters: [UInt64: CheckedContinuation<[UInt8]?, Never>] = [:]
+    var indexTicketLast: UInt64 = 0
 
     /// The minimum interval between deadline checks.
     private static let tick = Duration.milliseconds(50)
@@ -71,6 +75,8 @@ package actor StorageClient {
         let call: StorageCallCall
         /// The chunk of a store call, which is sent in pieces.
         let chunk: ChunkBuffer?
+        /// The raw bytes of any other call.
+        let body: [UInt8]
         var offset = 0
     }
 
@@ -87,6 +93,8 @@ package actor StorageClient {
     struct Reply {
         let body: StorageReplyReply
         let bytes: AlignedBuffer?
+        /// The raw bytes of a search index's reply.
+        var data: [UInt8]?
     }
 
     private struct ScheduledCallback {
@@ -156,7 +164,8 @@ package actor StorageClient {
     /// reply.
     func ask(
         _ node: UInt64, _ call: StorageCallCall, sending chunk: ChunkBuffer? = nil,
-        receiving byteCount: Int = 0, forDownload: Bool = false, until deadline: Instant
+        body: [UInt8] = [], receiving byteCount: Int = 0, forDownload: Bool = false,
+        until deadline: Instant
     ) async throws(StorageError) -> Reply {
         var buffer: AlignedBuffer?
         if byteCount > 0 {
@@ -176,7 +185,7 @@ package actor StorageClient {
             armTimer(for: deadline)
             let peer = peers[node] ?? Peer()
             peers[node] = peer
-            peer.sending.append(QueuedCall(ticket: ticket, call: call, chunk: chunk))
+            peer.sending.append(QueuedCall(ticket: ticket, call: call, chunk: chunk, body: body))
             if peer.link == nil { connect(to: node, peer) } else { send(to: peer) }
         }
         return try result.get()
@@ -232,8 +241,10 @@ package actor StorageClient {
                 sending.offset = end
                 if end < chunk.byteCount { peer.sending.append(sending) }
             } else {
-                outcome = frame.send(
-                    StorageCall(ticket: sending.ticket, call: sending.call), on: link)
+                let (head, body) = (
+                    StorageCall(ticket: sending.ticket, call: sending.call), sending.body
+                )
+                outcome = unsafe frame.send(head, body.span.bytes, on: link)
             }
             if outcome == .refused { return link.abort() }
             peer.isPaused = outcome == .acceptedPause
@@ -256,6 +267,9 @@ package actor StorageClient {
             if buffer.byteCount >= request.byteCount {
                 end(reply.ticket, .success(Reply(body: reply.reply, bytes: buffer)))
             }
+        case .index:
+            let data = [UInt8](copying: bytes)
+            end(reply.ticket, .success(Reply(body: reply.reply, bytes: nil, data: data)))
         default: end(reply.ticket, .success(Reply(body: reply.reply, bytes: nil)))
         }
     }

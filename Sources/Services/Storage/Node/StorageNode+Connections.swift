@@ -158,10 +158,26 @@ extension StorageNode {
                 }
                 return .problems(problems)
             }
+        case .index: answerFromIndex([UInt8](copying: bytes), ticket, caller)
         case .describe(let describe):
             answer(ticket, caller) { (node) throws(StorageError) in
                 .state(ChunkState(try await node.state(of: Digest(describe.chunk))))
             }
+        }
+    }
+
+    private func answerFromIndex(
+        _ request: [UInt8], _ ticket: UInt64, _ caller: InboundStorageConnection
+    ) {
+        answer(ticket, caller) { (node) throws(StorageError) in
+            guard let response = await node.indexService(request),
+                response.count <= StorageFrame.pieceByteCountMax
+            else { throw StorageError(.refused(.busy), "the search index can't answer now") }
+            let head = StorageReply(ticket: ticket, reply: .index(IndexMessage()))
+            if unsafe node.frame.send(head, response.span.bytes, on: caller.link) == .refused {
+                caller.link.abort()
+            }
+            return nil
         }
     }
 

@@ -73,6 +73,7 @@ package actor StorageNode {
     var listener: (any Listener)?
     var frame = StorageFrame()
     private(set) var problems: @Sendable () async -> NodeProblems = { NodeProblems() }
+    private(set) var indexService: @Sendable ([UInt8]) async -> [UInt8]? = { _ in nil }
 
     private struct PendingChunkWrite {
         let chunk: ChunkBuffer
@@ -126,6 +127,11 @@ package actor StorageNode {
     /// administrators.
     package func setProblemSource(_ problems: @escaping @Sendable () async -> NodeProblems) {
         self.problems = problems
+    }
+
+    /// Sets the callback that answers requests to this process's search indexes.
+    package func setIndexService(_ service: @escaping @Sendable ([UInt8]) async -> [UInt8]?) {
+        indexService = service
     }
 
     package func serve(until end: Instant) { servesUntil = end }
