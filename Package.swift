@@ -199,6 +199,7 @@ let package = Package(
 
         module("Chunks", in: "Disk", uses: ["Coding", "Crypto", "KeyValue", "World"]),
         module("Journal", in: "Disk", uses: ["Coding", "World"]),
+        module("TextIndex", in: "Disk", uses: ["Coding", "CSQLite", "CStemmer", "SQLite", "World"]),
 
         module("APIModel", in: "Pure", uses: ["Coding", "Crypto", "JSON", "World"]),
         module("Chunking", in: "Pure", uses: ["Crypto"]),
@@ -245,6 +246,7 @@ let package = Package(
         library("CRocksDB"),
         .target(name: "CRocksDBFailures", path: "Sources/CLibraries/CRocksDBFailures"),
         library("CSQLite"),
+        library("CStemmer"),
         library("CWslay"),
         library("CZstd"),
 
@@ -432,6 +434,7 @@ let package = Package(
         tests(of: "SyncDisk", uses: ["CLinuxFiles", "Reconcile", "Sync", "World"]),
         tests(of: "Sync", uses: ["Chunking", "Reconcile", "SyncDevices", "VirtualWorld", "World"]),
         tests(of: "Telemetry", uses: ["World"]),
+        tests(of: "TextIndex", uses: ["VirtualWorld", "World"]),
         tests(of: "TextMerge"),
         tests(of: "Timeline"),
         tests(of: "VirtualWorld", uses: ["World"]),

@@ -10,17 +10,21 @@ internal import CSQLite
     /// may run inside itself.
     private var statements: [String: Statement] = [:]
     private var isDurable = false
+    /// The connection uses it until it is closed.
+    private let vfs: (any SQLiteVFS)?
 
     /// Opens the database, and creates it if it is missing.
-    package init(path: String) throws(SQLiteError) {
+    package init(path: String, vfs: (any SQLiteVFS)? = nil) throws(SQLiteError) {
         var opened: OpaquePointer?
         let flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX
-        let code = unsafe sqlite3_open_v2(path, &opened, flags, nil)
+        let code = unsafe sqlite3_open_v2(path, &opened, flags, vfs?.name)
         guard code == SQLITE_OK, let handle = unsafe opened else {
             defer { unsafe sqlite3_close_v2(opened) }
             throw unsafe SQLiteError(code, of: opened)
         }
         unsafe self.handle = handle
+        self.vfs = vfs
+        if let vfs { try check(unsafe vfs.configure(handle)) }
         // Another process may hold a lock briefly, while it recovers or closes the log.
         unsafe sqlite3_busy_timeout(handle, 10_000)
         // The size limit shrinks the log again after a large transaction.
@@ -108,6 +112,13 @@ internal import CSQLite
     private func check(_ code: Int32) throws(SQLiteError) {
         guard code == SQLITE_OK else { throw unsafe SQLiteError(code, of: handle) }
     }
+}
+
+/// A virtual file system (VFS) that is registered with SQLite, and replaces its file operations.
+package protocol SQLiteVFS: AnyObject {
+    var name: String { get }
+    /// Prepares a new connection before it reads anything, and returns SQLite's result code.
+    func configure(_ connection: OpaquePointer) -> Int32
 }
 
 @safe private final class Statement {

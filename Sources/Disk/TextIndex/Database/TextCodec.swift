@@ -1,0 +1,20 @@
+internal import Coding
+
+/// Converts texts to the forms in which they are stored. All indexes of a store share one codec.
+final class TextCodec {
+    let stemmer: Stemmer
+    private var compressor: Compressor
+    private var decompressor = Decompressor()
+
+    init(language: String) {
+        stemmer = Stemmer(language: language)
+        do { compressor = try Compressor(level: 1) } catch { preconditionFailure("\(error)") }
+    }
+
+    func compressed(_ text: [UInt8]) -> [UInt8] { unsafe compressor.compress(text.span.bytes) }
+
+    func decompressed(_ frame: [UInt8]) throws -> [UInt8] {
+        try unsafe decompressor.decompress(
+            frame.span.bytes, byteCountMax: TextIndexStore.textByteCountMax)
+    }
+}
