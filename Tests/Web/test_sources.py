@@ -19,8 +19,9 @@ TESTS = Path(__file__).parent
 SCRIPTS = [path for path in SOURCES if path.suffix == ".js"] + [TESTS / "units.js"]
 # Deno doesn't know these globals.
 BROWSER_GLOBALS = set("""
-    ClipboardItem Element HTMLElement ResizeObserver clients customElements document getSelection history
-    indexedDB innerHeight innerWidth matchMedia requestAnimationFrame skipWaiting visualViewport""".split())
+    CSS ClipboardItem Element HTMLElement Highlight IntersectionObserver NodeFilter ResizeObserver clients
+    customElements document getSelection history indexedDB innerHeight innerWidth matchMedia
+    requestAnimationFrame skipWaiting visualViewport""".split())
 IMPORT = re.compile(r'^import \{([\w,\s]+)\} from "(\.\.?/[\w./-]+\.js)";$', re.MULTILINE)
 EXPORT = re.compile(r"^export (?:const|class|function|async function) (\w+)", re.MULTILINE)
 
@@ -50,6 +51,12 @@ def test_imports_have_no_cycles():
 def test_no_text_becomes_markup_or_code():
     for name, text in SOURCES.items():
         assert not re.search(r"innerHTML|outerHTML|insertAdjacentHTML|document\.write|\beval\(|new Function", text), name
+
+
+def test_every_icon_has_a_shape():
+    shapes = re.findall(r'^    (\w+):\s+"M', SOURCES[FOLDER / "base/dom.js"], re.MULTILINE)
+    for path, text in SOURCES.items():
+        assert set(re.findall(r'\bicon(?:Button\(|\(|: )\s*"(\w+)"', text)) <= set(shapes), path
 
 
 def deno(*arguments):

@@ -14,6 +14,9 @@ import { Selection } from "../../Sources/Server/Web/Page/list/selection.js";
 import { modificationTime, parseCaptureTime } from "../../Sources/Server/Web/Page/uploads/exif.js";
 import { PhotoListing } from "../../Sources/Server/Web/Page/photos/photo-listing.js";
 import { placeOf } from "../../Sources/Server/Web/Page/navigation/places.js";
+import { searchFiltersOf } from "../../Sources/Server/Web/Page/navigation/search-filters.js";
+import { incompleteText, snippetParts } from "../../Sources/Server/Web/Page/list/search-hits.js";
+import { wordPattern } from "../../Sources/Server/Web/Page/viewer/highlight.js";
 import { thumbnailURL } from "../../Sources/Server/Web/Page/api/client.js";
 import { batchFiles } from "../../Sources/Server/Web/Page/uploads/send-files.js";
 import { uniqueName } from "../../Sources/Server/Web/Page/uploads/remote-folders.js";
@@ -441,4 +444,44 @@ Deno.test("a search sends only the parameters that the API knows", () => {
 
 Deno.test("the thumbnail of an item without a version is that of the current one", () => {
     assertEqual(thumbnailURL({ file_id: "1-2" }), "/api/v1/files/1-2/thumbnail?size=medium");
+});
+
+Deno.test("a snippet starts shortly before its first highlight, and splits no character", () => {
+    const parts = (lead) =>
+        snippetParts({
+            snippet: `${lead}hit end`,
+            highlights: [{ start: lead.length, end: lead.length + 3 }],
+        });
+    assertEqual(parts("a "), ["a ", "hit", " end"]);
+    assertEqual(parts("eleven long ".repeat(9))[0], `… ${"eleven long ".repeat(3)}`);
+    assertEqual(parts(`${"😀".repeat(50)}.`)[0], `…${"😀".repeat(39)}.`);
+    assertEqual(snippetParts({ snippet: "x".repeat(99) }), ["x".repeat(99)]);
+});
+
+Deno.test("unknown reasons for incomplete results are named once", () => {
+    assertEqual(incompleteText({ pending: 0, partial: [] }), "");
+    assertEqual(incompleteText({ partial: ["new", "newer"] }), "Some results may be missing.");
+});
+
+Deno.test("highlights are whole words, and never a pattern", () => {
+    assertEqual("Café cafés café.".match(wordPattern(["café"])), ["Café", "café"]);
+    assertEqual("在東京都".match(wordPattern(["東京"])), ["東京"]);
+    assertEqual("aaa a".match(wordPattern(["(a+)+["])), ["a"]);
+    assertEqual(wordPattern([".*"]), null);
+});
+
+Deno.test("filters sum the subtypes of images, and keep a choice that has no results", () => {
+    const type = [
+        { value: "image/png", count: 2 },
+        { value: "image/jpeg", count: 3 },
+        { value: "text/csv", count: 1 },
+    ];
+    const chosenType = (query, facets) => {
+        const { choices, chosen } = searchFiltersOf(new URLSearchParams(query), facets)[1];
+        return [choices[chosen].title, choices[chosen].count];
+    };
+    assertEqual(chosenType("type=image", { type }), ["Images", 5]);
+    assertEqual(chosenType("type=text/csv", { type }), ["CSV", 1]);
+    assertEqual(chosenType("type=text/csv", {}), ["CSV", null]);
+    assertEqual(chosenType("mime=font", {}), ["Type: custom", null]);
 });

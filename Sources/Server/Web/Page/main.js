@@ -167,7 +167,10 @@ async function finishStartup() {
 
 async function startAsGuest(place) {
     const link = await openLink(place.code);
-    if (link.type === "file") return showSharedFile(link);
+    if (link.type === "file") {
+        update({ place }); // the viewer derives its URL from the place
+        return showSharedFile(link);
+    }
     if (link.permission === "upload") return showUploadPage(link);
     await show(place);
     refreshRoutes().catch(() => {});

@@ -71,9 +71,19 @@ export function downloadURL(item, version) {
 }
 
 // The items of "Shared with me" have no `version`, and get the thumbnail of the current one.
-export function thumbnailURL(item, size = "medium") {
-    const query = [`size=${size}`, item.version && `version=${item.version}`, state.access];
+export function thumbnailURL(item) {
+    const query = ["size=medium", item.version && `version=${item.version}`, state.access];
     return `/api/v1/files/${item.file_id}/thumbnail?${query.filter(Boolean).join("&")}`;
+}
+
+// Returns the API path of a document's pages. `below` is "", "/3" or "/3/text".
+export function pagesPath(item, below) {
+    return `files/${item.file_id}/pages${below}${item.version ? `?version=${item.version}` : ""}`;
+}
+
+export function pagesURL(item, below) {
+    const path = pagesPath(item, below);
+    return `/api/v1/${path}${state.access && (item.version ? "&" : "?")}${state.access}`;
 }
 
 export function zipURL(items) {

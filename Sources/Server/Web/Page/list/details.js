@@ -148,6 +148,7 @@ function propertiesSection(item) {
         Size: item.type === "file" ? `${sizeText(item.size)}` : countText(item.child_count, "item"),
         Modified: `${fullTimeText(item.modified_at)}${isOwn ? " by you" : ""}`,
         Created: fullTimeText(item.created_at),
+        ...(item.text && { Search: item.text.reason ?? "The content can be searched." }),
     };
     return h(
         "dl.properties",

@@ -18,6 +18,7 @@ import { openMenu } from "../base/menus.js";
 import { placeKinds, urlOf } from "../navigation/places.js";
 import { announce } from "../base/toasts.js";
 import { editName } from "../actions/rename.js";
+import { searchNotice, showSearchSummary } from "../navigation/search.js";
 import { Selection } from "./selection.js";
 import { api } from "../api/client.js";
 import { accessRequest } from "../sharing/share-dialog.js";
@@ -48,6 +49,7 @@ export const filesView = h(
     selectionStatus,
     toolbar,
     h("div.stage", {}, grid.element, yearSlider.element, message),
+    searchNotice,
 );
 export const breadcrumbs = h("nav.breadcrumbs", { "aria-label": "Breadcrumb" });
 
@@ -139,6 +141,7 @@ export function showFiles(place, response = null) {
         grid.render();
         showMessage();
         showToolbar();
+        showSearchSummary();
         announcePlace();
     };
     setAttributes(document.querySelector("main"), {
@@ -148,6 +151,7 @@ export function showFiles(place, response = null) {
     showList(scrollTops.get(url));
     restoreCursor(url);
     showBreadcrumbs(place);
+    showSearchSummary();
     showDetails();
     // Focusing the grid forces a layout, so that waits until the grid has content.
     if (listing.isLoaded) focusList();
@@ -260,7 +264,7 @@ function showMessage() {
     const { listing, place } = state;
     const kind = placeKinds[place.kind];
     const isEmpty = listing.isLoaded && listing.count === 0;
-    message.hidden = !listing.error && listing.isLoaded && !isEmpty;
+    message.hidden = !listing.error && listing.count > 0;
     setAttributes(grid.element, { "aria-busy": !listing.isLoaded && !listing.error });
     message.className = "message";
     if (listing.error && !listing.isLoaded) {

@@ -2,6 +2,7 @@
 import { Listing } from "./listing.js";
 import { placeKinds, urlOf } from "../navigation/places.js";
 import { PhotoListing } from "../photos/photo-listing.js";
+import { SearchListing } from "./search-listing.js";
 import { api } from "../api/client.js";
 import { loadPreference, savePreference, state } from "../base/state.js";
 
@@ -38,11 +39,9 @@ export function listingOf(place) {
             return response;
         };
         const List = place.kind === "photos" ? PhotoListing : Listing;
-        listing = new List(
-            load,
-            kind.isOrdered ? savedOrder(place) : null,
-            place.kind === "search" ? 100 : undefined, // small pages keep up with typing
-        );
+        listing = place.kind === "search"
+            ? new SearchListing(load, place.isTyped)
+            : new List(load, kind.isOrdered ? savedOrder(place) : null);
     }
     cachedListings.set(url, listing);
     if (cachedListings.size > listingCountMax) {
@@ -75,7 +74,7 @@ async function loadFullPage(url) {
         query.set("cursor", response.cursor);
         query.set("limit", limit - response[key].length);
         const next = await api("GET", `${path}?${query}`);
-        response = { ...next, [key]: [...response[key], ...next[key]] };
+        response = { ...response, ...next, [key]: [...response[key], ...next[key]] };
     }
     return response;
 }

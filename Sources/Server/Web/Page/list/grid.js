@@ -177,7 +177,12 @@ export class Grid {
             const perLine = Math.max(2, Math.floor(width / (isTouch ? 168 : 196)));
             const lineHeight = Math.round(width / perLine * 0.72) + 44;
             this.#layout = new UniformLayout(listing.count, perLine, lineHeight);
-        } else this.#layout = new UniformLayout(listing.count, 1, isTouch ? 56 : 36);
+        } else {
+            const hasSnippets = !listing.order && listing.items.some((item) => item?.snippet);
+            const lineHeight = (isTouch ? 56 : 36) + (hasSnippets ? (isTouch ? 36 : 20) : 0);
+            this.element.classList.toggle("with-snippets", hasSnippets);
+            this.#layout = new UniformLayout(listing.count, 1, lineHeight);
+        }
         const { lineCount, lineHeight, perLine } = this.#layout;
         setAttributes(this.element, {
             "aria-rowcount": lineCount + 1,

@@ -24,6 +24,8 @@ export class Listing {
     items = [];
     isLoaded = false;
     error = null;
+    // The response for the first page, which may describe the whole list.
+    firstPage = null;
     // Called after each change.
     onchange = () => {};
     #isComplete = false;
@@ -69,6 +71,7 @@ export class Listing {
         // A large folder may have changed beyond its first page.
         if (text === this.#text && !this.error && !(this.order && response.has_more)) return;
         this.#text = text;
+        this.firstPage = response;
         this.error = null;
         this.#isComplete = !response.has_more;
         this.#pages = new Map([[0, Promise.resolve()]]);

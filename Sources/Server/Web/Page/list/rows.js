@@ -4,6 +4,7 @@ import { h, icon } from "../base/dom.js";
 import { countText, dayText, extensionOf, fullTimeText, isSameDay } from "../base/format.js";
 import { kindOf, sizeText, timeText } from "../base/format.js";
 import { state } from "../base/state.js";
+import { snippetParts } from "./search-hits.js";
 import { queueThumbnail } from "../photos/thumbnails.js";
 import { downloadURL, thumbnailURL } from "../api/client.js";
 
@@ -96,6 +97,16 @@ function subtitle(item) {
     return h("span.path", {}, [`Shared by ${item.owner_name}`, ...folders].join(" / "));
 }
 
+// Returns the passage of a search result that contains the searched words.
+function snippet(item) {
+    return h(
+        "span.snippet",
+        {},
+        item.page && h("span.snippet-page", {}, `Page ${item.page} `),
+        snippetParts(item).map((text, index) => index % 2 ? h("mark", {}, text) : text),
+    );
+}
+
 export function listRow(item, index, isSelected, time) {
     const attributes = { role: "row", "aria-rowindex": index + 2 };
     if (!item) {
@@ -115,6 +126,7 @@ export function listRow(item, index, isSelected, time) {
             nameLabel(item.name),
             indicators(item),
             subtitle(item),
+            item.snippet && snippet(item),
         ),
         h("div.time", { role: "gridcell" }, item[time] ? timeText(item[time]) : ""),
         h("div.size", { role: "gridcell" }, sizeCell(item)),

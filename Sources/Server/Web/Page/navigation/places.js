@@ -87,7 +87,7 @@ export const placeKinds = {
         route: "GET search",
         time: "modified_at",
         timeTitle: "Modified",
-        empty: ["No results", "Try a shorter or different search term."],
+        empty: ["No results", "Try other words, or remove a filter."],
     },
     notifications: { title: "Notifications", icon: "bell", route: "GET notifications" },
     settings: { title: "Settings", icon: "settings" },

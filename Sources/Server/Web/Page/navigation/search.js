@@ -2,10 +2,11 @@
 import { h, icon } from "../base/dom.js";
 import { defineCommands } from "../base/commands.js";
 import { hasRoute } from "../api/routes.js";
+import { incompleteText } from "../list/search-hits.js";
+import { searchFiltersOf } from "./search-filters.js";
 import { state } from "../base/state.js";
 
 const throttleMilliseconds = 60; // the minimum time between searches while typing
-const dayMilliseconds = 86_400_000;
 
 const searchInput = h("input", {
     type: "search",
@@ -22,67 +23,46 @@ export const searchForm = h(
     h("kbd", { "aria-hidden": "true" }, "/"),
 );
 export const searchFilters = h("div.filters", { hidden: true });
-
-// Each filter has a title, and the parameters that it adds to the query.
-const kindFilters = {
-    "": ["Any type", {}],
-    folders: ["Folders", { type: "folder" }],
-    images: ["Images", { mime: "image/" }],
-    videos: ["Videos", { mime: "video/" }],
-    audio: ["Audio", { mime: "audio/" }],
-    documents: ["PDFs", { mime: "application/pdf" }],
-};
-const timeFilters = {
-    "": ["Any time", 0],
-    day: ["Last 24 hours", 1],
-    week: ["Last 7 days", 7],
-    month: ["Last 30 days", 30],
-    year: ["Last 12 months", 365],
-};
+export const searchNotice = h("p.search-notice", { role: "status" });
 
 let previousPlace = null; // Escape returns to this place
-const filterValues = { kind: "", time: "", folder: "" };
-const folderOption = h("option", { value: "folder" });
+let previousFolder = null; // { id, name } if that place is a folder
+let shownFilters = [];
 
 // `go(place, isReplaced)` shows the results.
 export function setUpSearch(go) {
     let timer = 0;
     let searched = 0;
-    const search = () => {
+    // A filter replaces the parameters in `names` by its own `parameters`.
+    const search = ({ isTyped = false, names = [], parameters = {} } = {}) => {
         clearTimeout(timer);
         searched = performance.now();
         const text = searchInput.value.trim();
         if (!text) return leave();
-        if (state.place.kind !== "search") {
-            previousPlace = state.place;
-            folderOption.hidden = !previousPlace.id || previousPlace.id === "root";
-            folderOption.textContent = `In “${document.querySelector("main").dataset.dropName}”`;
+        const isSearching = state.place.kind === "search";
+        if (!isSearching) {
+            const { id } = previousPlace = state.place;
+            const name = document.querySelector("main").dataset.dropName;
+            previousFolder = id && id !== "root" ? { id, name } : null;
         }
-        go({ kind: "search", query: queryOf(text) }, state.place.kind === "search");
+        const query = new URLSearchParams(state.place.query);
+        for (const name of names) query.delete(name);
+        for (const entry of Object.entries({ q: text, ...parameters })) query.set(...entry);
+        go({ kind: "search", query: String(query), isTyped }, isSearching);
     };
     const leave = () => {
         clearTimeout(timer);
         searchInput.value = "";
         if (state.place.kind === "search") go(previousPlace ?? { kind: "folder", id: "root" });
     };
-    const choice = (name, filters, label) =>
-        h("select", {
-            "aria-label": label,
-            onchange: (event) => {
-                filterValues[name] = event.target.value;
-                search();
-            },
-        }, Object.entries(filters).map(([value, [title]]) => h("option", { value }, title)));
-    const everywhere = choice("folder", { "": ["Anywhere"] }, "Location");
-    everywhere.append(folderOption);
-    searchFilters.append(
-        everywhere,
-        choice("kind", kindFilters, "Type"),
-        choice("time", timeFilters, "Modified"),
-    );
+    searchFilters.addEventListener("change", ({ target }) => {
+        const { names, choices } = shownFilters[[...searchFilters.children].indexOf(target)];
+        search({ names, parameters: choices[target.selectedIndex].parameters });
+    });
     searchInput.addEventListener("input", () => {
         clearTimeout(timer);
-        timer = setTimeout(search, searched + throttleMilliseconds - performance.now());
+        const delay = searched + throttleMilliseconds - performance.now();
+        timer = setTimeout(() => search({ isTyped: true }), delay);
     });
     searchForm.addEventListener("submit", (event) => {
         event.preventDefault();
@@ -111,17 +91,33 @@ export function setUpSearch(go) {
     });
 }
 
-function queryOf(text) {
-    const days = timeFilters[filterValues.time][1];
-    const since = days
-        ? { modified_after: new Date(Date.now() - days * dayMilliseconds).toISOString() }
-        : {};
-    const where = filterValues.folder && !folderOption.hidden
-        ? { folder_id: previousPlace.id }
-        : {};
-    return String(
-        new URLSearchParams({ q: text, ...kindFilters[filterValues.kind][1], ...since, ...where }),
+// Shows the facets in the filters, and why results may be missing. Call this after the listing has
+// changed.
+export function showSearchSummary() {
+    const { place, listing } = state;
+    const isSearching = place.kind === "search";
+    // The previous summary stays until the results have arrived, like the previous rows.
+    if (isSearching && !listing.isLoaded && shownFilters.length > 0) return;
+    const response = isSearching && listing.firstPage || {};
+    const notice = incompleteText(response);
+    if (searchNotice.textContent !== notice) searchNotice.textContent = notice;
+    shownFilters = isSearching
+        ? searchFiltersOf(new URLSearchParams(place.query), response.facets, previousFolder)
+        : [];
+    shownFilters.forEach(showFilter);
+}
+
+function showFilter({ label, choices, chosen }, index) {
+    const select = searchFilters.children[index] ??
+        searchFilters.appendChild(h("select", { "aria-label": label }));
+    const titles = choices.map(({ title, count }) =>
+        count ? `${title} (${count.toLocaleString("en")})` : title
     );
+    // Replacing the options would disturb a user who is choosing one.
+    if (String(titles) !== String([...select.options].map((option) => option.text))) {
+        select.replaceChildren(...titles.map((title) => h("option", {}, title)));
+    }
+    if (select.selectedIndex !== chosen) select.selectedIndex = chosen;
 }
 
 export function showSearch() {

@@ -1,11 +1,14 @@
 // The full-screen file viewer and text editor. It is loaded on demand.
 //
-// `viewer.host` is { items, start, api, isConnected(), urlOf(item), previewOf(item), canWrite,
+// `viewer.host` is { items, start, api, isConnected(), urlOf(item), pagesOf(item), canWrite,
 // announce(text), onchange(item), onsaved(item), save(item, body, etag), download(item),
 // remove(item) }. `remove` is null if the user may not delete.
 import { errorMessage } from "../api/request.js";
 import { h, icon, iconButton } from "../base/dom.js";
 import { extensionOf, kindOf, sizeText } from "../base/format.js";
+import { matchedWords } from "../list/search-hits.js";
+import { DocumentPages, hasPages } from "./document-pages.js";
+import { clearHighlights, highlightWords, revealRange } from "./highlight.js";
 import { highlightCode, renderMarkdown } from "./render-text.js";
 
 const swipeMin = 60; // pixels
@@ -73,6 +76,7 @@ customElements.define(
         disconnectedCallback() {
             removeEventListener("beforeunload", this.#warn);
             this.#rendering.abort();
+            clearHighlights();
         }
 
         #warn = (event) => {
@@ -89,7 +93,8 @@ customElements.define(
                 const [x, y] = [end.clientX - start.clientX, end.clientY - start.clientY];
                 start = null;
                 const isSwipe = Math.abs(x) > swipeMin && Math.abs(x) > 2 * Math.abs(y);
-                const isForStage = !target.closest("textarea, video, audio, .enlarged");
+                const isForStage = !target.closest("textarea, video, audio, .enlarged") &&
+                    this.stage.scrollWidth <= this.stage.clientWidth;
                 if (isSwipe && isForStage && this.host.items.length > 1) this.#go(x < 0 ? 1 : -1);
             });
         }
@@ -180,22 +185,16 @@ customElements.define(
                         onerror: () => this.#showLoadFailure(),
                     }),
                 );
-            } else if (extensionOf(item.name) === "pdf" && host.previewOf) {
-                this.#fill(h("img", {
-                    src: host.previewOf(item),
-                    alt: `The first page of ${item.name}`,
-                    onerror: () => this.#showLoadFailure(),
-                    onclick: () => this.stage.classList.toggle("enlarged"),
-                }));
-                this.position.textContent = [this.position.textContent, "first page"]
-                    .filter(Boolean).join(" · ");
-            } else if (isShownAsText(item)) await this.#showText(item, source);
+            } else if (hasPages(item)) await this.#showPages(item);
+            else if (isShownAsText(item)) await this.#showText(item, source);
             else this.#showNoPreview();
         }
 
         #fill(...parts) {
             this.stage.className = `viewer-stage is-${kindOf(this.item)}`;
             this.stage.replaceChildren(...parts);
+            this.stage.scrollTo(0, 0);
+            clearHighlights();
             // Restore the focus if the focused element was removed.
             if (!this.contains(document.activeElement)) this.stage.focus();
         }
@@ -226,6 +225,24 @@ customElements.define(
                     ),
                 ),
             );
+        }
+
+        // A search result opens at the page that contains its words.
+        async #showPages(item) {
+            const { signal } = this.#rendering = new AbortController();
+            const source = this.host.pagesOf(item);
+            const pages = new DocumentPages(source, matchedWords(item), this.stage, signal);
+            this.#fill(h("p.hint.delayed", { role: "status" }, "Preparing the preview…"));
+            try {
+                const parts = await pages.open(item.page);
+                if (signal.aborted) return;
+                this.#fill(...parts);
+                pages.start();
+            } catch (error) {
+                if (signal.aborted) return;
+                if (error.isOutage) this.#showLoadFailure();
+                else this.#showNoPreview(errorMessage(error));
+            }
         }
 
         async #showText(item, source) {
@@ -278,6 +295,8 @@ customElements.define(
                 const code = await highlightCode(text, extension, signal);
                 if (code && !signal.aborted) plain.replaceChildren(code);
             }
+            if (signal.aborted) return;
+            revealRange(highlightWords(this.stage, matchedWords(item)), this.stage);
         }
 
         // The server rejects the save if another user has saved the file in the meantime.
