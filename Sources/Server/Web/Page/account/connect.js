@@ -39,7 +39,12 @@ export function openConnectDialog(api, user, onCreated = () => {}) {
                         h(
                             "label.check",
                             {},
-                            h("input", { type: "radio", name: "kind", value, checked: index === 0 }),
+                            h("input", {
+                                type: "radio",
+                                name: "kind",
+                                value,
+                                checked: index === 0,
+                            }),
                             h("span", {}, title, h("span.hint", {}, hint)),
                         )
                     ),
