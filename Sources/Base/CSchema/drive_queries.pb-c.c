@@ -631,6 +631,12 @@ void   cairn__index_changes_query__init
   static const Cairn__IndexChangesQuery init_value = CAIRN__INDEX_CHANGES_QUERY__INIT;
   *message = init_value;
 }
+void   cairn__index_position__init
+                     (Cairn__IndexPosition         *message)
+{
+  static const Cairn__IndexPosition init_value = CAIRN__INDEX_POSITION__INIT;
+  *message = init_value;
+}
 void   cairn__index_changes_answer__init
                      (Cairn__IndexChangesAnswer         *message)
 {
@@ -7523,7 +7529,7 @@ const ProtobufCMessageDescriptor cairn__notice__descriptor =
   (ProtobufCMessageInit) cairn__notice__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__index_changes_query__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__index_changes_query__field_descriptors[1] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -7531,7 +7537,39 @@ static const ProtobufCFieldDescriptor cairn__index_changes_query__field_descript
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__IndexChangesQuery, feed),
+    offsetof(Cairn__IndexChangesQuery, position),
+    &cairn__index_position__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__index_changes_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__index_changes_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__IndexChangesQuery),
+  1,
+  cairn__index_changes_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__index_changes_query__number_ranges,
+  (ProtobufCMessageInit) cairn__index_changes_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__index_position__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__IndexPosition, feed),
     &cairn__feed_position__descriptor,
     NULL,
     0,             /* flags */
@@ -7543,31 +7581,43 @@ static const ProtobufCFieldDescriptor cairn__index_changes_query__field_descript
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_FIXED64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__IndexChangesQuery, text),
+    offsetof(Cairn__IndexPosition, text),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__IndexPosition, head),
+    &cairn__feed_position__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__index_changes_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__index_position__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
-const ProtobufCMessageDescriptor cairn__index_changes_query__descriptor =
+const ProtobufCMessageDescriptor cairn__index_position__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__IndexChangesQuery),
-  2,
-  cairn__index_changes_query__field_descriptors,
+  sizeof(Cairn__IndexPosition),
+  3,
+  cairn__index_position__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__index_changes_query__number_ranges,
-  (ProtobufCMessageInit) cairn__index_changes_query__init,
+  1,  cairn__index_position__number_ranges,
+  (ProtobufCMessageInit) cairn__index_position__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__index_changes_answer__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__index_changes_answer__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -7587,8 +7637,8 @@ static const ProtobufCFieldDescriptor cairn__index_changes_answer__field_descrip
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__IndexChangesAnswer, feed),
-    &cairn__feed_position__descriptor,
+    offsetof(Cairn__IndexChangesAnswer, position),
+    &cairn__index_position__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -7596,18 +7646,6 @@ static const ProtobufCFieldDescriptor cairn__index_changes_answer__field_descrip
   {
     NULL, /* CODE_SIZE */
     3,
-    PROTOBUF_C_LABEL_REQUIRED,
-    PROTOBUF_C_TYPE_FIXED64,
-    0,   /* quantifier_offset */
-    offsetof(Cairn__IndexChangesAnswer, text),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    NULL, /* CODE_SIZE */
-    4,
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_BOOL,
     0,   /* quantifier_offset */
@@ -7617,37 +7655,25 @@ static const ProtobufCFieldDescriptor cairn__index_changes_answer__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
-  {
-    NULL, /* CODE_SIZE */
-    5,
-    PROTOBUF_C_LABEL_REQUIRED,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Cairn__IndexChangesAnswer, sequence_last),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
 };
 static const ProtobufCIntRange cairn__index_changes_answer__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__index_changes_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__IndexChangesAnswer),
-  5,
+  3,
   cairn__index_changes_answer__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__index_changes_answer__number_ranges,
   (ProtobufCMessageInit) cairn__index_changes_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__index_items_query__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__index_items_query__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -7661,18 +7687,30 @@ static const ProtobufCFieldDescriptor cairn__index_items_query__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__IndexItemsQuery, position),
+    &cairn__index_position__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__index_items_query__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor cairn__index_items_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__IndexItemsQuery),
-  1,
+  2,
   cairn__index_items_query__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__index_items_query__number_ranges,
@@ -7709,10 +7747,10 @@ static const ProtobufCFieldDescriptor cairn__index_items_answer__field_descripto
     NULL, /* CODE_SIZE */
     3,
     PROTOBUF_C_LABEL_REQUIRED,
-    PROTOBUF_C_TYPE_UINT64,
+    PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__IndexItemsAnswer, sequence_last),
-    NULL,
+    offsetof(Cairn__IndexItemsAnswer, head),
+    &cairn__feed_position__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -7803,7 +7841,7 @@ const ProtobufCMessageDescriptor cairn__index_entry__descriptor =
   (ProtobufCMessageInit) cairn__index_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__search_scope_query__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__search_scope_query__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -7811,8 +7849,8 @@ static const ProtobufCFieldDescriptor cairn__search_scope_query__field_descripto
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__SearchScopeQuery, feed),
-    &cairn__feed_position__descriptor,
+    offsetof(Cairn__SearchScopeQuery, position),
+    &cairn__index_position__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -7820,18 +7858,6 @@ static const ProtobufCFieldDescriptor cairn__search_scope_query__field_descripto
   {
     NULL, /* CODE_SIZE */
     2,
-    PROTOBUF_C_LABEL_REQUIRED,
-    PROTOBUF_C_TYPE_FIXED64,
-    0,   /* quantifier_offset */
-    offsetof(Cairn__SearchScopeQuery, text),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    NULL, /* CODE_SIZE */
-    3,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
     offsetof(Cairn__SearchScopeQuery, has_folder),
@@ -7843,7 +7869,7 @@ static const ProtobufCFieldDescriptor cairn__search_scope_query__field_descripto
   },
   {
     NULL, /* CODE_SIZE */
-    4,
+    3,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__SearchScopeQuery, n_shared_items),
@@ -7857,14 +7883,14 @@ static const ProtobufCFieldDescriptor cairn__search_scope_query__field_descripto
 static const ProtobufCIntRange cairn__search_scope_query__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__search_scope_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__SearchScopeQuery),
-  4,
+  3,
   cairn__search_scope_query__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__search_scope_query__number_ranges,

@@ -67,7 +67,7 @@ void   cairn__index_highlight__init
   static const Cairn__IndexHighlight init_value = CAIRN__INDEX_HIGHLIGHT__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__index_cursor__field_descriptors[7] =
+static const ProtobufCFieldDescriptor cairn__index_cursor__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -75,8 +75,8 @@ static const ProtobufCFieldDescriptor cairn__index_cursor__field_descriptors[7] 
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__IndexCursor, feed),
-    &cairn__feed_position__descriptor,
+    offsetof(Cairn__IndexCursor, position),
+    &cairn__index_position__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -84,18 +84,6 @@ static const ProtobufCFieldDescriptor cairn__index_cursor__field_descriptors[7] 
   {
     NULL, /* CODE_SIZE */
     2,
-    PROTOBUF_C_LABEL_REQUIRED,
-    PROTOBUF_C_TYPE_FIXED64,
-    0,   /* quantifier_offset */
-    offsetof(Cairn__IndexCursor, text),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    NULL, /* CODE_SIZE */
-    3,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
     offsetof(Cairn__IndexCursor, has_compared),
@@ -107,7 +95,7 @@ static const ProtobufCFieldDescriptor cairn__index_cursor__field_descriptors[7] 
   },
   {
     NULL, /* CODE_SIZE */
-    4,
+    3,
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_BOOL,
     0,   /* quantifier_offset */
@@ -119,7 +107,7 @@ static const ProtobufCFieldDescriptor cairn__index_cursor__field_descriptors[7] 
   },
   {
     NULL, /* CODE_SIZE */
-    5,
+    4,
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_BOOL,
     0,   /* quantifier_offset */
@@ -131,7 +119,7 @@ static const ProtobufCFieldDescriptor cairn__index_cursor__field_descriptors[7] 
   },
   {
     NULL, /* CODE_SIZE */
-    6,
+    5,
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_BOOL,
     0,   /* quantifier_offset */
@@ -143,7 +131,7 @@ static const ProtobufCFieldDescriptor cairn__index_cursor__field_descriptors[7] 
   },
   {
     NULL, /* CODE_SIZE */
-    7,
+    6,
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_BOOL,
     0,   /* quantifier_offset */
@@ -157,14 +145,14 @@ static const ProtobufCFieldDescriptor cairn__index_cursor__field_descriptors[7] 
 static const ProtobufCIntRange cairn__index_cursor__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__index_cursor__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__IndexCursor),
-  7,
+  6,
   cairn__index_cursor__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__index_cursor__number_ranges,

@@ -122,6 +122,7 @@ typedef struct Cairn__NoticesQuery Cairn__NoticesQuery;
 typedef struct Cairn__NoticesAnswer Cairn__NoticesAnswer;
 typedef struct Cairn__Notice Cairn__Notice;
 typedef struct Cairn__IndexChangesQuery Cairn__IndexChangesQuery;
+typedef struct Cairn__IndexPosition Cairn__IndexPosition;
 typedef struct Cairn__IndexChangesAnswer Cairn__IndexChangesAnswer;
 typedef struct Cairn__IndexItemsQuery Cairn__IndexItemsQuery;
 typedef struct Cairn__IndexItemsAnswer Cairn__IndexItemsAnswer;
@@ -2477,17 +2478,34 @@ struct  Cairn__IndexChangesQuery
 {
   ProtobufCMessage base;
   /*
-   * If absent, the answer has no items, and its positions are the latest ones.
+   * If absent, the answer has no items, and its position is the latest one.
    */
-  Cairn__FeedPosition *feed;
-  /*
-   * The position in the log of text arrivals.
-   */
-  uint64_t text;
+  Cairn__IndexPosition *position;
 };
 #define CAIRN__INDEX_CHANGES_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__index_changes_query__descriptor) \
-    , NULL, 0 }
+    , NULL }
+
+
+/*
+ * How much of a drive's history a search index has.
+ */
+struct  Cairn__IndexPosition
+{
+  ProtobufCMessage base;
+  /*
+   * The index has every change and every text arrival up to these positions.
+   */
+  Cairn__FeedPosition *feed;
+  uint64_t text;
+  /*
+   * The end of the feed when items were last read. The index may have their states as of then.
+   */
+  Cairn__FeedPosition *head;
+};
+#define CAIRN__INDEX_POSITION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__index_position__descriptor) \
+    , NULL, 0, NULL }
 
 
 struct  Cairn__IndexChangesAnswer
@@ -2498,20 +2516,12 @@ struct  Cairn__IndexChangesAnswer
    */
   size_t n_entries;
   Cairn__IndexEntry **entries;
-  /*
-   * The positions up to which the answer covers the changes and the text arrivals.
-   */
-  Cairn__FeedPosition *feed;
-  uint64_t text;
+  Cairn__IndexPosition *position;
   protobuf_c_boolean has_more;
-  /*
-   * The sequence number of the drive's latest change.
-   */
-  uint64_t sequence_last;
 };
 #define CAIRN__INDEX_CHANGES_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__index_changes_answer__descriptor) \
-    , 0,NULL, NULL, 0, 0, 0 }
+    , 0,NULL, NULL, 0 }
 
 
 /*
@@ -2521,10 +2531,11 @@ struct  Cairn__IndexItemsQuery
 {
   ProtobufCMessage base;
   uint64_t after;
+  Cairn__IndexPosition *position;
 };
 #define CAIRN__INDEX_ITEMS_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__index_items_query__descriptor) \
-    , 0 }
+    , 0, NULL }
 
 
 struct  Cairn__IndexItemsAnswer
@@ -2541,13 +2552,13 @@ struct  Cairn__IndexItemsAnswer
   protobuf_c_boolean has_last;
   uint64_t last;
   /*
-   * The sequence number of the drive's latest change.
+   * The index's new `IndexPosition.head`.
    */
-  uint64_t sequence_last;
+  Cairn__FeedPosition *head;
 };
 #define CAIRN__INDEX_ITEMS_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__index_items_answer__descriptor) \
-    , 0,NULL, 0, 0, 0 }
+    , 0,NULL, 0, 0, NULL }
 
 
 struct  Cairn__IndexEntry
@@ -2582,10 +2593,9 @@ struct  Cairn__SearchScopeQuery
 {
   ProtobufCMessage base;
   /*
-   * The positions of the index. Absent if it doesn't exist yet.
+   * Absent if the index doesn't exist yet.
    */
-  Cairn__FeedPosition *feed;
-  uint64_t text;
+  Cairn__IndexPosition *position;
   /*
    * Narrows the scope to this folder.
    */
@@ -2600,7 +2610,7 @@ struct  Cairn__SearchScopeQuery
 };
 #define CAIRN__SEARCH_SCOPE_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__search_scope_query__descriptor) \
-    , NULL, 0, 0, 0, 0,NULL }
+    , NULL, 0, 0, 0,NULL }
 
 
 /*
@@ -3018,6 +3028,9 @@ void   cairn__notice__init
 /* Cairn__IndexChangesQuery methods */
 void   cairn__index_changes_query__init
                      (Cairn__IndexChangesQuery         *message);
+/* Cairn__IndexPosition methods */
+void   cairn__index_position__init
+                     (Cairn__IndexPosition         *message);
 /* Cairn__IndexChangesAnswer methods */
 void   cairn__index_changes_answer__init
                      (Cairn__IndexChangesAnswer         *message);
@@ -3362,6 +3375,9 @@ typedef void (*Cairn__Notice_Closure)
 typedef void (*Cairn__IndexChangesQuery_Closure)
                  (const Cairn__IndexChangesQuery *message,
                   void *closure_data);
+typedef void (*Cairn__IndexPosition_Closure)
+                 (const Cairn__IndexPosition *message,
+                  void *closure_data);
 typedef void (*Cairn__IndexChangesAnswer_Closure)
                  (const Cairn__IndexChangesAnswer *message,
                   void *closure_data);
@@ -3503,6 +3519,7 @@ extern const ProtobufCMessageDescriptor cairn__notices_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__notices_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__notice__descriptor;
 extern const ProtobufCMessageDescriptor cairn__index_changes_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__index_position__descriptor;
 extern const ProtobufCMessageDescriptor cairn__index_changes_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__index_items_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__index_items_answer__descriptor;

@@ -16,7 +16,6 @@ PROTOBUF_C__BEGIN_DECLS
 
 #include "drive_commands.pb-c.h"
 #include "drive_queries.pb-c.h"
-#include "drive_rows.pb-c.h"
 
 typedef struct Cairn__IndexCursor Cairn__IndexCursor;
 typedef struct Cairn__IndexRequest Cairn__IndexRequest;
@@ -41,11 +40,7 @@ typedef struct Cairn__IndexHighlight Cairn__IndexHighlight;
 struct  Cairn__IndexCursor
 {
   ProtobufCMessage base;
-  /*
-   * The index has every change and every text arrival up to these positions.
-   */
-  Cairn__FeedPosition *feed;
-  uint64_t text;
+  Cairn__IndexPosition *position;
   /*
    * Set while the index is compared with all items of the drive: the last item that was compared.
    */
@@ -56,7 +51,7 @@ struct  Cairn__IndexCursor
    */
   protobuf_c_boolean is_incomplete;
   /*
-   * The running comparison may still find rows that are older than `feed`.
+   * The running comparison may still find rows that are older than `position`.
    */
   protobuf_c_boolean is_stale;
   /*
@@ -70,7 +65,7 @@ struct  Cairn__IndexCursor
 };
 #define CAIRN__INDEX_CURSOR__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__index_cursor__descriptor) \
-    , NULL, 0, 0, 0, 0, 0, 0, 0 }
+    , NULL, 0, 0, 0, 0, 0, 0 }
 
 
 typedef enum {

@@ -4573,30 +4573,59 @@ package struct Notice: Message {
 
 /// Lists the current states of the items that have changed, for a search index. Owner only.
 package struct IndexChangesQuery: Message {
-    /// If absent, the answer has no items, and its positions are the latest ones.
-    package var feed: FeedPosition?
-    /// The position in the log of text arrivals.
-    package var text: UInt64
+    /// If absent, the answer has no items, and its position is the latest one.
+    package var position: IndexPosition?
 
-    package init(feed: FeedPosition? = nil, text: UInt64) {
-        self.feed = feed
-        self.text = text
+    package init(position: IndexPosition? = nil) {
+        self.position = position
     }
 
     package static let layout = unsafe Layout(cairn__index_changes_query__init)
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__IndexChangesQuery.self)
-        feed = unsafe try c.pointee.feed != nil ? FeedPosition(Native(c.pointee.feed)) : nil
-        text = unsafe c.pointee.text
+        position =
+            unsafe try c.pointee.position != nil ? IndexPosition(Native(c.pointee.position)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__index_changes_query__init, for: "IndexChangesQuery")
-        if let feed {
-            unsafe c.pointee.feed = try feed.fill(arena).bound(to: Cairn__FeedPosition.self)
+        if let position {
+            unsafe c.pointee.position = try position.fill(arena).bound(
+                to: Cairn__IndexPosition.self)
         }
+        return unsafe Native(c)
+    }
+}
+
+/// How much of a drive's history a search index has.
+package struct IndexPosition: Message {
+    /// The index has every change and every text arrival up to these positions.
+    package var feed: FeedPosition
+    package var text: UInt64
+    /// The end of the feed when items were last read. The index may have their states as of then.
+    package var head: FeedPosition
+
+    package init(feed: FeedPosition, text: UInt64, head: FeedPosition) {
+        self.feed = feed
+        self.text = text
+        self.head = head
+    }
+
+    package static let layout = unsafe Layout(cairn__index_position__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__IndexPosition.self)
+        feed = unsafe try FeedPosition(Native(c.pointee.feed))
+        text = unsafe c.pointee.text
+        head = unsafe try FeedPosition(Native(c.pointee.head))
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__index_position__init, for: "IndexPosition")
+        unsafe c.pointee.feed = try feed.fill(arena).bound(to: Cairn__FeedPosition.self)
         unsafe c.pointee.text = text
+        unsafe c.pointee.head = try head.fill(arena).bound(to: Cairn__FeedPosition.self)
         return unsafe Native(c)
     }
 }
@@ -4604,22 +4633,13 @@ package struct IndexChangesQuery: Message {
 package struct IndexChangesAnswer: Message {
     /// At most 2000 items.
     package var entries: [IndexEntry]
-    /// The positions up to which the answer covers the changes and the text arrivals.
-    package var feed: FeedPosition
-    package var text: UInt64
+    package var position: IndexPosition
     package var hasMore: Bool
-    /// The sequence number of the drive's latest change.
-    package var sequenceLast: UInt64
 
-    package init(
-        entries: [IndexEntry] = [], feed: FeedPosition, text: UInt64, hasMore: Bool,
-        sequenceLast: UInt64
-    ) {
+    package init(entries: [IndexEntry] = [], position: IndexPosition, hasMore: Bool) {
         self.entries = entries
-        self.feed = feed
-        self.text = text
+        self.position = position
         self.hasMore = hasMore
-        self.sequenceLast = sequenceLast
     }
 
     package static let layout = unsafe Layout(cairn__index_changes_answer__init)
@@ -4629,10 +4649,8 @@ package struct IndexChangesAnswer: Message {
         entries = unsafe try readList(
             c.pointee.entries, count: c.pointee.n_entries, max: 2000, "IndexChangesAnswer.entries"
         ) { item throws(SchemaError) in unsafe try IndexEntry(Native(item)) }
-        feed = unsafe try FeedPosition(Native(c.pointee.feed))
-        text = unsafe c.pointee.text
+        position = unsafe try IndexPosition(Native(c.pointee.position))
         hasMore = unsafe c.pointee.has_more != 0
-        sequenceLast = unsafe c.pointee.sequence_last
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -4642,10 +4660,8 @@ package struct IndexChangesAnswer: Message {
         ) { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__IndexEntry.self)
         }
-        unsafe c.pointee.feed = try feed.fill(arena).bound(to: Cairn__FeedPosition.self)
-        unsafe c.pointee.text = text
+        unsafe c.pointee.position = try position.fill(arena).bound(to: Cairn__IndexPosition.self)
         unsafe c.pointee.has_more = hasMore ? 1 : 0
-        unsafe c.pointee.sequence_last = sequenceLast
         return unsafe Native(c)
     }
 }
@@ -4653,9 +4669,11 @@ package struct IndexChangesAnswer: Message {
 /// Lists the items that belong in a search index, by number. Owner only.
 package struct IndexItemsQuery: Message {
     package var after: UInt64
+    package var position: IndexPosition
 
-    package init(after: UInt64) {
+    package init(after: UInt64, position: IndexPosition) {
         self.after = after
+        self.position = position
     }
 
     package static let layout = unsafe Layout(cairn__index_items_query__init)
@@ -4663,11 +4681,13 @@ package struct IndexItemsQuery: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__IndexItemsQuery.self)
         after = unsafe c.pointee.after
+        position = unsafe try IndexPosition(Native(c.pointee.position))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__index_items_query__init, for: "IndexItemsQuery")
         unsafe c.pointee.after = after
+        unsafe c.pointee.position = try position.fill(arena).bound(to: Cairn__IndexPosition.self)
         return unsafe Native(c)
     }
 }
@@ -4677,13 +4697,13 @@ package struct IndexItemsAnswer: Message {
     package var entries: [IndexEntry]
     /// The last item that was examined; absent on the last page.
     package var last: UInt64?
-    /// The sequence number of the drive's latest change.
-    package var sequenceLast: UInt64
+    /// The index's new `IndexPosition.head`.
+    package var head: FeedPosition
 
-    package init(entries: [IndexEntry] = [], last: UInt64? = nil, sequenceLast: UInt64) {
+    package init(entries: [IndexEntry] = [], last: UInt64? = nil, head: FeedPosition) {
         self.entries = entries
         self.last = last
-        self.sequenceLast = sequenceLast
+        self.head = head
     }
 
     package static let layout = unsafe Layout(cairn__index_items_answer__init)
@@ -4694,7 +4714,7 @@ package struct IndexItemsAnswer: Message {
             c.pointee.entries, count: c.pointee.n_entries, max: 1000, "IndexItemsAnswer.entries"
         ) { item throws(SchemaError) in unsafe try IndexEntry(Native(item)) }
         last = unsafe c.pointee.has_last != 0 ? c.pointee.last : nil
-        sequenceLast = unsafe c.pointee.sequence_last
+        head = unsafe try FeedPosition(Native(c.pointee.head))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -4708,7 +4728,7 @@ package struct IndexItemsAnswer: Message {
             unsafe c.pointee.has_last = 1
             unsafe c.pointee.last = last
         }
-        unsafe c.pointee.sequence_last = sequenceLast
+        unsafe c.pointee.head = try head.fill(arena).bound(to: Cairn__FeedPosition.self)
         return unsafe Native(c)
     }
 }
@@ -4761,9 +4781,8 @@ package struct IndexEntry: Message {
 
 /// Asks which part of a search index the actor may search.
 package struct SearchScopeQuery: Message {
-    /// The positions of the index. Absent if it doesn't exist yet.
-    package var feed: FeedPosition?
-    package var text: UInt64
+    /// Absent if the index doesn't exist yet.
+    package var position: IndexPosition?
     /// Narrows the scope to this folder.
     package var folder: UInt64?
     /// Items that may be shared with the actor, for drives with too many grants to examine.
@@ -4771,11 +4790,9 @@ package struct SearchScopeQuery: Message {
     package var sharedItems: [ItemNumber]
 
     package init(
-        feed: FeedPosition? = nil, text: UInt64, folder: UInt64? = nil,
-        sharedItems: [ItemNumber] = []
+        position: IndexPosition? = nil, folder: UInt64? = nil, sharedItems: [ItemNumber] = []
     ) {
-        self.feed = feed
-        self.text = text
+        self.position = position
         self.folder = folder
         self.sharedItems = sharedItems
     }
@@ -4784,8 +4801,8 @@ package struct SearchScopeQuery: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__SearchScopeQuery.self)
-        feed = unsafe try c.pointee.feed != nil ? FeedPosition(Native(c.pointee.feed)) : nil
-        text = unsafe c.pointee.text
+        position =
+            unsafe try c.pointee.position != nil ? IndexPosition(Native(c.pointee.position)) : nil
         folder = unsafe c.pointee.has_folder != 0 ? c.pointee.folder : nil
         sharedItems = unsafe try readList(
             c.pointee.shared_items, count: c.pointee.n_shared_items, max: 256,
@@ -4795,10 +4812,10 @@ package struct SearchScopeQuery: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__search_scope_query__init, for: "SearchScopeQuery")
-        if let feed {
-            unsafe c.pointee.feed = try feed.fill(arena).bound(to: Cairn__FeedPosition.self)
+        if let position {
+            unsafe c.pointee.position = try position.fill(arena).bound(
+                to: Cairn__IndexPosition.self)
         }
-        unsafe c.pointee.text = text
         if let folder {
             unsafe c.pointee.has_folder = 1
             unsafe c.pointee.folder = folder

@@ -5,14 +5,12 @@ internal import CSchema
 
 /// The progress of one drive's search index. It is stored in the index, together with its rows.
 package struct IndexCursor: Message {
-    /// The index has every change and every text arrival up to these positions.
-    package var feed: FeedPosition
-    package var text: UInt64
+    package var position: IndexPosition
     /// Set while the index is compared with all items of the drive: the last item that was compared.
     package var compared: UInt64?
     /// The running comparison fills a new index, or repairs one that has lost its place in the feed.
     package var isIncomplete: Bool
-    /// The running comparison may still find rows that are older than `feed`.
+    /// The running comparison may still find rows that are older than `position`.
     package var isStale: Bool
     /// A folder was deleted, so a comparison has to remove its descendants.
     package var hasOrphans: Bool
@@ -20,11 +18,10 @@ package struct IndexCursor: Message {
     package var lacksText: Bool
 
     package init(
-        feed: FeedPosition, text: UInt64, compared: UInt64? = nil, isIncomplete: Bool,
-        isStale: Bool, hasOrphans: Bool, lacksText: Bool
+        position: IndexPosition, compared: UInt64? = nil, isIncomplete: Bool, isStale: Bool,
+        hasOrphans: Bool, lacksText: Bool
     ) {
-        self.feed = feed
-        self.text = text
+        self.position = position
         self.compared = compared
         self.isIncomplete = isIncomplete
         self.isStale = isStale
@@ -36,8 +33,7 @@ package struct IndexCursor: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__IndexCursor.self)
-        feed = unsafe try FeedPosition(Native(c.pointee.feed))
-        text = unsafe c.pointee.text
+        position = unsafe try IndexPosition(Native(c.pointee.position))
         compared = unsafe c.pointee.has_compared != 0 ? c.pointee.compared : nil
         isIncomplete = unsafe c.pointee.is_incomplete != 0
         isStale = unsafe c.pointee.is_stale != 0
@@ -47,8 +43,7 @@ package struct IndexCursor: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__index_cursor__init, for: "IndexCursor")
-        unsafe c.pointee.feed = try feed.fill(arena).bound(to: Cairn__FeedPosition.self)
-        unsafe c.pointee.text = text
+        unsafe c.pointee.position = try position.fill(arena).bound(to: Cairn__IndexPosition.self)
         if let compared {
             unsafe c.pointee.has_compared = 1
             unsafe c.pointee.compared = compared

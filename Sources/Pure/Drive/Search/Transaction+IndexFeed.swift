@@ -10,12 +10,13 @@ extension Transaction {
     func indexChanges(_ query: IndexChangesQuery) throws(Failure) -> IndexChangesAnswer {
         guard isOwner else { throw refusal(.noDrive) }
         let head = try feedHead()
-        guard var position = query.feed else {
-            return IndexChangesAnswer(
-                feed: head, text: drive.textLast ?? 0, hasMore: false, sequenceLast: head.sequence)
+        guard let start = query.position else {
+            let latest = IndexPosition(feed: head, text: drive.textLast ?? 0, head: head)
+            return IndexChangesAnswer(position: latest, hasMore: false)
         }
-        try requireFollowable(position)
-        let arrivals = try textArrivals(after: query.text)
+        try requireFollowable(start)
+        let arrivals = try textArrivals(after: start.text)
+        var position = start.feed
         var numbers = Set(arrivals.items.map(\.item))
         for _ in 0..<limits.pageCountMax where position.sequence < head.sequence {
             let change = try storedChange(position.sequence + 1)
@@ -25,14 +26,15 @@ extension Transaction {
         var entries: [IndexEntry] = []
         for number in numbers.sorted() { entries.append(try indexEntry(of: number)) }
         return IndexChangesAnswer(
-            entries: entries, feed: position, text: arrivals.last,
-            hasMore: arrivals.hasMore || position.sequence < head.sequence,
-            sequenceLast: head.sequence)
+            entries: entries,
+            position: IndexPosition(feed: position, text: arrivals.last, head: head),
+            hasMore: arrivals.hasMore || position.sequence < head.sequence)
     }
 
     func indexItems(_ query: IndexItemsQuery) throws(Failure) -> IndexItemsAnswer {
         guard isOwner else { throw refusal(.noDrive) }
-        var answer = IndexItemsAnswer(sequenceLast: drive.changeNext - 1)
+        try requireHistory(query.position.head)
+        var answer = IndexItemsAnswer(head: try feedHead())
         var start: [UInt8] = []
         start.append(ordered: query.after)
         let prefix = keys.table(.item)
@@ -52,11 +54,13 @@ extension Transaction {
         return answer
     }
 
-    /// Refuses a position unless the feed has all changes after it.
-    func requireFollowable(_ position: FeedPosition) throws(Failure) {
-        try requireHistory(position)
-        guard position.sequence + 1 >= drive.changeFirst else {
-            throw refusal(.resync, value: position.sequence, limit: drive.changeFirst)
+    /// Refuses a position unless the feed has all changes after it, and no rollback has discarded a
+    /// state that the index may have.
+    func requireFollowable(_ position: IndexPosition) throws(Failure) {
+        try requireHistory(position.head)
+        try requireHistory(position.feed)
+        guard position.feed.sequence + 1 >= drive.changeFirst else {
+            throw refusal(.resync, value: position.feed.sequence, limit: drive.changeFirst)
         }
     }
 

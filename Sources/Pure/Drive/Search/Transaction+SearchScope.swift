@@ -25,13 +25,14 @@ extension Transaction {
         for number in [query.folder ?? WellKnownItem.root] + query.sharedItems.map(\.item) {
             try mark(number, in: &scope)
         }
+        let position = try followable(query.position)
         let pendingCount: UInt64
         if isOwner {
-            pendingCount = try self.pendingCount(query)
+            pendingCount = try self.pendingCount(after: position)
         } else {
             try markGrants(in: &scope)
             guard scope.marks.values.contains(true) else { throw refusal(.noDrive) }
-            try markChanges(since: query, in: &scope)
+            try markChanges(after: position, in: &scope)
             pendingCount = scope.isPending ? 1 : 0
         }
         let marks = scope.marks.sorted { $0.key < $1.key }
@@ -79,12 +80,10 @@ extension Transaction {
 
     /// Excludes the items of invariant 2, and finds out whether the index lacks part of the scope.
     private func markChanges(
-        since query: SearchScopeQuery, in scope: inout Scope
+        after position: IndexPosition?, in scope: inout Scope
     ) throws(Failure) {
-        guard var sequence = try followedSequence(of: query.feed) else {
-            (scope.isExact, scope.isPending) = (false, true)
-            return
-        }
+        guard let position else { return (scope.isExact, scope.isPending) = (false, true) }
+        var sequence = position.feed.sequence
         for _ in 0..<limits.pageCountMax where sequence + 1 < drive.changeNext && hasPageBudget {
             sequence += 1
             let change = try storedChange(sequence)
@@ -93,28 +92,28 @@ extension Transaction {
             if !isInside || change.kind == .content { scope.marks[change.item] = false }
         }
         if sequence + 1 < drive.changeNext { scope.isExact = false }
-        let arrived = try textArrivals(after: query.text).items.map(\.item)
+        let arrived = try textArrivals(after: position.text).items.map(\.item)
         for number in try arrived + filesAwaitingText() where !scope.isPending && hasPageBudget {
             scope.isPending = try isIn(scope, number)
         }
     }
 
-    /// The sequence number of an index's position. Nil if the index has to start over.
-    private func followedSequence(of position: FeedPosition?) throws(Failure) -> UInt64? {
+    /// Returns nil if the index has to start over.
+    private func followable(_ position: IndexPosition?) throws(Failure) -> IndexPosition? {
         guard let position else { return nil }
         do throws(Failure) { try requireFollowable(position) } catch {
             guard case .refused = error else { throw error }
             return nil
         }
-        return position.sequence
+        return position
     }
 
-    private func pendingCount(_ query: SearchScopeQuery) throws(Failure) -> UInt64 {
-        guard let sequence = try followedSequence(of: query.feed) else { return drive.itemCount }
-        let arrivedCount = try textArrivals(after: query.text).items.count
+    private func pendingCount(after position: IndexPosition?) throws(Failure) -> UInt64 {
+        guard let position else { return drive.itemCount }
+        let arrivedCount = try textArrivals(after: position.text).items.count
         let jobs = drive.jobQueues.first { $0.kind == .text && $0.isEnabled }
         let jobCount = jobs.map { $0.count - $0.deadCount + ($0.backfill == nil ? 0 : 1) } ?? 0
-        return drive.changeNext - 1 - sequence + UInt64(arrivedCount) + jobCount
+        return drive.changeNext - 1 - position.feed.sequence + UInt64(arrivedCount) + jobCount
     }
 
     private func filesAwaitingText() throws(Failure) -> [UInt64] {
