@@ -83,8 +83,8 @@ let package = Package(
             "Admin", in: "Tools",
             uses: [
                 "Accounts", "Backup", "Cluster", "CommandLine", "Control", "Crypto", "JSON",
-                "NativeClient",
-                "Placement", "Platform", "Raft", "Replication", "Schema", "World",
+                "NativeClient", "Placement", "Platform", "Raft", "Replication", "Requests",
+                "Schema", "World",
             ]),
         module(
             "Client", in: "Tools",
@@ -134,9 +134,9 @@ let package = Package(
         module(
             "Gateway", in: "Server",
             uses: [
-                "APIModel", "Coding", "Control", "Crypto", "DAV", "Files", "Frontend", "HTTP",
-                "Identity", "JSON", "Node", "Platform", "Replication", "REST", "S3", "Schema",
-                "Telemetry", "Thumbnails", "Web", "World",
+                "APIModel", "Cluster", "Coding", "Control", "Crypto", "DAV", "Files", "Frontend",
+                "HTTP", "Identity", "Jobs", "JSON", "Node", "Platform", "Replication", "REST", "S3",
+                "Schema", "Telemetry", "Thumbnails", "Web", "World",
             ]),
         // A protocol only translates. It can't import the state machines or their schema.
         module(
@@ -155,7 +155,11 @@ let package = Package(
             "S3", in: "Server",
             uses: ["Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "World", "XML"]),
         module("Frontend", in: "Server", uses: ["Coding", "Files", "HTTP", "Identity", "World"]),
-        module("Thumbnails", in: "Server", uses: ["Files", "Identity", "Platform", "World"]),
+        module(
+            "Thumbnails", in: "Server",
+            uses: [
+                "Control", "Files", "Identity", "Jobs", "Platform", "Schema", "World",
+            ]),
         .target(
             name: "Web", path: "Sources/Server/Web", exclude: ["Page"], swiftSettings: outerRules,
             plugins: ["EmbedWebPage"]),
@@ -182,6 +186,8 @@ let package = Package(
                 "Names", "Schema", "Storage", "World",
             ]),
         module(
+            "Jobs", in: "Services", uses: ["Cluster", "Identity", "Requests", "Schema", "World"]),
+        module(
             "Identity", in: "Services",
             uses: [
                 "Accounts", "Cluster", "Coding", "Control", "Crypto", "KeyValue", "Replication",
@@ -199,7 +205,8 @@ let package = Package(
 
         module("Chunks", in: "Disk", uses: ["Coding", "Crypto", "KeyValue", "World"]),
         module("Journal", in: "Disk", uses: ["Coding", "World"]),
-        module("TextIndex", in: "Disk", uses: ["Coding", "CSQLite", "CStemmer", "SQLite", "World"]),
+        module(
+            "TextIndex", in: "Disk", uses: ["Coding", "CSQLite", "CStemmer", "SQLite", "World"]),
 
         module("APIModel", in: "Pure", uses: ["Coding", "Crypto", "JSON", "World"]),
         module("Chunking", in: "Pure", uses: ["Crypto"]),
@@ -379,8 +386,8 @@ let package = Package(
             of: "Files",
             uses: [
                 "Accounts", "AllocationCounter", "APIModel", "Cluster", "Control", "ControlModel",
-                "Crypto", "Identity", "Journal", "JSON", "KeyValue", "Raft", "Replication",
-                "Requests", "Schema", "Storage", "VirtualWorld", "World",
+                "Crypto", "Drive", "Identity", "Jobs", "Journal", "JSON", "KeyValue", "Raft",
+                "Replication", "Requests", "Schema", "Storage", "VirtualWorld", "World",
             ]),
         tests(of: "DAV", uses: ["Files", "HTTP", "Identity", "World", "XML"]),
         tests(of: "Histories"),

@@ -81,7 +81,7 @@ package struct Drive: Sendable {
                     (drive) throws(Failure) in
                     drive.deleteDrive()
                 }
-            case .job: throw refusal(.malformed)
+            case .job(let job): try run(job, time: time, on: state, ancestors)
             case .openSlots(let open): try openSlots(open, on: state, ancestors)
             case .stepSlot(let step): try take(step, on: state, ancestors)
             case .importRows(let piece): try take(piece, on: state, ancestors)
@@ -99,7 +99,8 @@ package struct Drive: Sendable {
             drive: command.drive, actor: command.actor, time: time, limits, on: state, ancestors)
         transaction.checked = command.checked
         if let part = command.commit {
-            guard let request = command.request, command.operations.isEmpty else {
+            guard let request = command.request, command.operations.isEmpty, command.job == nil
+            else {
                 throw refusal(.malformed)
             }
             let answer = try transaction.commit(
@@ -112,7 +113,13 @@ package struct Drive: Sendable {
             return (known, try transaction.finish())
         }
         let results: [DriveResult]
-        if command.isIndependent == true {
+        if let lease = command.job {
+            guard transaction.isOwner else { throw refusal(.forbidden) }
+            _ = try transaction.leasedJob(lease)
+            transaction.finishedJob = lease
+            results = try transaction.executeAll(command.operations)
+            try transaction.finishJob(lease)
+        } else if command.isIndependent == true {
             results = try transaction.executeEach(command.operations)
             // All operations were refused, so store nothing, as for any refused command: the actor
             // may have no access to the drive.
@@ -128,6 +135,15 @@ package struct Drive: Sendable {
             try transaction.keep(answer, to: request, digest: command.requestDigest)
         }
         return (answer, try transaction.finish())
+    }
+
+    private func run(
+        _ command: JobCommand, time: UInt64, on state: any StoreReader, _ ancestors: AncestorCache?
+    ) throws(Failure) -> (DriveAnswer, Transaction.Changes?) {
+        let transaction = try Transaction(
+            drive: command.drive, actor: Actor(user: 0), time: time, limits, on: state, ancestors)
+        let answer = try transaction.execute(command)
+        return (DriveAnswer(job: answer), try transaction.finish())
     }
 
     private func create(
@@ -252,7 +268,7 @@ package struct Drive: Sendable {
                 return .references(try references(query, in: state))
             case .referencedChunks(let query):
                 return .referencedChunks(try referencedChunks(query, in: state))
-            case .jobs: throw refusal(.malformed)
+            case .jobs(let query): return .jobs(try jobs(query, in: state))
             case .due:
                 let next = try nextSweep(in: state)
                 return .due(DueAnswer(due: next?.due, drive: next?.drive))

@@ -48,6 +48,8 @@ package struct Limits: Sendable {
     /// The maximum number of tags on one item. Exceeding the limit fails with `detailsTooLarge`.
     package var tagCountMax = 32
 
+    package var jobs = JobLimits()
+
     // MARK: Locks
 
     /// The maximum number of locks in one drive. Exceeding the limit fails with `tooManyLocks`.

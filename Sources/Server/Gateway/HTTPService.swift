@@ -4,6 +4,7 @@ internal import Files
 internal import Frontend
 package import HTTP
 internal import Identity
+internal import Jobs
 package import Node
 package import Platform
 internal import Replication
@@ -20,6 +21,7 @@ package final class HTTPService: Sendable {
     /// The first servers are those of the web page. The others serve only S3.
     private let mainServerCount: Int
     private let metricsServer: Server?
+    private let jobs: BackgroundJobs
     private let sampling: Task<Void, Never>
     private let proxyWatching: Task<Void, Never>
 
@@ -38,7 +40,10 @@ package final class HTTPService: Sendable {
             authenticator, isDrained: { node.readiness.obstacle == Readiness.drained })
         let monitor = RequestMonitor(
             admitter, history, registry: registry, log: log, logsAccess: settings.logsAccess)
-        let services = try Self.services(of: node, folder, admitter, history)
+        let (services, handlers) = try Self.services(of: node, folder, admitter, history)
+        jobs = try BackgroundJobs(
+            handlers, authenticator, node: node, registry: registry, logger: log.logger(for: "jobs")
+        )
         var onlyS3 = services
         onlyS3.servesOnlyS3 = true
         let listeners: [(Endpoint, ServiceTable)] =
@@ -126,6 +131,7 @@ package final class HTTPService: Sendable {
     package func stop(within time: Duration) async {
         sampling.cancel()
         proxyWatching.cancel()
+        await jobs.stop()
         for server in servers { await server.stop(within: time) }
         await metricsServer?.stop(within: time)
     }
@@ -150,7 +156,7 @@ package final class HTTPService: Sendable {
     private static func services(
         of node: NodeServer, _ folder: DataFolder, _ admitter: RequestAdmitter,
         _ history: ActivityHistory
-    ) throws -> ServiceTable {
+    ) throws -> (ServiceTable, [any JobHandler]) {
         let authenticator = admitter.authenticator
         let lanes = try (0..<EventLoop.coreCount).map {
             try EventLoop(name: "hashing-\($0)", mayBlock: true)
@@ -174,11 +180,12 @@ package final class HTTPService: Sendable {
                         $0.samples = history.samples(ofLast: period == .day ? 24 * 60 : 60)
                     }
                 }))
-        return ServiceTable(
+        let table = ServiceTable(
             rest: rest, dav: DAVService(files, admitter, thumbnails),
             s3: S3Service(
                 files, admitter, prefix: ServiceTable.s3Prefix),
             rootS3: S3Service(files, admitter, prefix: ""))
+        return (table, [ThumbnailJobs(files, thumbnails)])
     }
 }
 

@@ -148,6 +148,11 @@ package final class NodeServer: Sendable {
             refusals.info(
                 "connection rejected", ["remote": .text("\($0)"), "reason": .text("\($1)")])
         }
+        let storageLogger = log.logger(for: "storage")
+        await storage.maintenance.observeFailures {
+            storageLogger.warning(
+                "maintenance failed", ["step": .text($0.rawValue), "reason": .text($1)])
+        }
         let native = NativeService(
             record, replicas, metrics, software: settings.software, admission: admission,
             storage: storage, registry: registry,
@@ -190,6 +195,8 @@ package final class NodeServer: Sendable {
         let published = publicURL.map { [NodeAddress(publicURL: $0).endpoint] } ?? []
         await maintenance.begin(addresses + [advertised(endpoint)] + published)
     }
+
+    package var jobs: JobReports { native.jobs }
 
     /// The HTTP address of each gateway in the cluster.
     package func gateways() async -> [String] {
@@ -235,6 +242,9 @@ package final class NodeServer: Sendable {
             look.room = DiskSpace(of: folder.path)
             look.chunkSpace = DiskSpace(of: folder.path + "/chunks")
             look.chunkDiskFailure = await storage.disk.diskFailure
+            let failures = await storage.maintenance.failures
+            look.maintenanceProblems = failures.problems(at: SystemClock.shared.now())
+            look.maintenanceFailureCount = failures.count
             look.certificateTime = try? folder.readCertificates().timeLeft(
                 at: SystemClock.shared.wallTime())
             return look

@@ -110,7 +110,13 @@ package actor Thumbnails {
             // Another request may have rendered this thumbnail, or failed to, in the meantime.
             try checkFailure(of: source)
             guard await cache.thumbnail(name) == nil else { continue }
-            let bytes = try await render(content, source, size, reserve, for: caller)
+            let output = try await render(content, source, size, reserve, for: caller)
+            if let blurHash = output.blurHash {
+                // A failure to store the BlurHash is harmless: rendering another thumbnail size
+                // stores it again.
+                Task { try? await files.setBlurHash(blurHash, of: content, for: caller) }
+            }
+            let bytes = output.bytes
             await cache.put(bytes, name)
             reserve.release()
             if let memory = admission.memory.tryAcquire(bytes.count, for: caller.client) {
@@ -122,6 +128,23 @@ package actor Thumbnails {
             throw ServiceError(.unavailable, "overloaded", "this server is busy; try again soon")
         }
         return cached
+    }
+
+    /// Renders and caches the thumbnail that galleries show. Returns its BlurHash, or nil if the file
+    /// has no thumbnail.
+    func renderInAdvance(_ content: FileContent, for caller: Caller) async throws -> String? {
+        do {
+            let source = try Self.source(of: content)
+            try checkFailure(of: source)
+            let (share, reserve) = try await acquireRenderer(
+                and: files.reserveByteCount(for: content), for: caller)
+            defer { for lease in [share, reserve] { lease.release() } }
+            let output = try await render(content, source, .medium, reserve, for: caller)
+            await cache.put(output.bytes, Self.name(of: content, .medium))
+            return output.blurHash
+        } catch let error as ServiceError where error.code == Self.unreadable.code {
+            return nil
+        }
     }
 
     /// Acquires a slot among the thumbnail renderers, and the memory to fetch the source file with.
@@ -183,7 +206,7 @@ package actor Thumbnails {
     private func render(
         _ content: FileContent, _ source: Source, _ size: Size, _ reserve: FairShare.Lease,
         for caller: Caller
-    ) async throws -> [UInt8] {
+    ) async throws -> ThumbnailRenderer.Output {
         let renderer = idleRenderers.removeLast()
         defer { idleRenderers.append(renderer) }
         let files = files
@@ -204,12 +227,7 @@ package actor Thumbnails {
             failures[source] = lane.clock.now() + Self.failureLifetime
             throw Self.unreadable
         }
-        if let blurHash = output.blurHash {
-            // A failure to store the BlurHash is harmless: rendering another thumbnail size stores
-            // it again.
-            Task { try? await files.setBlurHash(blurHash, of: content, for: caller) }
-        }
-        return output.bytes
+        return output
     }
 
     private func checkFailure(of source: Source) throws {

@@ -20,7 +20,7 @@ struct AdminCommands {
             NodeCommands.command, GroupCommands.command, ShardCommands.command,
             UserCommands.command, SettingsCommands.command, AuditCommand.command,
             UpgradeCommands.command, DoctorCommand.command, BackupCommands.command,
-            BackupCommands.export, RecoverCommand.command,
+            BackupCommands.export, RecoverCommand.command, JobCommands.command,
         ] + StorageCommands.commands)
 
     let settings: Settings

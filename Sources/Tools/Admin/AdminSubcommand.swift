@@ -20,6 +20,7 @@ package enum AdminSubcommand: Sendable {
     case backupCreate, backupList, backupVerify, backupRemove, backupRestore, backupExport
     case storageStatus, storageList, storageVerify, storageGarbage, chunkLocate
     case storageDrain, storageWeight, storageRepair
+    case jobs, jobsDead, jobsRetry, jobsDrop
     case recoverQuorum
     case kvGet, kvPut, kvDelete, kvCompareAndSet, kvRange
     case placementSimulate
@@ -63,6 +64,8 @@ package enum AdminSubcommand: Sendable {
         case .storageStatus, .storageList, .storageVerify, .storageGarbage, .chunkLocate,
             .storageDrain, .storageWeight, .storageRepair:
             try await StorageCommands(admin: AdminCommands(settings)).run(self)
+        case .jobs, .jobsDead, .jobsRetry, .jobsDrop:
+            try await JobCommands(admin: AdminCommands(settings)).run(self)
         case .recoverQuorum: try await RecoverCommand(settings).run()
         case .kvGet, .kvPut, .kvDelete, .kvCompareAndSet, .kvRange:
             try await KeyValueCommands(settings).run(self)

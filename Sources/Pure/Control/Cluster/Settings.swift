@@ -80,7 +80,7 @@ package struct Setting: Sendable {
         repairRateBusy, requestsOfAccount, requestsOfAddress, scrubTime, searchEnabled,
         searchLanguage, automaticShards,
         replicaCount, replicaCountPerNode, shardSettleTime, concurrentMovesMax,
-        manualUpgrades,
+        thumbnailsInAdvance, manualUpgrades,
     ]
 
     static let lockTime = Setting(
@@ -165,6 +165,9 @@ package struct Setting: Sendable {
     package static let concurrentMovesMax = Setting(
         "slot.max-concurrent-moves", .count(1...64, default: 64), formerDefault: 4,
         "The maximum number of slots that move at the same time. Large slots move four at a time.")
+    package static let thumbnailsInAdvance = Setting(
+        "thumbnails.pregenerate", .flag(default: true), since: 5,
+        "Whether images and videos get a thumbnail after their upload, and not only on request.")
     package static let manualUpgrades = Setting(
         "upgrade.manual", .flag(default: false),
         "Whether the format version is raised only by `cairn admin upgrade finish`, instead of "

@@ -20,6 +20,7 @@ package final class ConsistencyChecker {
         var references = try references(in: state)
         var (slots, problems) = try slots(in: state)
         problems += try sweepProblems(in: state)
+        problems += try jobIndexProblems(in: state)
         for drive in try drives(in: state) {
             do throws(Failure) {
                 let slot = slots[HashSlots.slot(of: drive)]
@@ -93,6 +94,7 @@ package final class ConsistencyChecker {
         try auditContent()
         try auditAccess()
         try auditLocks()
+        try auditJobs()
         try auditSearch()
         try auditOutbox()
     }

@@ -34,6 +34,8 @@ final class Transaction: TypedRows {
     var queryWorkMax: Int?
     /// The time at which the gateway verified that the command's chunks are stored.
     var checked: UInt64?
+    /// The job whose result this transaction stores.
+    var finishedJob: JobLease?
     /// The earliest time for which this command has requested a cleanup sweep.
     var sweepWanted: UInt64?
     /// Whether this command has removed the last row of a deleted drive.
@@ -144,6 +146,7 @@ final class Transaction: TypedRows {
         try updateSweepDue()
         if let driveBefore { try notifyOfQuota(usedBefore: driveBefore.byteCountUsed) }
         if drive != driveBefore {
+            indexJobQueues(before: driveBefore?.jobQueues ?? [])
             workspace.drive = drive
             try put(drive, at: keys.drive)
         }
@@ -317,6 +320,7 @@ final class Transaction: TypedRows {
         try put(entry, at: keys.entry(item.parent, name), isNew: isNew)
         workspace.entries[entry.item] = .some(entry)
         if isNew { workspace.names.append((item.parent, name)) }
+        if !drive.jobQueues.isEmpty { try updateJobs(of: entry, item) }
     }
 
     func removeEntry(_ entry: EntryRow, _ item: ItemRow) throws(Failure) {

@@ -50,6 +50,8 @@ internal import Schema
 ///    44  part     | upload | number               → PartRow
 ///    45  multipart | name | 0 | upload            → nothing: multipart uploads by name
 ///   130  checksum | checksum (32) | file | number → nothing: that version has the checksum
+///    50  job      | kind (1) | subject           → JobRow
+///    51  queued job | kind (1) | due (8) | subject → nothing
 ///    53  text arrival | time (8) | file          → nothing: the file's text arrived then
 ///   200  pauses                                  → FeedPauses
 ///
@@ -60,6 +62,7 @@ internal import Schema
 ///     4 | drive (8) | target (8) | sequence      → DeliveryRow
 ///     5 | slot (2)                               → SlotRow
 ///     6 | slot (2) | note (8)                    → the key of a row that has changed
+///     7 | kind (1) | due (8) | drive (8)         → nothing: when the drive has a job of that kind
 ///
 /// A drive's slot is the upper 12 bits of its id, so the drives of a slot are adjacent.
 package struct DriveKeys: Sendable {
@@ -104,6 +107,8 @@ package struct DriveKeys: Sendable {
         case keyIndex = 46
         case part = 44
         case multipart = 45
+        case job = 50
+        case queuedJob = 51
         case checksum = 130
         case pauses = 200
         case textArrival = 53

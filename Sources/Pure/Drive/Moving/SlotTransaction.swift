@@ -27,8 +27,8 @@ internal import Schema
 /// 4. A step names its move. A slot takes part in moves with growing numbers only. Steps of earlier
 ///    moves change nothing, and neither do steps that would undo a finished move. An aborted move's
 ///    number is kept, so a delayed first step can't restart the move.
-/// 5. Rows that belong to the shard, not to a drive, aren't copied: references to chunks and due
-///    sweeps follow from the copied rows.
+/// 5. Rows that belong to the shard, not to a drive, aren't copied: references to chunks, due
+///    sweeps and the index of job queues follow from the copied rows.
 ///
 /// To find out whether a chunk is referenced, all shards are asked one after another. Meanwhile a
 /// slot may move from a shard that wasn't asked yet to one that was. So the answers count only if
@@ -210,11 +210,15 @@ final class SlotTransaction: TypedRows {
             }
         case .drive:
             let keys = DriveKeys(drive: place.drive)
-            if let old, let due = try decode(DriveRow.self, old, at: key).sweepDue {
-                changes.remove(keys.sweep(at: due))
+            if let old {
+                let row = try decode(DriveRow.self, old, at: key)
+                if let due = row.sweepDue { changes.remove(keys.sweep(at: due)) }
+                for key in keys.index(of: row.jobQueues) { changes.remove(key) }
             }
-            if let value, let due = try decode(DriveRow.self, value, at: key).sweepDue {
-                changes.put(keys.sweep(at: due), [])
+            if let value {
+                let row = try decode(DriveRow.self, value, at: key)
+                if let due = row.sweepDue { changes.put(keys.sweep(at: due), []) }
+                for key in keys.index(of: row.jobQueues) { changes.put(key, []) }
             }
         default: break
         }

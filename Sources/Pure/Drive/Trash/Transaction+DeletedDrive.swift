@@ -11,6 +11,7 @@ extension Transaction {
     func deleteDrive() {
         guard drive.deleted == nil else { return }
         drive.deleted = time
+        drive.jobQueues = []
         requestSweep(at: time)
     }
 

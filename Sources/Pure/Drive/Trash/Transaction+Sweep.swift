@@ -134,6 +134,7 @@ extension Transaction {
             var entry = try entry(of: number, item)
             guard try removeRows(of: entry, countMax: limits.sweptItemCount) else { return }
             try removeAccess(of: number, item)
+            try removeJobs(of: number)
             try setAging(nil, of: &entry)
             try replaceText(of: &entry, with: nil)
             try unlink(number, item, entry)

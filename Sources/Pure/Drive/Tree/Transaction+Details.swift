@@ -108,7 +108,7 @@ extension Transaction {
     /// devices aren't notified.
     func setBlurHash(_ set: SetBlurHash) throws(Failure) -> DriveResult {
         let walk = try visible(set.item)
-        guard walk.isInTree else { throw refusal(.noItem, item: walk.number) }
+        guard walk.isInTree || finishedJob != nil else { throw refusal(.noItem, item: walk.number) }
         var entry = try entry(of: walk)
         if entry.version == set.version, entry.blurHash == nil {
             entry.blurHash = set.blurHash

@@ -37,6 +37,7 @@ package final class NativeService: Sendable {
     let storage: NodeStorage?
     let record: NodeRecord
     let metrics: NodeMetrics
+    let jobs = JobReports()
     private let software: String
     let isReady: @Sendable () -> Bool
     let look: @Sendable () async -> NodeMetricsSnapshot
@@ -227,7 +228,8 @@ package final class NativeService: Sendable {
         if let pause = await replicas.tasks.shardPause { problems.append(pause) }
         return NodeReport(
             status: await replicas.look { self.status($0) }, problems: problems,
-            metrics: metrics, storage: await storage?.report(), loads: look.loads)
+            metrics: metrics, storage: await storage?.report(), loads: look.loads,
+            jobs: await jobs.take())
     }
 
     private static let metricsByteCountMax = 3 << 20

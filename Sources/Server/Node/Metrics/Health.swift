@@ -137,6 +137,8 @@ package struct Health: Sendable {
                 "disk", .high,
                 "the disk with the chunks is out of service, and its replicas don't count "
                     + "(\(failure)); repair or replace it, and restart the node")
+        } else {
+            for problem in look.maintenanceProblems { add("disk", .warning, problem) }
         }
         checkSpace(look.room, needed: 0, where: "data folder")
         if look.chunkSpace?.byteCount != look.room?.byteCount {

@@ -39,6 +39,9 @@ extension GaugeList {
         storageCounter("cairn_storage_damaged_chunks_total", "Replicas found damaged.") {
             $0.damagedCount
         }
+        counter("cairn_storage_maintenance_failures_total", "Failed steps of background tasks.") {
+            Int(clamping: $0.maintenanceFailureCount)
+        }
     }
 
     private mutating func storageGauge(

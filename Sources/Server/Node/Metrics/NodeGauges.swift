@@ -23,6 +23,9 @@ package struct NodeMetricsSnapshot: Sendable {
     package var chunkSpace: DiskSpace?
     /// The reason why the disk with the chunks is out of service, if it is.
     package var chunkDiskFailure: String?
+    /// The steps of the chunks' maintenance that keep failing, and the number of all failures.
+    package var maintenanceProblems: [String] = []
+    package var maintenanceFailureCount: UInt64 = 0
     package var storage: StorageReport?
     /// The time until the node's certificate expires. Nil if it can't be read.
     package var certificateTime: Duration?

@@ -19,7 +19,7 @@ package final class NodeStorage: Sendable {
     package let client: StorageClient
     package let endpoint: Endpoint
     let disk: StorageNode
-    private let maintenance: StorageMaintenance
+    let maintenance: StorageMaintenance
     private let control: LocalControlClient
     private let groups: StorageMaintenance.Groups
     private let node: UInt64

@@ -8,6 +8,8 @@ internal import Synchronization
 package final class DriveChangeNotifier: Sendable {
     private struct State {
         var listeners: [UInt64: [UInt64: @Sendable () -> Void]] = [:]
+        /// The listeners to all drives, in the order of their subscription.
+        var generalListeners: [(id: UInt64, tell: @Sendable (UInt64?) -> Void)] = []
         var idLast: UInt64 = 0
         /// By shard: the drives that have changed since `takeNotification`.
         var changed: [UInt64: Set<UInt64>] = [:]
@@ -31,6 +33,11 @@ package final class DriveChangeNotifier: Sendable {
     }
 
     private func notifyListeners(of drive: UInt64) {
+        notifyOwnListeners(of: drive)
+        for listener in state.withLock({ $0.generalListeners }) { listener.tell(drive) }
+    }
+
+    private func notifyOwnListeners(of drive: UInt64) {
         // Listeners are woken in the order of their subscription, so that a run can be repeated.
         let listeners = state.withLock { $0.listeners[drive] } ?? [:]
         for (_, tell) in listeners.sorted(by: { $0.key < $1.key }) { tell() }
@@ -55,7 +62,10 @@ package final class DriveChangeNotifier: Sendable {
 
     /// Called when any drive may have changed unnoticed.
     package func notifyAllListeners() {
-        for drive in state.withLock({ $0.listeners.keys.sorted() }) { notifyListeners(of: drive) }
+        for drive in state.withLock({ $0.listeners.keys.sorted() }) {
+            notifyOwnListeners(of: drive)
+        }
+        for listener in state.withLock({ $0.generalListeners }) { listener.tell(nil) }
     }
 
     package func listenerCount(of drive: UInt64) -> Int {
@@ -72,13 +82,23 @@ package final class DriveChangeNotifier: Sendable {
         }
     }
 
+    /// Like `listen`, for every drive. The closure gets nil if any drive may have changed.
+    package func listenToAll(_ tell: @escaping @Sendable (_ drive: UInt64?) -> Void) -> Subscription
+    {
+        state.withLock { state in
+            state.idLast += 1
+            state.generalListeners.append((state.idLast, tell))
+            return Subscription(watch: self, drive: nil, id: state.idLast)
+        }
+    }
+
     /// A subscription that ends when it is released.
     package final class Subscription: Sendable {
         private let watch: DriveChangeNotifier
-        private let drive: UInt64
+        private let drive: UInt64?
         private let id: UInt64
 
-        fileprivate init(watch: DriveChangeNotifier, drive: UInt64, id: UInt64) {
+        fileprivate init(watch: DriveChangeNotifier, drive: UInt64?, id: UInt64) {
             self.watch = watch
             self.drive = drive
             self.id = id
@@ -86,6 +106,7 @@ package final class DriveChangeNotifier: Sendable {
 
         deinit {
             watch.state.withLock { state in
+                guard let drive else { return state.generalListeners.removeAll { $0.id == id } }
                 state.listeners[drive]?[id] = nil
                 if state.listeners[drive]?.isEmpty == true { state.listeners[drive] = nil }
             }

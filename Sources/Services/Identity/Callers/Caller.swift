@@ -30,6 +30,8 @@ package struct Caller: Sendable {
     package internal(set) var isReadOnly = false
     package internal(set) var token: Token?
     package internal(set) var link: Link?
+    /// Whether the node itself acts for the account. It then uses none of the account's allowance.
+    package var isBackground = false
     /// The request's idempotency key, if the client has sent one.
     package var request: IdempotencyKey?
     /// The caller's identity as it is sent to the shards, which check its permissions.
@@ -90,6 +92,7 @@ package struct Caller: Sendable {
 
     /// The client whose allowance of the gateway's resources the request uses.
     package var client: ClientID {
+        if isBackground { return .address("background") }
         if account != .guest { return .account(account) }
         return actor.link.map { .link([UInt8]($0.token), drive: link?.drive.rawValue ?? 0) }
             ?? .address(network(of: address))

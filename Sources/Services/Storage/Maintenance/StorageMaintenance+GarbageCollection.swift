@@ -88,7 +88,9 @@ extension StorageMaintenance {
     private func condemnGarbage(_ view: PlacementView) async {
         var last: Digest?
         while !isStopped, await client.view?.epoch == view.epoch,
-            let page = try? await node.list(after: last, countMax: limits.searchedCountMax),
+            let page = await attempt(
+                .garbageListing,
+                { try await node.list(after: last, countMax: limits.searchedCountMax) }),
             let end = page.last?.0
         {
             await condemnGarbage(among: page.map(\.0), view)
@@ -132,7 +134,10 @@ extension StorageMaintenance {
     private func condemn(_ chunks: [Digest], at owners: [UInt64], _ view: PlacementView) async {
         var numbers: [UInt64: [UInt64]] = [:]
         for owner in owners {
-            guard let condemned = try? await client.condemn(chunks, at: owner, view.epoch) else {
+            guard
+                let condemned = await attempt(
+                    .condemning, { try await client.condemn(chunks, at: owner, view.epoch) })
+            else {
                 return
             }
             numbers[owner] = condemned
@@ -162,8 +167,10 @@ extension StorageMaintenance {
                 }
                 // An owner that doesn't answer keeps its replicas until the next search for
                 // garbage.
-                try? await client.delete(
-                    deleted.map { (condemned.chunks[$0], numbers[$0]) }, at: owner, view.epoch)
+                await attempt(.deleting) {
+                    try await client.delete(
+                        deleted.map { (condemned.chunks[$0], numbers[$0]) }, at: owner, view.epoch)
+                }
             }
         }
     }
@@ -187,7 +194,10 @@ extension StorageMaintenance {
     /// chunks again.
     private func purge(olderThan age: Duration) async {
         var last: Digest?
-        while !isStopped, let deleted = try? await node.deleted(olderThan: age, after: last) {
+        while !isStopped,
+            let deleted = await attempt(
+                .purgeListing, { try await node.deleted(olderThan: age, after: last) })
+        {
             statistics.deletedCount = UInt64(deleted.count)
             statistics.deletedByteCount = UInt64(deleted.byteCount)
             guard !deleted.due.isEmpty else { return }
@@ -206,7 +216,9 @@ extension StorageMaintenance {
                     }
                     purged.append(id)
                 }
-                guard (try? await node.purge(purged)) != nil else { return }
+                guard await attempt(.purging, { try await node.purge(purged) }) != nil else {
+                    return
+                }
             }
         }
     }

@@ -101,7 +101,10 @@ extension StorageMaintenance {
     // MARK: Owed replicas
 
     func sendOwedReplicas(_ view: PlacementView) async {
-        guard let owed = try? await node.owedReplicas(countMax: limits.owedCountMax) else { return }
+        guard
+            let owed = await attempt(
+                .owedListing, { try await node.owedReplicas(countMax: limits.owedCountMax) })
+        else { return }
         for (other, chunk) in owed where !isStopped {
             let isOwner = view.owners(of: chunk.partition).joined().contains(other)
             do throws(StorageError) {
@@ -118,7 +121,7 @@ extension StorageMaintenance {
                 // A chunk that was deleted meanwhile no longer needs to be handed off.
                 guard error.kind == .refused(.missing) else { continue }
             }
-            try? await node.paid(chunk, to: other)
+            await attempt(.owedClearing) { try await node.paid(chunk, to: other) }
         }
     }
 
@@ -142,10 +145,10 @@ extension StorageMaintenance {
                     // Drop local replicas in small batches, while the owners' confirmations that
                     // they have the chunks are still recent.
                     guard dropped.count == limits.droppedCountMax else { continue }
-                    try? await node.drop(dropped, view.epoch)
+                    await attempt(.dropping) { try await node.drop(dropped, view.epoch) }
                     dropped = []
                 }
-                try? await node.drop(dropped, view.epoch)
+                await attempt(.dropping) { try await node.drop(dropped, view.epoch) }
                 if await client.isBusy {
                     await pace(page.chunks.count * Self.byteCountChargedMin, isThrottled: true)
                 }

@@ -15,7 +15,9 @@ extension StorageMaintenance {
     }
 
     func runScrub() async {
-        guard var progress = try? await node.verification() else { return }
+        guard var progress = await attempt(.scrubProgress, { try await node.verification() }) else {
+            return
+        }
         while !isStopped {
             if scrubPace == .begin {
                 try? await node.verified(through: nil, since: progress.began)
@@ -23,8 +25,10 @@ extension StorageMaintenance {
                 scrubPace = .fast
             }
             guard
-                let page = try? await node.list(
-                    after: progress.last, countMax: limits.scrubbedCountMax)
+                let page = await attempt(
+                    .scrubListing,
+                    { try await node.list(after: progress.last, countMax: limits.scrubbedCountMax) }
+                )
             else {
                 await pause(.seconds(60))
                 continue
@@ -42,7 +46,9 @@ extension StorageMaintenance {
                 scrubPace = .usual
                 await pauseWhileUsual(.seconds(60))
             }
-            try? await node.verified(through: page.last?.0, since: progress.began)
+            await attempt(.scrubProgress) {
+                try await node.verified(through: page.last?.0, since: progress.began)
+            }
             progress = (try? await node.verification()) ?? progress
         }
     }

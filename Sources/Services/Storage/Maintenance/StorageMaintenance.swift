@@ -102,6 +102,8 @@ package actor StorageMaintenance {
     var backlogs: (comparison: Backlog?, placement: Backlog?)
     var garbage = GarbageCollectorState()
     var scrubPace = ScrubPace.usual
+    package internal(set) var failures = MaintenanceFailures()
+    var failureObserver: (@Sendable (MaintenanceFailures.Step, String) -> Void)?
     /// For each of the two bandwidth budgets, the time until which it is used up. The key is true
     /// for work that yields to user requests.
     private var budgetsUsedUntil: [Bool: Instant] = [:]
@@ -165,7 +167,7 @@ package actor StorageMaintenance {
             let byteCount = await node.byteCountUnsaved
             let time = await client.now - checkpointed
             if time >= Self.checkpointInterval || byteCount >= Self.byteCountUnsavedMax {
-                try? await node.checkpoint()
+                await attempt(.checkpoint) { try await node.checkpoint() }
                 checkpointed = await client.now
             }
             await pause(untilStep(of: Self.interval))
@@ -381,7 +383,10 @@ package actor StorageMaintenance {
             statistics.repairedByteCount += UInt64(byteCount)
             unrepaired[id] = nil
             return .copied
-        } catch { return error.isLoss ? .lost : .failed }
+        } catch {
+            record(error, of: .repair)
+            return error.isLoss ? .lost : .failed
+        }
     }
 }
 

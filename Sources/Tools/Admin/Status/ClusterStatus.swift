@@ -87,6 +87,8 @@ struct ClusterStatus: Sendable {
     /// The connection that provided this status. `caveat` warns if it read only local data.
     let source: ClusterConnection
     let caveat: String?
+    /// Only `cairn admin status` asks the shards for their jobs.
+    var jobs: [JobSummary] = []
 
     static func take(_ cluster: ClusterConnection, withMetrics: Bool = false) async throws -> Self {
         var triesLeft = 5
@@ -230,7 +232,7 @@ struct ClusterStatus: Sendable {
 
     private var isAwaitingReplicaCheck: Bool { isServing && storage.state == .unknown }
 
-    private var isServing: Bool {
+    var isServing: Bool {
         caveat == nil && storage.fullCount == 0
             && nodes.allSatisfy { $0.isDrained || $0.isJoiningAndReachable || $0.isWell }
             && groups.allSatisfy { $0.leader != nil && $0.lag < 10_000 && !$0.isHalted }
@@ -277,6 +279,7 @@ struct ClusterStatus: Sendable {
             }
         }
         advice += storage.advice
+        advice += jobs.flatMap(\.advice)
         let newest = nodes.map(\.node.row.versionMax).max() ?? 0
         let laggards = UpgradeStatus.laggards(nodes.map(\.node), behind: newest)
         if !laggards.isEmpty {

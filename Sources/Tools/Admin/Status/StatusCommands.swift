@@ -26,7 +26,11 @@ struct StatusCommands {
     let admin: AdminCommands
 
     func status() async throws {
-        let look = try await ClusterStatus.takeAfterReplicaCheck(admin.cluster)
+        var look = try await ClusterStatus.takeAfterReplicaCheck(admin.cluster)
+        // A cluster in trouble might not answer, and its jobs matter least.
+        if look.isServing {
+            look.jobs = (try? await JobSummary.all(in: look, isComplete: false)) ?? []
+        }
         admin.say(look.text, look.json)
         if !look.isWell { Terminal.exit(.failed) }
     }

@@ -1,0 +1,40 @@
+package import Files
+internal import Control
+internal import Identity
+package import Jobs
+package import Schema
+
+/// Renders the first thumbnail of each new image and video, and stores its BlurHash.
+package struct ThumbnailJobs: JobHandler {
+    package let kind = JobKind.thumbnail
+    /// The other renderers are for requests.
+    package let concurrencyMax = 1
+    private let files: Files
+    private let thumbnails: Thumbnails
+
+    package init(_ files: Files, _ thumbnails: Thumbnails) {
+        self.files = files
+        self.thumbnails = thumbnails
+    }
+
+    package func isEnabled(by settings: SettingsAnswer) -> Bool {
+        settings[.thumbnailsInAdvance].flag == true
+    }
+
+    package func obstacle() async -> String? {
+        Sandbox.hasPrograms(for: .image)
+            ? nil : "install the packages bubblewrap and libvips-tools"
+    }
+
+    /// A file without a thumbnail gets an empty result. A request for the thumbnail says why.
+    package func run(_ job: Job) async throws -> JobResult {
+        let id = ItemID(drive: job.drive, number: job.subject)
+        let content = try await files.content(of: id, version: job.version, for: job.owner)
+        guard let blurHash = try await thumbnails.renderInAdvance(content, for: job.owner) else {
+            return JobResult()
+        }
+        let set = SetBlurHash(
+            item: ItemReference(number: job.subject), version: content.version, blurHash: blurHash)
+        return JobResult([.setBlurHash(set)])
+    }
+}

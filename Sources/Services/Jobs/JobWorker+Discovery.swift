@@ -1,0 +1,226 @@
+internal import Cluster
+internal import Identity
+internal import Requests
+internal import Schema
+internal import Synchronization
+internal import World
+
+// Finding work: which shards there are, which queues are due, and which drives lack a kind.
+//
+// The worker checks each drive's kinds when it first sees the drive change. It checks all drives
+// when it starts, when the enabled kinds change, and after it may have missed changes.
+extension JobWorker {
+    struct Discovery {
+        /// Whether all nodes know jobs, and the settings have been read.
+        var isStarted = false
+        var isControlStale = true
+        var slots = SlotMap { _ in StateMachineFactory.firstShard }
+        var shards: [UInt64] = []
+        /// The drives that have the right kinds enabled, and those that have to be checked.
+        var checkedDrives: Set<UInt64> = []
+        var uncheckedDrives: Set<UInt64> = []
+        /// The shards whose drives are all being checked, each with its next drive.
+        var sweep: [(shard: UInt64, first: UInt64)] = []
+        var isSweepWanted = false
+        /// The earliest times for the next steps, and for the next query to each shard.
+        var nextChange = Instant(nanoseconds: 0)
+        var nextSweep = Instant(nanoseconds: 0)
+        var nextRescan = Instant(nanoseconds: 0)
+        var nextAttempt = Instant(nanoseconds: 0)
+        var nextQueries: [JobKind: [UInt64: Instant]] = [:]
+
+        mutating func delay(_ shard: UInt64, until time: Instant, for kind: KindState) {
+            kind.staleShards.insert(shard)
+            nextQueries[kind.handler.kind, default: [:]][shard] = time
+        }
+    }
+
+    static let formatVersion: UInt32 = 5
+    private static let checkedDriveCountMax = 100_000
+    private static let sweepInterval = Duration.seconds(60)
+
+    /// Does a bounded amount of work, and returns when there is more.
+    func discover() async -> Instant {
+        takeChanges()
+        if now >= discovery.nextAttempt {
+            do {
+                if discovery.isControlStale { try await readControlGroup() }
+                try await checkDrives()
+            } catch {
+                discovery.nextAttempt = now + settings.retryInterval
+            }
+        }
+        var next = discovery.nextRescan
+        if changes.withLock({ !$0.isEmpty }) { next = min(next, discovery.nextChange) }
+        let isChecking = !discovery.sweep.isEmpty || !discovery.uncheckedDrives.isEmpty
+        if discovery.isControlStale || discovery.isStarted && isChecking {
+            next = min(next, discovery.nextAttempt)
+        } else if discovery.isStarted, discovery.isSweepWanted {
+            next = min(next, max(discovery.nextSweep, discovery.nextAttempt))
+        }
+        return next
+    }
+
+    private func takeChanges() {
+        if now >= discovery.nextRescan {
+            discovery.nextRescan = now + settings.rescanInterval
+            markStale(discovery.shards)
+        }
+        guard now >= discovery.nextChange else { return }
+        let taken = changes.withLock { changes in
+            defer { changes = Changes() }
+            return changes
+        }
+        guard !taken.isEmpty else { return }
+        discovery.nextChange = now + settings.changeInterval
+        markStale(taken.drives.map(discovery.slots.shard(of:)))
+        discovery.uncheckedDrives.formUnion(taken.drives.subtracting(discovery.checkedDrives))
+        if taken.isAnyDriveChanged || discovery.uncheckedDrives.count > Changes.driveCountMax {
+            markStale(discovery.shards)
+            (discovery.uncheckedDrives, discovery.isSweepWanted) = ([], true)
+        }
+    }
+
+    private func markStale(_ shards: [UInt64]) {
+        for kind in kinds { kind.staleShards.formUnion(shards) }
+    }
+
+    private func readControlGroup() async throws {
+        discovery.isControlStale = false
+        do {
+            try await authenticator.requireFormatVersion(Self.formatVersion)
+            let values = try await authenticator.settings()
+            let answer = try await groups.query(
+                control: .slots(SlotsQuery()), by: 0, until: deadline)
+            guard case .slots(let slots) = answer, !slots.runs.isEmpty else {
+                throw ControlError(code: .noCluster)
+            }
+            take(slots)
+            take(values)
+        } catch let error as ServiceError where error.code == "upgrade_unfinished" {
+            // Finishing the upgrade changes the control group.
+        } catch {
+            discovery.isControlStale = true
+            throw error
+        }
+    }
+
+    private func take(_ slots: SlotsAnswer) {
+        guard slots.epoch != discovery.slots.epoch || discovery.shards.isEmpty else { return }
+        discovery.slots.take(slots)
+        discovery.shards = Set(slots.runs.map(\.shard)).sorted()
+        discovery.nextQueries = [:]
+        for kind in kinds { (kind.heads, kind.staleShards) = ([:], Set(discovery.shards)) }
+        // A drive may have moved behind the sweep.
+        if !discovery.sweep.isEmpty { (discovery.sweep, discovery.isSweepWanted) = ([], true) }
+    }
+
+    private func take(_ values: SettingsAnswer) {
+        let wanted = kinds.map { $0.handler.isEnabled(by: values) }
+        guard !discovery.isStarted || wanted != kinds.map(\.isEnabled) else { return }
+        for (kind, isEnabled) in zip(kinds, wanted) { kind.isEnabled = isEnabled }
+        discovery.isStarted = true
+        discovery.checkedDrives = []
+        discovery.sweep = discovery.shards.map { ($0, 0) }
+    }
+
+    // MARK: Enabling kinds
+
+    private func checkDrives() async throws {
+        guard discovery.isStarted else { return }
+        if discovery.isSweepWanted, discovery.sweep.isEmpty, now >= discovery.nextSweep {
+            discovery.isSweepWanted = false
+            discovery.nextSweep = now + Self.sweepInterval
+            discovery.sweep = discovery.shards.map { ($0, 0) }
+        }
+        if let drive = discovery.uncheckedDrives.min() {
+            discovery.uncheckedDrives.remove(drive)
+            do {
+                _ = try await check(from: drive, count: 1, in: discovery.slots.shard(of: drive))
+            } catch {
+                discovery.isSweepWanted = true
+                throw error
+            }
+        }
+        guard !discovery.sweep.isEmpty else { return }
+        // The shards take turns, so that one without a leader doesn't block the others.
+        let (shard, first) = discovery.sweep.removeFirst()
+        do {
+            if let next = try await check(from: first, count: 64, in: shard) {
+                discovery.sweep.append((shard, next))
+            }
+        } catch {
+            discovery.sweep.append((shard, first))
+            throw error
+        }
+    }
+
+    /// Enables and disables kinds in some drives. Returns where the next page begins.
+    private func check(from first: UInt64, count: UInt32, in shard: UInt64) async throws -> UInt64?
+    {
+        let page = try await query(.drives(JobDrivesQuery(first: first, countMax: count)), shard)
+        for drive in page.drives where !isStopped {
+            func isWrong(_ kind: KindState) -> Bool {
+                kind.isEnabled
+                    != drive.queues.contains { $0.kind == kind.handler.kind && $0.isEnabled }
+            }
+            // Another node may have read newer settings, whose effect mustn't be undone.
+            if kinds.contains(where: isWrong) { take(try await authenticator.settings()) }
+            for kind in kinds where isWrong(kind) {
+                let enable = EnableJobs(isEnabled: kind.isEnabled)
+                do {
+                    try await send(.enable(enable), kind.handler.kind, to: drive.drive)
+                } catch let error as DriveError where error.code == .noDrive {}
+                kind.staleShards.insert(shard)
+            }
+            if discovery.checkedDrives.count >= Self.checkedDriveCountMax {
+                discovery.checkedDrives = []
+            }
+            discovery.checkedDrives.insert(drive.drive)
+        }
+        return page.next
+    }
+
+    // MARK: Queues
+
+    /// Queries the stale shards. Returns when to query those that remain.
+    func refreshHeads(of kind: KindState) async -> Instant? {
+        let name = kind.handler.kind
+        for shard in kind.staleShards.sorted()
+        where !isStopped && discovery.nextQueries[name]?[shard] ?? now <= now {
+            kind.staleShards.remove(shard)
+            do {
+                kind.heads[shard] = try await head(of: name, in: shard)
+            } catch {
+                // Each attempt may take long, and the other shards' jobs wait meanwhile.
+                kind.heads[shard] = nil
+                discovery.delay(shard, until: now + settings.retryInterval * 10, for: kind)
+            }
+        }
+        return kind.staleShards.map { discovery.nextQueries[name]?[$0] ?? now }.min()
+    }
+
+    private func head(of kind: JobKind, in shard: UInt64) async throws -> QueueHead? {
+        var question = JobQueuesQuery(kind: kind, countMax: 1)
+        while true {
+            let page = try await query(.queues(question), shard)
+            if let found = page.drives.first {
+                guard let queue = found.queues.first, let due = queue.due, due < .max else {
+                    return nil
+                }
+                return QueueHead(drive: found.drive, due: due, changed: queue.changed)
+            }
+            guard let cursor = page.cursor else { return nil }
+            question.cursor = cursor
+        }
+    }
+
+    private func query(_ question: JobsQueryQuestion, _ shard: UInt64) async throws -> JobsAnswer {
+        let query = encoded(ShardQuery(question: .jobs(JobsQuery(question: question))))
+        let bytes = try await groups.query(group: shard, query, until: now + settings.retryInterval)
+        guard case .jobs(let answer) = decoded(ShardQueryAnswer.self, bytes)?.answer else {
+            throw DriveError(code: .malformed)
+        }
+        return answer
+    }
+}
