@@ -54,7 +54,7 @@ def test_no_text_becomes_markup_or_code():
 
 
 def test_every_icon_has_a_shape():
-    shapes = re.findall(r'^    (\w+):\s+"M', SOURCES[FOLDER / "base/dom.js"], re.MULTILINE)
+    shapes = re.findall(r'^    (\w+):\s+"M', SOURCES[FOLDER / "base/icon-shapes.js"], re.MULTILINE)
     for path, text in SOURCES.items():
         assert set(re.findall(r'\bicon(?:Button\(|\(|: )\s*"(\w+)"', text)) <= set(shapes), path
 
