@@ -1,7 +1,7 @@
 # The commands people type. `make help` lists them.
 
 # What the C libraries and tools are called in Debian.
-PACKAGES = libargon2-dev libcurl4-openssl-dev libevent-dev libexpat1-dev libisal-dev libmicrohttpd-dev libprotobuf-c-dev libprotobuf-dev \
+PACKAGES = libarchive-dev libargon2-dev libcurl4-openssl-dev libevent-dev libexpat1-dev libisal-dev libmicrohttpd-dev libprotobuf-c-dev libprotobuf-dev \
 	libfuse3-dev libjemalloc-dev librocksdb-dev libsqlite3-dev libssl-dev libstemmer-dev libwslay-dev libzstd-dev protobuf-c-compiler \
 	libjs-marked node-dompurify node-prismjs iproute2 nftables
 # The web page's tests need a browser, and the whole suite also needs the programs that render thumbnails.

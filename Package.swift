@@ -71,8 +71,8 @@ let package = Package(
             uses: [
                 "Accounts", "Admin", "AllocatorOptions", "Backup", "CommandLine", "Commands",
                 "Gateway", "HTTP",
-                "Identity", "JSON", "Mount", "NativeClient", "Node", "Platform", "Replication",
-                "Schema", "SyncClient", "Telemetry", "World",
+                "Identity", "JSON", "Mount", "NativeClient", "Node", "OfficeText", "Platform",
+                "Replication", "Schema", "SyncClient", "Telemetry", "World",
             ]),
         .target(name: "AllocatorOptions", path: "Sources/Program/AllocatorOptions"),
         program("schema-generator", at: "Sources/Program/SchemaGenerator"),
@@ -158,7 +158,8 @@ let package = Package(
         module(
             "Thumbnails", in: "Server",
             uses: [
-                "Control", "Files", "Identity", "Jobs", "Platform", "Schema", "World",
+                "Control", "Drive", "Files", "Identity", "Jobs", "OfficeText", "Platform", "Schema",
+                "World",
             ]),
         .target(
             name: "Web", path: "Sources/Server/Web", exclude: ["Page"], swiftSettings: outerRules,
@@ -235,10 +236,12 @@ let package = Package(
         module("Platform", in: "System", uses: ["CEvent", "CLinux", "COpenSSL", "World"]),
         module(
             "RocksDB", in: "System", uses: ["Coding", "CRocksDB", "CRocksDBFailures", "KeyValue"]),
+        module("OfficeText", in: "System", uses: ["CArchive", "CExpat"]),
         module("SQLite", in: "System", uses: ["CSQLite"]),
         module("Telemetry", in: "System", uses: ["World"]),
         module("XML", in: "System", uses: ["CExpat"]),
 
+        library("CArchive"),
         library("CArgon2"),
         library("CCurl"),
         library("CEvent"),

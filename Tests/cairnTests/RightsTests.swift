@@ -45,6 +45,9 @@ import Testing
             GET files/{file_id}
             GET files/{file_id}/download
             GET files/{file_id}/thumbnail
+            GET files/{file_id}/pages
+            GET files/{file_id}/pages/{number}
+            GET files/{file_id}/pages/{number}/text
             GET files/{file_id}/download?redirect=true
             GET files/{file_id}/chunks
             GET files/{file_id}/chunks/{offset}
@@ -225,7 +228,7 @@ import Testing
         let owner: APIClient
         private let nobody: APIClient
         private var clients: [Caller: APIClient] = [:]
-        private var values = ["version_id": "1", "page": "0", "offset": "0"]
+        private var values = ["version_id": "1", "page": "0", "offset": "0", "number": "1"]
         private var requestCount = 0
 
         init(_ server: RunningServer) throws {
@@ -272,7 +275,7 @@ import Testing
                 return !(hasParts && answer.contains(#""error""#))
             } catch let error as APIClient.Refused {
                 #expect(error.status < 500, "\(request): \(error)")
-                if error.code == "no_thumbnail" { return true }
+                if ["no_thumbnail", "no_preview"].contains(error.code) { return true }
                 if error.code == "folder_gone" { return false }
                 return ![401, 403, 404].contains(error.status) && error.code != "no_account_token"
             }

@@ -2,7 +2,9 @@ internal import Admin
 internal import CommandLine
 internal import Platform
 internal import Node
+internal import OfficeText
 
+OfficeTextCommand.runIfRequested()
 let (job, settings) = Terminal.start(program)
 if case .server = job, settings[ServerConfigKeys.check] {
     Terminal.put(settings.effective)

@@ -3,6 +3,6 @@ extension RESTService {
         [
             serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
             commentRoutes, transferRoutes, uploadRoutes, downloadRoutes, sharingRoutes, feedRoutes,
-            searchRoutes, subtreeRoutes, commitRoutes, loginFlowRoutes,
+            searchRoutes, subtreeRoutes, commitRoutes, loginFlowRoutes, pageRoutes,
         ].flatMap(\.self))
 }

@@ -20,7 +20,7 @@ enum SourceFileType: Hashable {
     var program: String { self == .video ? "/usr/bin/ffmpeg" : "/usr/bin/vipsthumbnail" }
 }
 
-/// Builds the commands that render thumbnails in bubblewrap.
+/// Builds the commands that read untrusted files in bubblewrap.
 ///
 /// A program sees the system's libraries and one input file. It can write to one output file, which
 /// it can't replace, and to a small temporary folder. It has no network.
@@ -68,22 +68,58 @@ enum Sandbox {
         return command(tool, input, output, as: "output.ppm", allowsAllLoaders: false)
     }
 
-    /// The sandbox has no `/proc`: the kernel refuses that mount under a hardened systemd unit.
-    ///
     /// libvips can turn off its loaders that aren't fuzzed, such as those for SVG and ImageMagick,
     /// but only all together. The loader for PDF is one of them.
     private static func command(
         _ tool: [String], _ input: String, _ output: String, as name: String, allowsAllLoaders: Bool
     ) -> [String] {
         let loaders = allowsAllLoaders ? [] : ["--setenv", "VIPS_BLOCK_UNTRUSTED", "1"]
-        return [program] + loaders + [
+        return command(SandboxedTool(tool, output: name, options: loaders), from: input, to: output)
+    }
+
+    /// Returns the command that runs a tool on `input`. The file `output` must exist.
+    ///
+    /// The sandbox has no `/proc`: the kernel refuses that mount under a hardened systemd unit.
+    static func command(
+        _ tool: SandboxedTool, from input: String, to output: String, niceness: Int = 10
+    ) -> [String] {
+        let system = [
             "--unshare-all", "--die-with-parent", "--new-session", "--ro-bind", "/usr", "/usr",
             "--symlink", "usr/lib", "/lib", "--symlink", "usr/lib64", "/lib64", "--ro-bind-try",
             "/etc/fonts", "/etc/fonts", "--ro-bind-try", "/etc/alternatives", "/etc/alternatives",
-            "--dev", "/dev", "--remount-ro", "/dev", "--size", "\(64 << 20)", "--tmpfs", "/tmp",
-            "--ro-bind", input, "/work/input", "--bind", output, "/work/\(name)", "--remount-ro",
-            "/", "--cap-drop", "ALL", "--chdir", "/work", "/usr/bin/nice", "/usr/bin/prlimit",
-            "--as=4000000000", "--cpu=20", "--fsize=20000000", "--core=0",
-        ] + tool
+            "--ro-bind-try", "/var/cache/fontconfig", "/var/cache/fontconfig", "--dev", "/dev",
+            "--remount-ro", "/dev", "--size", "\(tool.temporaryByteCountMax)", "--tmpfs", "/tmp",
+        ]
+        let work = [
+            "--ro-bind", input, "/work/input", "--bind", output, "/work/\(tool.output)",
+            "--remount-ro", "/", "--cap-drop", "ALL", "--chdir", "/work", "/usr/bin/nice", "-n",
+            "\(niceness)", "/usr/bin/prlimit", "--as=4000000000", "--core=0",
+            "--cpu=\(tool.processorSeconds):\(tool.processorSeconds + 1)",
+            "--fsize=\(tool.outputByteCountMax)",
+        ]
+        return [[program], system, tool.options, work, tool.words].flatMap(\.self)
+    }
+}
+
+/// A command that reads the file `input` in the sandbox, and its limits.
+struct SandboxedTool {
+    let words: [String]
+    /// The name of the file that the command writes.
+    let output: String
+    /// Further options for bubblewrap.
+    var options: [String]
+    let processorSeconds: Int
+    let outputByteCountMax: Int
+    let temporaryByteCountMax: Int
+
+    init(
+        _ words: [String], output: String = "output", options: [String] = [],
+        processorSeconds: Int = 20, outputByteCountMax: Int = 20_000_000,
+        temporaryByteCountMax: Int = 64 << 20
+    ) {
+        (self.words, self.output, self.options) = (words, output, options)
+        self.processorSeconds = processorSeconds
+        self.outputByteCountMax = outputByteCountMax
+        self.temporaryByteCountMax = temporaryByteCountMax
     }
 }

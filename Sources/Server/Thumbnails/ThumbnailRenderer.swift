@@ -1,12 +1,18 @@
+internal import Files
+internal import Identity
 internal import Platform
 internal import World
 
-/// Renders one thumbnail at a time, on an executor that may block and in a folder of its own.
+/// Renders one thumbnail or document at a time, on an executor that may block and in a folder of
+/// its own.
 actor ThumbnailRenderer {
     struct Output {
         let bytes: [UInt8]
         let blurHash: String?
     }
+
+    typealias Work<Result> =
+        @Sendable (isolated ThumbnailRenderer, Workspace) async throws -> Result
 
     private let folder: String
     private let lane: any Lane
@@ -45,6 +51,39 @@ actor ThumbnailRenderer {
         guard wantsBlurHash else { return Output(bytes: bytes, blurHash: nil) }
         let map = run(Sandbox.pixelsCommand(from: thumbnail, to: pixels), output: pixels)
         return Output(bytes: bytes, blurHash: map.flatMap(BlurHash.text))
+    }
+
+    /// Runs `work` in an empty folder, which is removed afterwards.
+    func withWorkspace<Result: Sendable>(isBackground: Bool, _ work: Work<Result>) async throws
+        -> Result
+    {
+        try SmallFile.makeFolder(folder)
+        defer {
+            source = nil
+            ThumbnailCache.remove(folder)
+        }
+        return try await work(self, Workspace(folder: folder, isBackground: isBackground))
+    }
+
+    /// Writes a whole version into the workspace, as its source.
+    func fetch(
+        _ content: FileContent, from files: Files, reserve: FairShare.Lease? = nil,
+        for caller: Caller
+    ) async throws {
+        source = try OSFileSystem(root: folder).open(Workspace.source, OpenMode(.mustBeNew))
+        try await Self.copy(content, from: files, to: self, reserve, caller)
+    }
+
+    private nonisolated static func copy(
+        _ content: FileContent, from files: Files, to renderer: ThumbnailRenderer,
+        _ reserve: FairShare.Lease?, _ caller: Caller
+    ) async throws {
+        var offset = 0
+        try await files.read(content, 0..<content.byteCount, reserve: reserve, for: caller) {
+            buffer, range in
+            try await renderer.write(buffer, range, at: offset)
+            offset += range.count
+        }
     }
 
     /// Writes a part of the source. Parts that are never written stay holes in the file.

@@ -26,7 +26,7 @@ package actor Thumbnails {
     }
 
     package struct Thumbnail: Sendable {
-        /// The image in the WebP format.
+        /// The image. A thumbnail is in the WebP format.
         package let bytes: [UInt8]
         /// The memory reserved for the thumbnail, which counts against the caller's budget until it
         /// is sent.
@@ -47,17 +47,21 @@ package actor Thumbnails {
     /// Only a video's beginning and end are read. Many videos have their index at the end.
     private static let beginningByteCount: UInt64 = 32 << 20
     private static let endByteCount: UInt64 = 16 << 20
-    private static let failureLifetime = Duration.seconds(3_600)
-    private static let failureCountMax = 10_000
+    static let failureLifetime = Duration.seconds(3_600)
+    static let failureCountMax = 10_000
 
-    private let files: Files
+    let files: Files
     private let admission: Admission
-    private let cache: ThumbnailCache
+    let cache: ThumbnailCache
     private let lane: any Lane
-    private var idleRenderers: [ThumbnailRenderer]
+    var idleRenderers: [ThumbnailRenderer]
     /// The sources that are being rendered, and the requests that wait for each.
     private var waiting: [Source: [CheckedContinuation<Void, Never>]] = [:]
     private var failures: [Source: Instant] = [:]
+    let documents: DocumentCache
+    var isEvictionScheduled = false
+    /// The previews of pages that couldn't be rendered, by name.
+    var previewFailures: [String: (error: UnreadableDocument, end: Instant)] = [:]
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe lane.asUnownedSerialExecutor()
@@ -73,6 +77,7 @@ package actor Thumbnails {
         let lane = try makeLane("thumbnails")
         self.lane = lane
         cache = ThumbnailCache(in: folder, on: lane)
+        documents = DocumentCache(in: folder)
         idleRenderers = try (0..<admission.thumbnails.limits.total).map {
             ThumbnailRenderer(in: "\(folder)/work-\($0)", on: try makeLane("renderer-\($0)"))
         }
@@ -83,7 +88,7 @@ package actor Thumbnails {
         "\(version(of: content))-\(size)"
     }
 
-    private static func version(of content: FileContent) -> String {
+    static func version(of content: FileContent) -> String {
         "\(content.id)-\(content.version)-\(content.saved)"
     }
 
@@ -150,7 +155,7 @@ package actor Thumbnails {
     /// Acquires a slot among the thumbnail renderers, and the memory to fetch the source file with.
     /// Requests usually queue for a renderer without holding memory, so that a gallery doesn't
     /// block its user's transfers.
-    private func acquireRenderer(and byteCount: Int, for caller: Caller) async throws
+    func acquireRenderer(and byteCount: Int, for caller: Caller) async throws
         -> (share: FairShare.Lease, reserve: FairShare.Lease)
     {
         let share = try await admission.thumbnails.acquire(for: caller.client)
@@ -164,7 +169,7 @@ package actor Thumbnails {
 
     /// Returns a cached thumbnail. A request that has to wait for memory doesn't hold the
     /// thumbnail's bytes meanwhile.
-    private func cached(_ name: String, for caller: Caller) async throws -> Thumbnail? {
+    func cached(_ name: String, for caller: Caller) async throws -> Thumbnail? {
         let byteCount: Int
         do {
             guard let bytes = await cache.thumbnail(name) else { return nil }

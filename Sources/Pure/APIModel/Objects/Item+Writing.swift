@@ -35,6 +35,7 @@ extension API.Item {
         writer.member("is_conflict", unlessNil: isConflict)
         writer.member("description", unlessNil: description)
         writer.member("tags", unlessNil: tags)
+        writer.member("text", unlessNil: text)
         writer.member("owner_name", unlessNil: ownerName)
         writer.member("permissions", unlessNil: permissions)
         writer.member("shared_with", unlessNil: sharedWith)

@@ -39,6 +39,7 @@ extension API {
         package var isConflict: Bool?
         package var description: String?
         package var tags: [String]?
+        package var text: TextStatus?
         package var ownerName: String?
         package var permissions: [Permission]?
         package var sharedWith: [Collaborator]?
@@ -72,6 +73,7 @@ extension API {
             .optional("trashed_from", \.trashedFrom, "The folder that the item was in."),
             .optional("is_conflict", \.isConflict, "Set if a save made a conflicted copy."),
             .optional("description", \.description), .optional("tags", \.tags),
+            .optional("text", \.text, "Whether a file can be found by its content."),
             .optional("owner_name", \.ownerName),
             .optional("permissions", \.permissions, "What you may do with the item."),
             .optional(

@@ -25,6 +25,8 @@ package struct Item: Sendable {
         package let description: String?
         package let tags: [String]
         package let role: Role
+        /// Whether a file can be found by its content. Nil for a folder.
+        package let text: TextStatus?
     }
 
     /// A user, group or domain that shares give access to the item.
@@ -101,7 +103,7 @@ package struct Item: Sendable {
         mayBeLocked = answer.mayBeLocked == true
         details = Details(
             description: answer.details.description, tags: answer.details.tags,
-            role: Role(answer.role))
+            role: Role(answer.role), text: TextStatus(answer.info))
     }
 
     /// Builds the item as a command left it, even if it has changed since. Returning a later

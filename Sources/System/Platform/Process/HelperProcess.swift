@@ -5,10 +5,11 @@ internal import World
 package enum HelperProcess {
     /// Returns the exit code, or nil if the program can't start, was killed, or took too long. The
     /// program gets only the given `NAME=VALUE` variables and no input, and its output is discarded.
-    /// This call blocks.
-    package static func run(_ words: [String], variables: [String] = [], within time: Duration)
-        -> Int32?
-    {
+    /// This call blocks. If `isCancellable`, cancelling the current task kills the program.
+    package static func run(
+        _ words: [String], variables: [String] = [], within time: Duration,
+        isCancellable: Bool = false
+    ) -> Int32? {
         checkMayBlock()
         var actions = unsafe posix_spawn_file_actions_t()
         var attributes = posix_spawnattr_t()
@@ -41,7 +42,7 @@ package enum HelperProcess {
         let end = SystemClock.shared.now() + time
         var status: Int32 = 0
         while unsafe waitpid(process, &status, WNOHANG) == 0 {
-            guard SystemClock.shared.now() < end else {
+            guard SystemClock.shared.now() < end, !(isCancellable && Task.isCancelled) else {
                 kill(-process, SIGKILL)
                 _ = unsafe waitpid(process, &status, 0)
                 return nil

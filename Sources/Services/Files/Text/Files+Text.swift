@@ -1,0 +1,121 @@
+internal import Chunks
+internal import Cluster
+internal import Crypto
+package import Drive
+package import Identity
+internal import KeyValue
+package import Schema
+internal import Storage
+internal import World
+
+/// The searchable text of a version.
+package struct FileText: Sendable {
+    package let version: UInt64
+    package let saved: UInt64
+    /// When the text was extracted; 0 if it wasn't. A version's text changes only with this value.
+    package let stamp: UInt64
+    /// The text's first MiB. It is empty if the version has no text yet.
+    package let text: String
+    /// Whether a form feed ends each page. Otherwise the text has no form feed.
+    package let hasPages: Bool
+}
+
+/// The files whose current versions have received their extracted text since a cursor.
+package struct TextArrivals: Sendable {
+    package let items: [ItemID]
+    package let cursor: UInt64
+    package let hasMore: Bool
+}
+
+extension FileContent {
+    package var textSource: TextSource? { TextSource(name: name, mediaType: mediaType) }
+}
+
+// The text of files, for indexers and for the jobs that extract it.
+extension Files {
+    /// Returns the text of a version, or of the current one. Plain text and HTML are decoded here.
+    package func text(of id: ItemID, version: UInt64? = nil, for caller: Caller) async throws
+        -> FileText
+    {
+        let question = ManifestQuery(item: id.number, version: version, page: 0, prefersText: true)
+        guard case .manifest(let page) = try await query(.manifest(question), in: id.drive, caller)
+        else { throw ServiceError.unexpectedAnswer }
+        let content = try content(page, in: id.drive)
+        var text = ""
+        if page.text != nil {
+            let bytes = try await firstBytes(Limits.textByteCountMax, of: content, caller)
+            text = String(decoding: bytes, as: UTF8.self)
+        } else if let source = content.textSource, source.isDecodedDirectly {
+            text = try await decodedText(of: content, isHTML: source == .html, for: caller) ?? ""
+        }
+        return FileText(
+            version: content.version, saved: content.saved, stamp: page.text?.extracted ?? 0,
+            text: text, hasPages: page.text?.summary.pageCount != nil)
+    }
+
+    /// Decodes the beginning of a file as text. Returns nil if the file is binary.
+    package func decodedText(of content: FileContent, isHTML: Bool, for caller: Caller)
+        async throws -> String?
+    {
+        // A look at its first bytes saves reading much of a large binary file.
+        if content.byteCount > 16 * PlainText.probedByteCount,
+            PlainText.isBinary(try await firstBytes(PlainText.probedByteCount, of: content, caller))
+        {
+            return nil
+        }
+        let bytes = try await firstBytes(Limits.textByteCountMax, of: content, caller)
+        guard let decoded = PlainText.utf8(of: bytes) else { return nil }
+        let text = isHTML ? HTMLText.text(of: decoded) : decoded
+        return String(decoding: PlainText.prefix(text, Limits.textByteCountMax), as: UTF8.self)
+    }
+
+    /// Lists a drive's text arrivals for its owner. The first cursor is 0, and no cursor expires.
+    package func textArrivals(in drive: DriveID, after cursor: UInt64, for caller: Caller)
+        async throws -> TextArrivals
+    {
+        let question = DriveQueryQuestion.textArrivals(TextArrivalsQuery(after: cursor))
+        guard case .textArrivals(let found) = try await query(question, in: drive, caller) else {
+            throw ServiceError.unexpectedAnswer
+        }
+        return TextArrivals(
+            items: found.items.map { ItemID(drive: drive, number: $0.item) }, cursor: found.last,
+            hasMore: found.hasMore)
+    }
+
+    /// Returns the operation that gives a version its text, cut to the limit. A long text is stored
+    /// as a chunk first, and `checked` is then the time that the transaction needs.
+    package func prepareText(_ text: String, _ summary: TextSummary, of content: FileContent)
+        async throws -> (action: DriveOperationAction, checked: UInt64?)
+    {
+        let limit = Limits.textByteCountMax(forFileOf: content.byteCount)
+        let isBlank = text.utf8.allSatisfy { $0 <= 0x20 }
+        let bytes = isBlank ? [] : Array(PlainText.prefix(Array(text.utf8), limit))
+        let tag = FileTag(item: content.id.number, version: content.version, saved: content.saved)
+        var set = SetText(file: tag, summary: summary)
+        if !isBlank, text.utf8.count > limit { set.summary.isCut = true }
+        guard bytes.count > settings.smallByteCountMax else {
+            set.data = bytes
+            return (.setText(set), nil)
+        }
+        let checked = await groups.timeAgreed()
+        let hash = unsafe SHA256.digest(of: bytes.span.bytes)
+        let capacity = ChunkBuffer.capacity(for: bytes.count)
+        let chunk = ChunkBuffer(hash, in: AlignedBuffer(capacity: capacity))
+        _ = unsafe chunk.append(bytes.span.bytes)
+        try await storage.store(chunk, until: clock.now() + settings.chunkTime)
+        set.chunks = hash.array + (0..<4).map { UInt8(truncatingIfNeeded: bytes.count >> (8 * $0)) }
+        return (.setText(set), checked)
+    }
+
+    private func firstBytes(_ countMax: Int, of content: FileContent, _ caller: Caller)
+        async throws -> [UInt8]
+    {
+        if let data = content.firstPage.data { return Array(data.prefix(countMax)) }
+        var bytes: [UInt8] = []
+        try await read(content, 0..<min(content.byteCount, UInt64(countMax)), for: caller) {
+            buffer, range in
+            bytes += buffer.withBytes { [UInt8](copying: $0.extracting(range)) }
+        }
+        return bytes
+    }
+}
