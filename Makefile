@@ -6,7 +6,7 @@ PACKAGES = libarchive-dev libargon2-dev libcurl4-openssl-dev libevent-dev libexp
 	libjs-marked node-dompurify node-prismjs iproute2 nftables
 # The web page's tests need a browser, and the whole suite also needs the programs that render thumbnails.
 BROWSER_PACKAGES = chromium python3-venv
-THUMBNAIL_PACKAGES = bubblewrap ffmpeg libvips-tools
+THUMBNAIL_PACKAGES = bubblewrap ffmpeg libvips-tools poppler-utils
 # The tests of sync mount a drive, and the whole suite also works with real programs in synced folders.
 SYNC_PACKAGES = fuse3 python3-venv
 WORK_PACKAGES = fio git libreoffice-writer-nogui rsync sqlite3 vim

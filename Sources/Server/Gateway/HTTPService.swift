@@ -185,7 +185,12 @@ package final class HTTPService: Sendable {
             s3: S3Service(
                 files, admitter, prefix: ServiceTable.s3Prefix),
             rootS3: S3Service(files, admitter, prefix: ""))
-        return (table, [ThumbnailJobs(files, thumbnails)])
+        let textJobs: [any JobHandler] = [JobKind.text, .ocr].map { kind in
+            TextJobs(kind, in: folder.path + "/pictures", files) {
+                try EventLoop(name: $0, mayBlock: true)
+            }
+        }
+        return (table, [ThumbnailJobs(files, thumbnails)] + textJobs)
     }
 }
 

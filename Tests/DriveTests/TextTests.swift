@@ -1,0 +1,165 @@
+import Drive
+import DriveModel
+import KeyValue
+import Schema
+import Testing
+
+@Suite struct TextTests {
+    private var shard: Shard
+    private let file: UInt64
+
+    init() throws {
+        shard = try Shard()
+        let content = ContentTests.content(ContentTests.chunk(1, byteCount: 100_000))
+        file = try #require(try shard.done(ContentTests.make("a.pdf", content)).item)
+    }
+
+    private func set(
+        _ text: String? = nil, chunk: [UInt8]? = nil, of item: UInt64? = nil,
+        awaitsRecognition: Bool? = nil
+    ) throws -> DriveOperationAction {
+        let entry = try #require(try shard.stat(item ?? file)).info.entry
+        let tag = FileTag(item: entry.item, version: entry.version ?? 0, saved: entry.saved ?? 0)
+        return .setText(
+            SetText(
+                file: tag, summary: TextSummary(awaitsRecognition: awaitsRecognition),
+                data: text.map { Array($0.utf8) }, chunks: chunk))
+    }
+
+    private func text(of item: UInt64) throws -> String? {
+        let query = ManifestQuery(item: item, page: 0, prefersText: true)
+        guard case .manifest(let page) = try shard.ask(.manifest(query)), page.text != nil else {
+            return nil
+        }
+        return String(decoding: page.data ?? [], as: UTF8.self)
+    }
+
+    private func arrivals(after: UInt64 = 0) throws -> TextArrivalsAnswer? {
+        let answer = try shard.ask(.textArrivals(TextArrivalsQuery(after: after)))
+        return if case .textArrivals(let found) = answer { found } else { nil }
+    }
+
+    private mutating func delete(_ item: UInt64) throws {
+        _ = try shard.done(
+            .trash(TrashItem(item: .item(item))), .deleteItem(DeleteItem(item: .item(item))))
+        try shard.sweep()
+    }
+
+    @Test mutating func `a text costs no quota, and changes neither the feed nor a revision`()
+        throws
+    {
+        let (before, revision) = (try shard.row(), try shard.stat(file)?.info.entry.revision)
+        _ = try shard.done(set("hello"))
+        let after = try shard.row()
+        #expect(try text(of: file) == "hello")
+        #expect(after?.changeNext == before?.changeNext && after?.fees == before?.fees)
+        #expect(after?.byteCountUsed == before?.byteCountUsed)
+        #expect(try shard.stat(file)?.info.entry.revision == revision)
+        #expect(try shard.problems() == [])
+    }
+
+    @Test mutating func `a text's chunk is referenced until the last copy is deleted`() throws {
+        let action = try set(chunk: ContentTests.chunk(9, byteCount: 50_000))
+        let command = DriveTransaction(
+            drive: Shard.drive, actor: shard.actor, operations: [DriveOperation(action: action)])
+        let bytes = try DriveCommand(body: .transaction(command)).encoded()
+        #expect(Drive.chunks(in: bytes[...]) == ContentTests.id(9))
+        #expect(try shard.apply(command).refused?.code == .checkTooOld)
+        _ = try shard.done(action)
+        let copy = try #require(try shard.done(.copy(file, to: WellKnownItem.root, "b.pdf")).item)
+        #expect(try shard.stat(copy)?.info.entry.wantsText(name: "b.pdf") == false)
+        try delete(file)
+        #expect(try shard.areReferenced([ContentTests.id(9)], byFiles: true) == [true])
+        #expect(try shard.problems() == [])
+        try delete(copy)
+        #expect(try shard.areReferenced([ContentTests.id(9)]) == [false])
+        #expect(try arrivals()?.items == [])
+        #expect(try shard.problems() == [])
+    }
+
+    @Test mutating func `a text stays with its version`() throws {
+        let outdated = try set("late", awaitsRecognition: nil)
+        _ = try shard.done(set("first", awaitsRecognition: true))
+        _ = try shard.done(
+            ContentTests.save(file, base: 1, ContentTests.content(ContentTests.chunk(2))))
+        _ = try shard.done(outdated)
+        #expect(try text(of: file) == nil)
+        #expect(try arrivals()?.items == [])
+        _ = try shard.done(.restoreVersion(RestoreVersion(item: .item(file), version: 1)))
+        #expect(try text(of: file) == "first")
+        let content = Content(source: .version(VersionReference(item: file, version: 1)))
+        let other = try #require(try shard.done(ContentTests.make("c", content)).item)
+        try delete(file)
+        #expect(try text(of: other) == "first")
+        #expect(try shard.problems() == [])
+    }
+
+    @Test mutating func `only character recognition replaces a text`() throws {
+        _ = try shard.done(set("embedded", awaitsRecognition: true))
+        _ = try shard.done(set("again", awaitsRecognition: true))
+        #expect(try text(of: file) == "embedded")
+        #expect(try shard.stat(file)?.info.entry.wantsOCR(name: "a.pdf") == true)
+        let cursor = try #require(try arrivals()).last
+        _ = try shard.done(set("recognized"))
+        _ = try shard.done(set("again"))
+        #expect(try text(of: file) == "recognized")
+        #expect(try arrivals(after: cursor)?.items.map(\.item) == [file])
+        #expect(try arrivals()?.items.count == 1)
+        #expect(try shard.problems() == [])
+    }
+
+    @Test mutating func `arrivals of one command come in pages, each once`() throws {
+        var limits = Limits()
+        limits.pageCountMax = 2
+        shard = try Shard(limits: limits)
+        let content = ContentTests.content(ContentTests.chunk(1))
+        let files = try ["a", "b", "c", "d", "e"].compactMap {
+            try shard.done(ContentTests.make($0, content)).item
+        }
+        #expect(try shard.apply(files.map { try set("x", of: $0) }).refused == nil)
+        var (cursor, seen) = (0 as UInt64, [] as [[UInt64]])
+        for _ in 0..<4 {
+            let page = try #require(try arrivals(after: cursor))
+            seen.append(page.items.map(\.item))
+            #expect(page.hasMore == (seen.count < 3))
+            cursor = page.last
+        }
+        #expect(seen.map(\.count) == [2, 2, 1, 0] && seen.flatMap(\.self) == files)
+        #expect(try arrivals(after: .max)?.items == [])
+    }
+
+    @Test mutating func `a text that is too large, malformed or from an editor is refused`() throws
+    {
+        let small = ContentTests.content(ContentTests.chunk(2, byteCount: 100))
+        let bomb = try #require(try shard.done(ContentTests.make("bomb.docx", small)).item)
+        let large = ContentTests.chunk(9, byteCount: 1 << 20)
+        #expect(try shard.refused(set(chunk: large, of: bomb)) == .fileTooLarge)
+        #expect(try shard.refused(set(chunk: large + large)) == .fileTooLarge)
+        #expect(try shard.refused(set(chunk: [1, 2, 3])) == .chunksMalformed)
+        #expect(try shard.refused(set("both", chunk: large)) == .chunksMalformed)
+        _ = try shard.done(set("folder", of: WellKnownItem.root))
+        #expect(try shard.problems() == [])
+        let editor = Principal(kind: .user, number: 8)
+        _ = try shard.done(
+            .grantAccess(GrantAccess(item: .item(file), principal: editor, role: .editor)))
+        let forged = try set("forged")
+        shard.actor = Actor(user: 8)
+        #expect(try shard.refused(forged) == .noDrive)
+        #expect(try arrivals() == nil)
+    }
+
+    @Test(
+        arguments: [
+            ("a.PDF", nil, TextSource.pdf), ("download", "application/pdf", .pdf),
+            ("a.csv", "application/vnd.ms-excel", .plain), ("a.docx", "text/plain", .officeXML),
+            ("a.rtf", "text/rtf", .legacyOffice), ("a", "Text/HTML; charset=utf-8", .html),
+            ("main.ts", "video/mp2t", .plain), ("Makefile", nil, .plain),
+            ("a.mp4", "video/mp4", nil),
+            ("a.txt", "inode/symlink", nil), ("a.bin", nil, nil), (".", "", nil),
+        ] as [(String, String?, TextSource?)])
+    func `the name and the media type choose the source of a text`(
+        name: String, type: String?, source: TextSource?
+    ) {
+        #expect(TextSource(name: name, mediaType: type) == source)
+    }
+}
