@@ -152,6 +152,7 @@ sim: deps ## Hunt with new seeds in the simulator (COUNT=500; SEEDS=… repeats 
 	.build/release/cairn-sim raft --seeds $(SEEDS)
 	.build/release/cairn-sim chunks --seeds $(SEEDS)
 	.build/release/cairn-sim stores --seeds $(SEEDS)
+	.build/release/cairn-sim jobs --seeds $(SEEDS)
 	.build/release/cairn-sim shards --seeds $(SEEDS)
 	.build/release/cairn-sim shards --seeds $(SEEDS) --locks
 	.build/release/cairn-sim devices --seeds $(SEEDS)
@@ -163,7 +164,7 @@ COVERAGE_HUNTS = 'run --seeds 1..200 --brief' 'run --seeds 1..20 --scenario file
 	'chunks --seeds 1..60' 'shards --seeds 1..100' 'devices --seeds 1..200' \
 	'run --seeds 1..30 --scenario sharing' 'run --seeds 1..30 --scenario sync --brief' \
 	'run --seeds 1..20 --scenario backups --brief' 'run --seeds 1..20 --scenario snapshots --brief' \
-	'shards --seeds 1..40 --parts' 'stores --seeds 1..300'
+	'shards --seeds 1..40 --parts' 'stores --seeds 1..300' 'jobs --seeds 1..40'
 
 # The system's LLVM tools may be too old for the counters of Swift's compiler.
 sim-coverage: export PATH := $(dir $(realpath $(shell command -v swiftc))):$(PATH)

@@ -263,7 +263,8 @@ let package = Package(
         program(
             "cairn-sim", at: "Simulation/cairn-sim",
             uses: [
-                "Cases", "CommandLine", "DriveShards", "JSON", "RaftCluster", "Scenarios",
+                "Cases", "CommandLine", "DriveShards", "JobWorkers", "JSON", "RaftCluster",
+                "Scenarios",
                 "Scripts",
                 "StorageMachines", "SyncDevices", "Timeline",
             ]),
@@ -287,6 +288,12 @@ let package = Package(
         support(
             "DriveShards", at: "Simulation/DriveShards",
             uses: ["Drive", "DriveModel", "KeyValue", "RandomDraws", "Schema"]),
+        support(
+            "JobWorkers", at: "Simulation/JobWorkers",
+            uses: [
+                "Cluster", "Control", "ControlModel", "Drive", "Identity", "Jobs", "Journal",
+                "KeyValue", "Raft", "Replication", "Requests", "Schema", "VirtualWorld", "World",
+            ]),
         support("Histories", at: "Simulation/Histories"),
         support("RandomDraws", at: "Simulation/RandomDraws"),
         support("RaftCluster", at: "Simulation/RaftCluster", uses: ["Raft", "VirtualWorld"]),
@@ -389,7 +396,7 @@ let package = Package(
             of: "Files",
             uses: [
                 "Accounts", "AllocationCounter", "APIModel", "Cluster", "Control", "ControlModel",
-                "Crypto", "Drive", "Identity", "Jobs", "Journal", "JSON", "KeyValue", "Raft",
+                "Crypto", "Drive", "Identity", "Journal", "JSON", "KeyValue", "Raft",
                 "Replication", "Requests", "Schema", "Storage", "VirtualWorld", "World",
             ]),
         tests(of: "DAV", uses: ["Files", "HTTP", "Identity", "World", "XML"]),
@@ -402,6 +409,7 @@ let package = Package(
                 "Replication", "Requests", "Schema", "VirtualWorld", "World",
             ]),
         tests(of: "IgnoreRules"),
+        tests(of: "Jobs", uses: ["JobWorkers"]),
         tests(of: "Journal", uses: ["World"], rules: rules),
         tests(of: "JSON"),
         tests(of: "KeyValue", uses: ["RocksDB"]),

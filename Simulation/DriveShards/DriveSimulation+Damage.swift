@@ -11,6 +11,9 @@ extension DriveSimulation {
         .kept, .device, .outgoing, .incoming, .early, .checksum, .pauses,
     ]
 
+    /// The tables that stay empty in this simulation.
+    private static let unusedTables: [DriveKeys.Table] = [.job, .queuedJob]
+
     /// Damages a copy of the rows. Queries may fail on it, but they must not trap.
     func damageCopy(of drive: UInt64) throws {
         guard let model = model(of: drive), model.deleted.isEmpty else { return }
@@ -48,7 +51,9 @@ extension DriveSimulation {
             draws.pick(edits)(&row)
             return try row.encoded() == before ? nil : (pair.key, row.encoded())
         }
-        let tables = DriveKeys.Table.allCases.filter { !Self.unaccountedTables.contains($0) }
+        let tables = DriveKeys.Table.allCases.filter {
+            !Self.unaccountedTables.contains($0) && !Self.unusedTables.contains($0)
+        }
         switch draws.below(20) {
         case 0..<7: return try pick(keys.table(draws.pick(tables))).map { ($0.key, nil) }
         // The keys of references to chunks begin with 2, those of sweeps with 3.

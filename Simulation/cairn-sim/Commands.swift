@@ -10,6 +10,7 @@ enum SimulatorSubcommand: Sendable {
     case raft
     case chunks
     case shards
+    case jobs
     case stores
     case devices
     case explore
@@ -182,6 +183,16 @@ let program = Program<SimulatorSubcommand>(
             ],
             sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
             action: .chunks),
+        Command(
+            "jobs",
+            summary: "Run background jobs while workers fail and slots move.",
+            discussion: "Checks that each job and each schedule takes effect once.",
+            examples: [
+                Example("cairn-sim jobs --seeds 1..200", "Search for a few minutes."),
+                Example("cairn-sim jobs --seeds 17..17", "What happens in seed 17."),
+            ],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
+            action: .jobs),
         Command(
             "shards",
             summary: "Run the drives' state machines alone, against a model of each drive.",

@@ -1,6 +1,7 @@
 internal import Cases
 internal import CommandLine
 internal import DriveShards
+internal import JobWorkers
 internal import RaftCluster
 internal import Scenarios
 internal import Scripts
@@ -27,6 +28,7 @@ do throws(TextFileError) {
                 print: put)
         case .stores: StoresCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .chunks: ChunksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
+        case .jobs: JobsCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .shards:
             ShardsCommand.run(
                 seeds: settings[SimulatorFlags.seeds],

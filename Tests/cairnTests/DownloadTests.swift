@@ -43,6 +43,8 @@ import Testing
     @Test func `downloads are safe, bounded and complete`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
+            // This test counts the renderers that requests hold.
+            _ = try server.cairn("admin", "settings", "set", "thumbnails.pregenerate", "false")
             let anna = try TestUser("anna", of: server)
             let fixture = Fixture(
                 server: server, anna: anna, client: try anna.client(),

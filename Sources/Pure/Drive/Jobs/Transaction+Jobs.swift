@@ -44,7 +44,7 @@ extension Transaction {
         let due = time + min(put.delay, JobLimits.delayMax)
         var row = JobRow(created: time, due: due, attemptCount: 0, payload: put.payload)
         if let interval = put.interval.map({ min(max($0, JobLimits.second), JobLimits.delayMax) }) {
-            // Each gateway declares its schedules when it starts, which mustn't delay them.
+            // Putting the same schedule again, as a gateway may at each start, changes nothing.
             if old?.schedule?.interval == interval, old?.payload == put.payload { return }
             row.schedule = JobSchedule(planned: due, interval: interval)
         }

@@ -1,0 +1,217 @@
+internal import Cluster
+internal import Control
+internal import ControlModel
+internal import Drive
+internal import Jobs
+internal import Schema
+internal import VirtualWorld
+internal import World
+
+/// Saves images and puts jobs while workers die, stand still and are cut off, and slots move. After
+/// a rest, `+Checks` compares the jobs' effects with what was asked for.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+package final class JobSimulation: @unchecked Sendable {
+    /// The drives are in different slots. Each has a schedule with subject 0.
+    static let drives = [HashSlots.firstDrive(of: 0) + 1, HashSlots.firstDrive(of: 1) + 1]
+    static let owner = Actor(user: 7)
+    static let period: UInt64 = 4_000_000_000
+
+    let simulator: Simulator
+    let cluster: JobCluster
+    /// For each drive, the subjects of the jobs that were acknowledged.
+    private(set) var acknowledged: [[UInt64]] = [[], []]
+    /// For each drive, when its schedule was first due.
+    private(set) var origins: [UInt64] = []
+    private var files: [[(item: UInt64, version: UInt64)]] = [[], []]
+    private var random: SeededGenerator
+    private var numberLast: UInt64 = 0
+
+    package init(seed: UInt64, keepsTimeline: Bool = false) {
+        simulator = Simulator(seed: seed, keepsTimeline: keepsTimeline)
+        random = simulator.draws(for: "users")
+        cluster = JobCluster(simulator)
+    }
+
+    package var counts: [String: Int] { cluster.counts }
+    package var lines: [String] { simulator.trace.lines }
+    package var digest: UInt64 { simulator.trace.digest }
+
+    /// Returns the first flaw, or nil if the run is clean.
+    package func run() -> String? {
+        defer { simulator.end() }
+        simulator.run(for: .seconds(5))
+        perform("the setup") { try await self.setUp($0) }
+        for step in 0..<150 where cluster.flaw == nil {
+            act()
+            if random.chance(0.08) { injectFault() }
+            if step % 5 == 0 { announceControlChange() }
+            simulator.run(for: .milliseconds(200))
+        }
+        heal()
+        check()
+        if simulator.escapeCount > 0 { return "something left for real threads or clocks" }
+        return cluster.flaw
+    }
+
+    /// Runs `body` on a healthy cluster, and waits for it.
+    func perform(
+        _ name: String, _ body: @escaping @Sendable (JobCluster.Gateway) async throws -> Void
+    ) {
+        guard cluster.flaw == nil else { return }
+        cluster.flaw = "\(name) didn't end"
+        cluster.run(at: 0) { [cluster] gateway in
+            do {
+                try await body(gateway)
+                if cluster.flaw == "\(name) didn't end" { cluster.flaw = nil }
+            } catch {
+                cluster.flaw = "\(name): \(error)"
+            }
+        }
+        for _ in 0..<300 where cluster.flaw == "\(name) didn't end" {
+            simulator.run(for: .milliseconds(100))
+        }
+    }
+
+    private func setUp(_ gateway: JobCluster.Gateway) async throws {
+        var initial = InitialClusterState.initial
+        initial.node.versionMax = 5
+        for command in [
+            .initCluster(initial), InitialClusterState.administrator,
+            .raiseVersion(RaiseVersion(version: 5)),
+            .addShard(AddShard(members: [ShardMember(node: 1, role: .voter)])),
+            .setShardState(SetShardState(shard: 2, state: .serving)),
+        ] {
+            try await gateway.send(command)
+        }
+        let open = DriveCommand(body: .openSlots(OpenSlots(first: 0, slotCount: HashSlots.count)))
+        _ = try await gateway.groups.command(group: 1, encoded(open), until: gateway.deadline)
+        for drive in Self.drives {
+            let create = CreateDrive(drive: drive, owner: Self.owner.user, byteCountMax: 1 << 30)
+            try await gateway.send(.createDrive(create), to: drive)
+            let schedule = PutJob(subject: 0, delay: Self.period, interval: Self.period)
+            try await gateway.send(.put(schedule), .maintenance, to: drive)
+            let queues = try await queues(of: drive, gateway)
+            origins.append(queues.first { $0.kind == .maintenance }?.due ?? 0)
+        }
+    }
+
+    // MARK: Users
+
+    private func act() {
+        let (node, place) = (
+            Int.random(in: 0..<3, using: &random), Int.random(in: 0..<2, using: &random)
+        )
+        let drive = Self.drives[place]
+        numberLast += 1
+        let number = numberLast
+        switch Int.random(in: 0..<100, using: &random) {
+        case 0..<25:
+            let isPoison = random.chance(0.1)
+            let put = PutJob(
+                subject: number, payload: isPoison ? SimulatedHandler.poison : nil,
+                delay: random.chance(0.2) ? Self.period : 0)
+            cluster.run(at: node) { [self] in
+                try await $0.send(.put(put), .maintenance, to: drive)
+                if !isPoison { acknowledged[place].append(number) }
+            }
+        case 25..<28:
+            let move = PlanMoves(
+                slots: [SlotRange(first: UInt32(place), slotCount: 1)],
+                to: random.chance(0.5) ? 1 : 2)
+            cluster.run(at: node) { [cluster] in
+                try await $0.send(.planMoves(move))
+                cluster.counts["slot move", default: 0] += 1
+            }
+        case 28..<30:
+            let command = Self.enablingThumbnails(random.chance(0.5))
+            cluster.run(at: node) { try await $0.send(command) }
+        case 30..<33:
+            let schedule = PutJob(subject: 0, delay: 0, interval: Self.period)
+            cluster.run(at: node) { try await $0.send(.put(schedule), .maintenance, to: drive) }
+        default: changeFile(in: place, at: node)
+        }
+    }
+
+    private func changeFile(in place: Int, at node: Int) {
+        let root = ItemReference(number: WellKnownItem.root)
+        let content = Content(
+            source: .small(SmallContent(data: Array(repeating: 1, count: Int(numberLast)))))
+        var actions: [DriveOperationAction] = [
+            .create(
+                CreateItem(
+                    parent: root, name: "\(numberLast).png", kind: .file, onClash: .rename,
+                    type: "image/png", content: content))
+        ]
+        if random.chance(0.6), let file = files[place].suffix(3).randomElement(using: &random) {
+            let item = ItemReference(number: file.item)
+            actions =
+                switch Int.random(in: 0..<10, using: &random) {
+                case 0: [.trash(TrashItem(item: item))]
+                case 1: [.trash(TrashItem(item: item)), .deleteItem(DeleteItem(item: item))]
+                case 2: [.copy(CopyItem(item: item, parent: root, onClash: .rename))]
+                default: [.save(SaveFile(item: item, baseVersion: file.version, content: content))]
+                }
+        }
+        let transaction = DriveTransaction(
+            drive: Self.drives[place], actor: Self.owner,
+            operations: actions.map { DriveOperation(action: $0) })
+        cluster.run(at: node) { [self] gateway in
+            let result = try await gateway.send(.transaction(transaction), to: transaction.drive)
+                .results.last
+            guard let item = result?.item, let version = result?.version else { return }
+            files[place].removeAll { $0.item == item }
+            files[place].append((item, version))
+        }
+    }
+
+    private static func enablingThumbnails(_ isEnabled: Bool) -> ControlCommandBody {
+        .putSetting(
+            PutSetting(name: Setting.thumbnailsInAdvance.name, value: SettingValue(flag: isEnabled))
+        )
+    }
+
+    func announceControlChange() {
+        for node in 0..<3 { cluster.run(at: node) { await $0.worker.controlGroupChanged() } }
+    }
+
+    // MARK: Faults
+
+    private func injectFault() {
+        let place = Int.random(in: 0..<3, using: &random)
+        let (machine, time) = (
+            cluster.machines[place], random.duration(in: .seconds(1)...(.seconds(6)))
+        )
+        let others = cluster.machines.map(\.name).filter { $0 != machine.name }
+        let kind = ["crash", "stop", "freeze", "cut"][Int.random(in: 0..<4, using: &random)]
+        cluster.counts[kind, default: 0] += 1
+        switch kind {
+        case "freeze": machine.freeze(for: time)
+        case "cut":
+            for other in others { cluster.network.cut(from: machine.name, to: other) }
+            simulator.schedule(after: time) { [cluster] in cluster.network.healAll() }
+        default:
+            if kind == "stop" { cluster.run(at: place) { await $0.worker.stop() } }
+            simulator.schedule(after: .milliseconds(kind == "stop" ? 300 : 0)) { machine.crash() }
+            simulator.schedule(after: time) { [cluster] in cluster.boot(place) }
+        }
+    }
+
+    /// Ends the faults. An operator retries the jobs that they have killed.
+    private func heal() {
+        cluster.hasFaults = false
+        simulator.run(for: .seconds(12))
+        perform("enabling thumbnails") { try await $0.send(Self.enablingThumbnails(true)) }
+        for _ in 0..<3 {
+            perform("retrying") { gateway in
+                for drive in Self.drives {
+                    for kind in [JobKind.thumbnail, .maintenance] {
+                        try await gateway.send(.retry(RetryJobs()), kind, to: drive)
+                    }
+                }
+            }
+            announceControlChange()
+            simulator.run(for: .seconds(10))
+        }
+    }
+}

@@ -1,0 +1,17 @@
+import JobWorkers
+import Testing
+
+@Suite struct JobSimulationTests {
+    @Test(arguments: 1...4 as ClosedRange<UInt64>)
+    func `each job and schedule takes effect once, whatever happens to the workers`(seed: UInt64) {
+        let run = JobSimulation(seed: seed)
+        #expect(run.run() == nil)
+        #expect(run.counts["jobs checked"] ?? 0 > 0)
+    }
+
+    @Test func `a seed repeats its run`() {
+        let runs = [JobSimulation(seed: 5), JobSimulation(seed: 5)]
+        for run in runs { _ = run.run() }
+        #expect(runs[0].digest == runs[1].digest)
+    }
+}

@@ -1,0 +1,37 @@
+import Foundation
+import Glibc
+import TestSupport
+import Testing
+
+@Suite(.ownThread) struct JobCommandTests {
+    @Test func `an uploaded image gets its thumbnail from a job, and a damaged one ends its job`()
+        throws
+    {
+        try withFolder { folder in
+            let server = try RunningServer(folder: folder)
+            let anna = try TestUser("anna", of: server)
+            let shell = try ShellFolder(in: folder + "/work", variables: ["HOME": anna.home])
+            #expect(try server.cairn("admin", "jobs").output.contains("thumbnail"))
+            #expect(try server.cairn("admin", "jobs", "dead").output == "No job is dead.\n")
+            #expect(try server.cairn("admin", "jobs", "retry").output == "Retrying 0 dead jobs.\n")
+            #expect(try server.cairn("admin", "jobs", "drop", "--kind", "nonsense").code == 1)
+
+            // The programs are optional, and a container may forbid the sandbox.
+            let made = try shell.run(
+                "bwrap --unshare-all --ro-bind / / true && vips gaussnoise a.png 90 60")
+            guard made.code == 0 else { return }
+            _ = try shell.output(
+                "echo nothing > b.png && cairn put a.png /a.png && cairn put b.png /b.png")
+            let done = #"cairn_job_attempts_total{kind="thumbnail",outcome="done"} 2"#
+            for _ in 0..<600 where try !server.metricsAnswer(to: "GET /metrics").contains(done) {
+                usleep(200_000)
+            }
+            let listing = try server.answer(
+                to: "GET /api/v1/folders/root/contents", token: anna.token)
+            #expect(listing.ranges(of: "blur_hash").count == 1, "\(listing)")
+            let jobs = try server.cairn("admin", "jobs", "--json").output
+            #expect(
+                jobs.contains(#""kind":"thumbnail","running":0,"waiting":0,"dead":0"#), "\(jobs)")
+        }
+    }
+}
