@@ -184,7 +184,7 @@ let package = Package(
             "Files", in: "Services",
             uses: [
                 "Chunks", "Cluster", "Coding", "Control", "Crypto", "Drive", "Identity", "KeyValue",
-                "Names", "Schema", "Storage", "World",
+                "Names", "Schema", "Storage", "TextIndex", "World",
             ]),
         module(
             "Jobs", in: "Services", uses: ["Cluster", "Identity", "Requests", "Schema", "World"]),

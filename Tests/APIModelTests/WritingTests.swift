@@ -59,6 +59,7 @@ extension SeededRandom {
         case .string: text(of: "a\"\\/\n\r\t\u{0}\u{1f}\u{7f}é😀{[,", count: below(30)).json
         case .enumeration(let words): words[below(words.count)].json
         case .integer: (below(.max) >> below(64)).json
+        case .decimal: JSONValue(.number(JSONNumber(milli: below(100_000))))
         case .boolean: (below(2) == 0).json
         case .array(let element, _): JSONValue(.array((0..<below(4)).map { _ in value(element) }))
         case .object(let type): members(of: type)

@@ -29,6 +29,8 @@ package struct Files: Sendable {
         package var answerTime = Duration.seconds(10)
         /// The timeout for storing or reading a chunk.
         package var chunkTime = Duration.seconds(60)
+        /// The time after which a search does without an index.
+        package var indexAnswerTime = Duration.seconds(1)
         package var uploads = UploadLimits()
         package var downloads = DownloadLimits()
         package var transfers = TransferLimits()
@@ -47,6 +49,9 @@ package struct Files: Sendable {
     let hashing: ChunkHasher
     let credit = UploadCredit()
     let folderSizes = FolderSizeCache()
+    let indexLayout = CurrentIndexLayout()
+    /// Sends a request to a node's search indexes, until a deadline.
+    package var askIndex: @Sendable (UInt64, [UInt8], Instant) async -> [UInt8]?
     let authenticator: Authenticator
     let notifier: DriveChangeNotifier
     package var clock: any Clock
@@ -62,6 +67,7 @@ package struct Files: Sendable {
     ) {
         self.groups = groups
         self.storage = storage
+        askIndex = { await storage.askIndex(at: $0, $1, until: $2) }
         self.hashing = hashing
         self.authenticator = authenticator
         self.notifier = notifier

@@ -9,7 +9,8 @@ internal import World
 struct SearchCommands {
     private static let words = Key(
         optional: "word", .list(of: .string, allowsDuplicates: true),
-        help: "Words in the name, or their beginnings.")
+        help: "Words in the content, or beginnings of words in the name.")
+    private static let namesOnly = Key(flag: "names-only", help: "Don't search the content.")
     private static let type = Key(
         optional: "type", .string,
         help: "file, folder, a media type such as image, or an extension such as pdf.", reach: .flag
@@ -45,11 +46,14 @@ struct SearchCommands {
         Command(
             "search", summary: "Search your files, and those shared with you.",
             examples: [
-                Example("cairn search report --type pdf --newer-than 30d", "Finds recent reports.")
+                Example("cairn search report --type pdf --newer-than 30d", "Finds recent reports."),
+                Example(
+                    "cairn search '\"notice period\" -draft'",
+                    "Finds a phrase in files without the word draft."),
             ], arguments: [words],
             sections: [
                 HelpSection(
-                    "Options", [type, owner, tag, folder, newer, older, sizeMin, sizeMax, limit]),
+                    "Options", [namesOnly, type, owner, tag, folder, newer, older, sizeMin, sizeMax, limit]),
                 FileCommands.connection,
             ], action: CommandAction { try SearchCommands($0).search() }),
         Command(
@@ -82,6 +86,7 @@ struct SearchCommands {
         let now = SystemClock.shared.wallTime()
         var search = API.Search()
         search.text = settings[Self.words]?.joined(separator: " ")
+        search.target = settings[Self.namesOnly] ? .names : .all
         search.type = settings[Self.type]
         search.owner = settings[Self.owner]
         search.tag = settings[Self.tag]
@@ -94,15 +99,46 @@ struct SearchCommands {
                 search.folder = try client.item(at: path).id
             }
         }
-        var results: [API.Item] = []
-        repeat {
-            search.limit = min(1_000, fetchedCount - results.count)
+        search.limit = min(1_000, fetchedCount)
+        var found = try client.call(search)
+        while found.cursor != nil, found.results.count < fetchedCount {
+            search.cursor = found.cursor
+            search.limit = min(1_000, fetchedCount - found.results.count)
             let page = try client.call(search)
-            results += page.results
-            search.cursor = page.cursor
-        } while search.cursor != nil && results.count < fetchedCount
-        try show(results, as: "results", advice: "add words, or raise --limit") {
-            try lines(for: $0).joined(separator: "\n")
+            found.results += page.results
+            found.omissions += page.omissions.filter { !found.omissions.contains($0) }
+            found.cursor = page.cursor
+        }
+        try show(found)
+    }
+
+    private func show(_ found: API.SearchResults) throws {
+        let limit = settings[Self.limit]
+        let shown = Array(found.results.prefix(limit))
+        let lines = zip(try lines(for: shown.map(\.item)), shown).map { line, result in
+            // Scripts read one path per line, so only a terminal gets the snippets.
+            guard let snippet = result.snippet, Terminal.isInteractive else { return line }
+            let page = result.page.map { "page \($0): " } ?? ""
+            return "\(line)\n    \(page)\(Terminal.escaped(snippet))"
+        }
+        settings.say(
+            lines.joined(separator: "\n"),
+            object([
+                ("results", shown.json.content), ("has_more", .boolean(found.results.count > limit)),
+                ("facets", found.facets?.json.content ?? .null),
+                ("pending", number(found.pendingCount)), ("partial", found.omissions.json.content),
+            ]))
+        guard !settings[Terminal.json] else { return }
+        if found.results.count > limit {
+            Terminal.say("There are more than \(limit) results; add words, or raise --limit.\n")
+        }
+        if found.pendingCount > 0 {
+            Terminal.say("Some files are still being indexed, so results may be missing.\n")
+        }
+        if found.omissions.contains("index_unavailable") {
+            Terminal.say("The content of some files couldn't be searched; try again later.\n")
+        } else if !found.omissions.isEmpty {
+            Terminal.say("Not all files were considered; add words, --in or --owner.\n")
         }
     }
 

@@ -41,6 +41,8 @@ package indirect enum ValueSchema: Sendable {
     case string(format: String? = nil, pattern: String? = nil)
     case enumeration([String])
     case integer(ClosedRange<Int>)
+    /// A number with three decimal places.
+    case decimal
     case boolean
     case array(ValueSchema, count: ClosedRange<Int>? = nil)
     case object(any APIObject.Type)

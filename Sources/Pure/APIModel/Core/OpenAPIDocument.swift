@@ -155,6 +155,7 @@ package struct OpenAPIDocument {
             return type("integer") + [
                 ("minimum", number(range.lowerBound)), ("maximum", number(range.upperBound)),
             ]
+        case .decimal: return type("number")
         case .boolean: return type("boolean")
         case .array(let element, let count):
             let bounds = count.map {

@@ -5,10 +5,11 @@ extension API {
     package struct Search: APIOperation {
         package typealias Output = SearchResults
         package static let definition = OperationDefinition(
-            .get, "search", "Find files by names, tags and more, including those shared with you.",
+            .get, "search", "Find files by name, content and more, including those shared with you.",
             access: .read)
 
         package var text: String?
+        package var target = SearchTarget.all
         package var type: String?
         package var mediaType: String?
         package var owner: String?
@@ -24,7 +25,11 @@ extension API {
 
         package init() {}
         package static let fields: [Field<Self>] = [
-            .optional("q", \.text, in: .query, "Words of the name, or their beginnings."),
+            .optional(
+                "q", \.text, in: .query,
+                "Words of the content, or beginnings of words of the name. A phrase in quotes is "
+                    + "required, and `-word` excludes."),
+            .defaulted("in", \.target, in: .query, "With `names`, content isn't searched."),
             .optional(
                 "type", \.type, in: .query,
                 "`file`, `folder`, a media type such as `image` or `image/png`, or an extension "
@@ -45,12 +50,15 @@ extension API {
     }
 
     package struct SearchResults: APIObject {
-        package var results: [Item] = []
+        package var results: [SearchResult] = []
         package var total = 0
         package var isTotalExact = true
         package var hasMore = false
         package var cursor: String?
         package var page: Int?
+        package var facets: SearchFacets?
+        package var pendingCount = 0
+        package var omissions: [String] = []
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -60,6 +68,16 @@ extension API {
             .required("has_more", \.hasMore, "A page can be short, or empty, and not the last."),
             .nullable("cursor", \.cursor, "Requests the next page. Null on the last page."),
             .optional("page", \.page, "The page number, if the request had one."),
+            .optional(
+                "facets", \.facets,
+                "Counts among the first 1000 results, on the first page of a search in content."),
+            .defaulted(
+                "pending", \.pendingCount,
+                "The changes and texts that aren't indexed yet. Another user's drive counts as 1."),
+            .defaulted(
+                "partial", \.omissions,
+                "Why results may be missing: `index_unavailable`, `too_many_drives` or "
+                    + "`too_many_hits`."),
         ]
     }
 

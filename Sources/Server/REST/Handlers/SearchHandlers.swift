@@ -1,5 +1,6 @@
 internal import APIModel
 internal import Files
+internal import Identity
 
 // Handlers for search, starred items and recent files.
 extension RESTService {
@@ -19,14 +20,49 @@ extension RESTService {
         filter.byteCountMax = input.sizeMax.map { UInt64($0) }
         filter.folder = try input.folder.map(call.item)
         let page = PageRequest(limit: input.limit, cursor: input.cursor?.nonEmpty)
-        let found = try await files.search(filter, page, for: call.caller)
+        if input.target == .names {
+            let found = try await files.search(filter, page, for: call.caller)
+            return await describe(RankedResults(found), call)
+        }
+        let found = try await files.searchNamesAndContent(filter, page, for: call.caller)
+        return await describe(found, call)
+    }
+
+    private func describe(_ found: RankedResults, _ call: APICall) async -> API.SearchResults {
         var output = API.SearchResults()
-        for item in found.items { output.results.append(await describe(item, call)) }
+        for result in found.results {
+            var described = API.SearchResult()
+            described.item = await describe(result.item, call)
+            described.score = result.score.map { API.Score($0) }
+            described.snippet = result.passage?.text
+            described.highlights = result.passage?.highlights.map { range in
+                API.Highlight { ($0.start, $0.end) = (range.lowerBound, range.upperBound) }
+            }
+            described.page = result.passage?.page
+            output.results.append(described)
+        }
         output.total = found.countSoFar
         output.isTotalExact = found.cursor == nil
         output.hasMore = found.cursor != nil
         output.cursor = found.cursor
+        if let facets = found.facets { output.facets = await describe(facets, call) }
+        output.pendingCount = found.pendingCount
+        output.omissions = found.omissions.map(\.code).sorted()
         return output
+    }
+
+    private func describe(_ facets: SearchFacets, _ call: APICall) async -> API.SearchFacets {
+        func facet(_ value: String, _ count: Int, label: String? = nil) -> API.Facet {
+            API.Facet { ($0.value, $0.label, $0.count) = (value, label, count) }
+        }
+        var described = API.SearchFacets()
+        described.types = facets.types.map { facet($0.value, $0.count) }
+        described.years = facets.years.map { facet($0.value, $0.count) }
+        for (owner, count) in facets.owners {
+            let name = await directory.name(of: owner, shownTo: call.caller)
+            described.owners.append(facet(owner.description, count, label: name))
+        }
+        return described
     }
 
     private func listStarred(_ input: API.ListStarred, _ call: APICall) async throws
@@ -44,6 +80,16 @@ extension RESTService {
             recent.append(API.RecentFile { ($0.file, $0.saved) = (described, saved) })
         }
         return API.ResultPage(recent, total: recent.count)
+    }
+}
+
+extension RankedResults.Omission {
+    fileprivate var code: String {
+        switch self {
+        case .indexUnavailable: "index_unavailable"
+        case .tooManyDrives: "too_many_drives"
+        case .tooManyHits: "too_many_hits"
+        }
     }
 }
 

@@ -10,11 +10,11 @@ extension Files {
     /// One request makes at most this many queries for items.
     private static let searchQueryCountMax = 24
     /// A page ends early once its item paths total this many bytes.
-    private static let pagePathsByteCountMax = 512 << 10
+    static let pagePathsByteCountMax = 512 << 10
     /// The list of recent files has no cursor, so it is refused once its paths total this many bytes.
     private static let recentPathsByteCountMax = 1 << 20
 
-    private static func pathByteCount(of items: [Item]) -> Int {
+    static func pathByteCount(of items: [Item]) -> Int {
         items.reduce(0) { $0 + ($1.path?.utf8.count ?? 0) }
     }
 
@@ -52,7 +52,7 @@ extension Files {
             total: found.cursor == nil ? found.countSoFar : nil)
     }
 
-    private static func question(for filter: SearchFilter) throws -> SearchQuery {
+    static func question(for filter: SearchFilter) throws -> SearchQuery {
         try require(filter.text, "the search text", byteCountMax: 1_024)
         try require(filter.tag, "the tag", byteCountMax: 64)
         try require(filter.type, "the type", byteCountMax: 126)
@@ -76,7 +76,7 @@ extension Files {
         return question
     }
 
-    private func account(_ user: String?, _ caller: Caller) async throws -> AccountID? {
+    func account(_ user: String?, _ caller: Caller) async throws -> AccountID? {
         guard let user else { return nil }
         if user == "me" { return caller.account }
         if let number = UInt64(user) { return AccountID(rawValue: number) }
@@ -218,7 +218,7 @@ extension SearchPosition {
 extension Item {
     /// Converts a search result. The shard returns the path of the item's folder, so the item's
     /// name is appended.
-    fileprivate init(found info: ItemInfo, in drive: DriveID) {
+    init(found info: ItemInfo, in drive: DriveID) {
         self.init(info, in: drive)
         let folder = info.path ?? ""
         path = (folder.isEmpty ? "/" : "/\(folder)/") + info.name

@@ -152,7 +152,7 @@ extension Files {
 extension Caller {
     /// Creates a caller with the rights of the drive's owner. This caller never creates the drive,
     /// because the owner's quota isn't known.
-    fileprivate init(actingAsOwnerOf drive: DriveID) {
+    init(actingAsOwnerOf drive: DriveID) {
         self.init(account: drive.owner, name: "", drive: DriveID(rawValue: 0), quota: 0)
     }
 }

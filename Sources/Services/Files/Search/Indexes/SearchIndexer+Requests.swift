@@ -1,0 +1,116 @@
+internal import Cluster
+internal import Identity
+package import Schema
+internal import TextIndex
+internal import World
+
+// The requests of gateways and administrators to this node's indexes.
+extension SearchIndexer {
+    private static let requestCountMax = 256
+
+    /// Answers an encoded `IndexRequest`. Returns nil if the gateway should ask another node.
+    package nonisolated func answer(_ request: [UInt8]) async -> [UInt8]? {
+        guard let request = decoded(IndexRequest.self, request) else { return nil }
+        // Time spent behind other requests counts, so that a backlog is shed.
+        let deadline = files.clock.now() + files.settings.indexAnswerTime
+        guard let answer = try? await answer(request, until: deadline) else { return nil }
+        return try? IndexResponse(answer: answer).encoded()
+    }
+
+    private func answer(_ request: IndexRequest, until deadline: Instant) async throws
+        -> IndexResponseAnswer?
+    {
+        let drive = DriveID(rawValue: request.drive)
+        guard let layout, layout.keeps(drive), requestCount < Self.requestCountMax, now < deadline
+        else { return nil }
+        requestCount += 1
+        defer { requestCount -= 1 }
+        let query = TextQuery(request.text, language: layout.language)
+        switch request.question {
+        case .matches(let asked):
+            return try await .matches(matches(of: query, asked, in: drive, until: deadline))
+        case .snippets(let asked):
+            // The gateway prefers some snippets in time to all of them too late.
+            let end = deadline - files.settings.indexAnswerTime / 2
+            return try .snippets(snippets(of: query, asked.files, in: drive, until: end))
+        }
+    }
+
+    private func cursor(of drive: DriveID) throws -> IndexCursor? {
+        try store?.cursor(of: drive.rawValue).flatMap { decoded(IndexCursor.self, $0) }
+    }
+
+    private func matches(
+        of query: TextQuery, _ asked: IndexMatchesQuery, in drive: DriveID, until deadline: Instant
+    ) async throws -> IndexMatches {
+        let question = SearchScopeQuery(
+            position: try cursor(of: drive)?.position, folder: asked.folder,
+            sharedItems: asked.sharedItems)
+        let answer = try await files.groups.query(
+            drive: drive.rawValue, by: asked.actor, .searchScope(question), until: deadline)
+        if case .refused(let error) = answer, error.code == .noDrive { return .empty }
+        guard case .searchScope(let scope) = answer else { throw ServiceError.unexpectedAnswer }
+        guard let store, let cursor = try cursor(of: drive) else {
+            schedule(drive)
+            var matches = IndexMatches.empty
+            (matches.pendingCount, matches.isIncomplete) = (max(1, scope.pendingCount), true)
+            return matches
+        }
+        if scope.pendingCount > 0 || scope.sequenceLast != cursor.position.feed.sequence {
+            schedule(drive)
+        }
+        var matches = IndexMatches(
+            try store.search(
+                query, in: drive.rawValue,
+                scope: IndexScope(
+                    roots: scope.roots.map(\.item), excluded: scope.excluded.map(\.item)),
+                hitCountMax: Int(asked.hitCountMax), timeLimit: deadline - now))
+        let isOwner = asked.actor.user == drive.owner.rawValue
+        // The scope says nothing about rows that are older than the feed, or newer than the scope.
+        let isCovered = !cursor.isStale && cursor.position.head.sequence <= scope.sequenceLast
+        matches.isExact = isOwner || scope.isExact && isCovered
+        matches.isIncomplete = cursor.isIncomplete
+        let isLacking = cursor.isIncomplete || isOwner && cursor.lacksText
+        matches.pendingCount = max(scope.pendingCount, isLacking ? 1 : 0)
+        return matches
+    }
+
+    private func snippets(
+        of query: TextQuery, _ files: [StampedItem], in drive: DriveID, until end: Instant
+    ) throws -> IndexSnippets {
+        var answer = IndexSnippets()
+        for file in files where answer.snippets.isEmpty || now < end {
+            let found = try store?.snippet(
+                for: query, item: file.item, version: file.stamp, in: drive.rawValue)
+            guard let found else { continue }
+            let highlights = found.highlights.map {
+                IndexHighlight(start: UInt32($0.lowerBound), end: UInt32($0.upperBound))
+            }
+            answer.snippets.append(
+                IndexSnippet(
+                    item: file.item, text: found.text, highlights: highlights,
+                    page: found.page.map { UInt32(clamping: $0) }))
+        }
+        return answer
+    }
+
+    package func report() async -> SearchIndexReport {
+        let waits = drives.values.compactMap(\.behindSince).map { now - $0 }
+        var report = SearchIndexReport(
+            driveCount: 0, textCount: 0, byteCount: 0, buildingCount: 0,
+            behindCount: UInt64(waits.count),
+            lagMilliseconds: UInt64(clamping: (waits.max() ?? .zero).nanoseconds / 1_000_000),
+            problem: problem.map { String(decoding: $0.utf8.prefix(1_000), as: UTF8.self) })
+        for drive in (try? store?.drives()) ?? [] {
+            guard let size = try? store?.size(of: drive),
+                let cursor = try? cursor(of: DriveID(rawValue: drive))
+            else { continue }
+            report.driveCount += 1
+            report.textCount += UInt64(size.textCount)
+            report.byteCount += UInt64(size.byteCount)
+            if cursor.isIncomplete { report.buildingCount += 1 }
+            await Task.yield()
+        }
+        return report
+    }
+}
