@@ -22,6 +22,7 @@ package final class HTTPService: Sendable {
     private let mainServerCount: Int
     private let metricsServer: Server?
     private let jobs: BackgroundJobs
+    private let indexing: SearchIndexing
     private let sampling: Task<Void, Never>
     private let proxyWatching: Task<Void, Never>
 
@@ -40,7 +41,9 @@ package final class HTTPService: Sendable {
             authenticator, isDrained: { node.readiness.obstacle == Readiness.drained })
         let monitor = RequestMonitor(
             admitter, history, registry: registry, log: log, logsAccess: settings.logsAccess)
-        let (services, handlers) = try Self.services(of: node, folder, admitter, history)
+        let files = try Self.files(of: node, authenticator)
+        indexing = try await SearchIndexing(files, authenticator, node: node, folder)
+        let (services, handlers) = try Self.services(of: node, files, folder, admitter, history)
         jobs = try BackgroundJobs(
             handlers, authenticator, node: node, registry: registry, logger: log.logger(for: "jobs")
         )
@@ -134,6 +137,7 @@ package final class HTTPService: Sendable {
         await jobs.stop()
         for server in servers { await server.stop(within: time) }
         await metricsServer?.stop(within: time)
+        await indexing.stop()
     }
 
     private static func authenticator(
@@ -153,17 +157,20 @@ package final class HTTPService: Sendable {
             random: SystemRandom(), on: try EventLoop(name: "passwords", mayBlock: true), options)
     }
 
-    private static func services(
-        of node: NodeServer, _ folder: DataFolder, _ admitter: RequestAdmitter,
-        _ history: ActivityHistory
-    ) throws -> (ServiceTable, [any JobHandler]) {
-        let authenticator = admitter.authenticator
+    private static func files(of node: NodeServer, _ authenticator: Authenticator) throws -> Files {
         let lanes = try (0..<EventLoop.coreCount).map {
             try EventLoop(name: "hashing-\($0)", mayBlock: true)
         }
-        let files = Files(
+        return Files(
             node.replicas.client, node.storage.client, ChunkHasher(on: lanes), authenticator,
             node.replicas.watch, clock: SystemClock.shared, epoch: node.cluster.low)
+    }
+
+    private static func services(
+        of node: NodeServer, _ files: Files, _ folder: DataFolder, _ admitter: RequestAdmitter,
+        _ history: ActivityHistory
+    ) throws -> (ServiceTable, [any JobHandler]) {
+        let authenticator = admitter.authenticator
         let thumbnails = try Thumbnails(
             in: folder.path + "/pictures", files, authenticator.admission
         ) { try EventLoop(name: $0, mayBlock: true) }

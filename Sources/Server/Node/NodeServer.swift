@@ -4,6 +4,7 @@ internal import Schema
 internal import Storage
 internal import Cluster
 package import Replication
+internal import Synchronization
 package import Telemetry
 package import World
 
@@ -245,6 +246,7 @@ package final class NodeServer: Sendable {
             let failures = await storage.maintenance.failures
             look.maintenanceProblems = failures.problems(at: SystemClock.shared.now())
             look.maintenanceFailureCount = failures.count
+            look.searchProblem = storage.searchIndexes.withLock { $0 }?.problem()
             look.certificateTime = try? folder.readCertificates().timeLeft(
                 at: SystemClock.shared.wallTime())
             return look

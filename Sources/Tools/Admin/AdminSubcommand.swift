@@ -21,6 +21,7 @@ package enum AdminSubcommand: Sendable {
     case storageStatus, storageList, storageVerify, storageGarbage, chunkLocate
     case storageDrain, storageWeight, storageRepair
     case jobs, jobsDead, jobsRetry, jobsDrop
+    case searchStatus, searchRebuild
     case recoverQuorum
     case kvGet, kvPut, kvDelete, kvCompareAndSet, kvRange
     case placementSimulate
@@ -66,6 +67,8 @@ package enum AdminSubcommand: Sendable {
             try await StorageCommands(admin: AdminCommands(settings)).run(self)
         case .jobs, .jobsDead, .jobsRetry, .jobsDrop:
             try await JobCommands(admin: AdminCommands(settings)).run(self)
+        case .searchStatus: try await SearchIndexCommands(admin: AdminCommands(settings)).status()
+        case .searchRebuild: try await SearchIndexCommands(admin: AdminCommands(settings)).rebuild()
         case .recoverQuorum: try await RecoverCommand(settings).run()
         case .kvGet, .kvPut, .kvDelete, .kvCompareAndSet, .kvRange:
             try await KeyValueCommands(settings).run(self)

@@ -112,12 +112,12 @@ extension Transaction {
         guard let position else { return drive.itemCount }
         let arrivedCount = try textArrivals(after: position.text).items.count
         let jobs = drive.jobQueues.first { $0.kind == .text && $0.isEnabled }
-        let jobCount = jobs.map { $0.count - $0.deadCount + ($0.backfill == nil ? 0 : 1) } ?? 0
+        let jobCount = jobs.map { $0.liveCount + ($0.backfill == nil ? 0 : 1) } ?? 0
         return drive.changeNext - 1 - position.feed.sequence + UInt64(arrivedCount) + jobCount
     }
 
     private func filesAwaitingText() throws(Failure) -> [UInt64] {
-        []
+        try subjects(.text, dueIn: 0...UInt64.max - 1, countMax: limits.pageCountMax)
     }
 
     // MARK: Hits

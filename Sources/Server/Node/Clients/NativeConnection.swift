@@ -181,6 +181,10 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 }
                 continue
             }
+            if case .searchIndexes(let asked) = request.body, let storage = service.storage {
+                Task { [self] in answer(request.ticket, await storage.answer(asked)) }
+                continue
+            }
             if case .verifyChunks = request.body, let storage = service.storage {
                 Task { [self] in
                     await storage.verify()

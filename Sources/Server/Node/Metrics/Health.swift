@@ -39,6 +39,7 @@ package struct Health: Sendable {
 
     package static let parts = [
         "replicas", "journal", "state", "disk", "links", "clock", "certificate", "memory",
+        "search",
     ]
 
     package let node: UInt64
@@ -62,6 +63,7 @@ package struct Health: Sendable {
         checkGroups(look)
         checkDisk(look)
         checkConnections(look)
+        if let problem = look.searchProblem { add("search", .warning, problem) }
         if look.host.isClockOff {
             add(
                 "clock", .high,

@@ -26,6 +26,8 @@ package struct NodeMetricsSnapshot: Sendable {
     /// The steps of the chunks' maintenance that keep failing, and the number of all failures.
     package var maintenanceProblems: [String] = []
     package var maintenanceFailureCount: UInt64 = 0
+    /// Why a search index makes no progress.
+    package var searchProblem: String?
     package var storage: StorageReport?
     /// The time until the node's certificate expires. Nil if it can't be read.
     package var certificateTime: Duration?

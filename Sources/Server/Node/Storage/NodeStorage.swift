@@ -25,6 +25,7 @@ package final class NodeStorage: Sendable {
     private let node: UInt64
     /// The public keys of the cluster's nodes. No other peer may request chunks.
     private let members: MemberPublicKeys
+    let searchIndexes = Mutex<SearchIndexAccess?>(nil)
     private let knownFailedDisks = Mutex<Set<UInt64>>([])
 
     /// Creates the folders in which a node stores its chunks.

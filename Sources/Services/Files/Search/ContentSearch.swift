@@ -58,9 +58,10 @@ struct ContentSearch {
     // MARK: Finding
 
     mutating func findHits() async throws {
-        guard let layout = files.indexLayout.value.withLock({ $0 }), !layout.gateways.isEmpty,
-            !TextQuery(text, language: layout.language).isEmpty
-        else { return }
+        guard let layout = files.indexLayout.value.withLock({ $0 }) else {
+            return omissions = [.indexUnavailable]
+        }
+        if layout.gateways.isEmpty || TextQuery(text, language: layout.language).isEmpty { return }
         let questions = try await questions()
         let deadline = files.clock.now() + files.settings.indexAnswerTime
         answers = try await concurrently(questions) { [self] in

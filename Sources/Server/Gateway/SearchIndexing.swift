@@ -1,0 +1,67 @@
+internal import Control
+internal import Files
+internal import Identity
+internal import Node
+internal import Platform
+internal import Schema
+internal import World
+
+/// A node's search indexer, which is told of the cluster's gateways and settings.
+final class SearchIndexing: Sendable {
+    /// Indexes leave this much of the disk to metadata and chunks.
+    private static let byteCountFreeMin = 768 << 20
+
+    private let indexer: SearchIndexer
+    private let watching: Task<Void, Never>
+
+    init(_ files: Files, _ authenticator: Authenticator, node: NodeServer, _ folder: DataFolder)
+        async throws
+    {
+        let indexer = SearchIndexer(
+            files, disk: try OSFileSystem(root: folder.path),
+            byteCountFreeMin: Self.byteCountFreeMin,
+            on: try EventLoop(name: "search", mayBlock: true))
+        self.indexer = indexer
+        await node.serve(
+            SearchIndexAccess(
+                answer: { await indexer.answer($0) },
+                manage: { request in
+                    if request.rebuilds {
+                        try await indexer.rebuild(request.drive.map { DriveID(rawValue: $0) })
+                    }
+                    return await indexer.report()
+                }, problem: { indexer.problem }))
+        watching = Task { await Self.watch(node, authenticator, for: indexer) }
+    }
+
+    func stop() async {
+        watching.cancel()
+        await indexer.stop()
+    }
+
+    /// While the control group is unreachable, the last settings stay.
+    private static func watch(
+        _ node: NodeServer, _ authenticator: Authenticator, for indexer: SearchIndexer
+    ) async {
+        var settings: SettingsAnswer?
+        var readAt: UInt64?
+        var hasLayout = false
+        repeat {
+            let index = await node.replicas.controlIndex
+            if index == nil || index != readAt, let latest = try? await authenticator.settings() {
+                (settings, readAt) = (latest, index)
+            }
+            let gateways = await node.indexingGateways()
+            guard let settings, !gateways.all.isEmpty, !Task.isCancelled else { continue }
+            // The cluster lists the setting once all nodes can answer requests to indexes.
+            let isOn = settings.settings.contains {
+                $0.name == Setting.searchEnabled.name && $0.value.flag == true
+            }
+            await indexer.follow(
+                IndexLayout(
+                    gateways: isOn ? gateways.all : [], unreachable: gateways.unreachable,
+                    own: node.node, language: settings[.searchLanguage].text ?? ""))
+            hasLayout = true
+        } while (try? await Task.sleep(for: .milliseconds(hasLayout ? 1_000 : 100))) != nil
+    }
+}
