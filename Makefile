@@ -35,7 +35,7 @@ TESTED_FLAGS = $(SWIFT_FLAGS) --traits Tests -c release --scratch-path .build/te
 	-Xswiftc -no-emit-module-separately-wmo
 
 .PHONY: help deps build cairn test test-slow test-module sim-check fuzz kill sim sim-coverage mutants chaos trial bench up down deb deb-test \
-	mutants-drawn mutants-known web-deps web-test sync-test clients-test screenshots deployment-check schema schema-check format lint
+	mutants-drawn mutants-known web-deps web-test sync-test clients-test search-test screenshots deployment-check schema schema-check format lint
 
 help: ## List the commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -68,6 +68,7 @@ test: deps ## Build everything, check the generated code, run the tests, try the
 	@CAIRN=$(TESTED)/cairn Tests/timed 'web page' Tests/Web/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'sync and mount' Tests/Sync/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'WebDAV and S3' Tests/Clients/run -m smoke
+	@CAIRN=$(TESTED)/cairn Tests/timed 'search' Tests/Search/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'documents' Tests/Docs/run
 	@echo && cat .build/phase-times
 
@@ -96,6 +97,9 @@ sync-test: cairn ## Run all tests of sync and mount with real processes (WORDS="
 clients-test: cairn ## Run all tests of WebDAV and S3 with real clients (WORDS="-k restic" picks some)
 	@cluster/deps $(SWIFT_VERSION_MIN) $(CLIENT_PACKAGES) $(MORE_CLIENT_PACKAGES)
 	@Tests/Clients/run $(WORDS)
+
+search-test: cairn ## Run all tests of search, extraction and jobs with real nodes (WORDS="-k pdf" picks some)
+	@Tests/Search/run $(WORDS)
 
 screenshots: cairn web-deps ## Take the screenshots in docs/images again
 	@Tests/Web/run screenshots.py

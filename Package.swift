@@ -304,7 +304,8 @@ let package = Package(
                 "Drive", "DriveModel", "Files", "Histories", "Identity", "Journal", "JSON",
                 "KeyValue", "Raft", "RandomDraws", "Reconcile", "Replication", "Requests", "Schema",
                 "Scripts",
-                "Storage", "StorageMachines", "Sync", "SyncDevices", "VirtualWorld", "World",
+                "Storage", "StorageMachines", "Sync", "SyncDevices", "TextIndex", "VirtualWorld",
+                "World",
             ], excluding: ["Regressions"]),
         support("Scripts", at: "Simulation/Scripts"),
         support(

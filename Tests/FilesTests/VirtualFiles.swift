@@ -30,6 +30,7 @@ final class VirtualFiles: @unchecked Sendable {
     /// The use cases as they are after the cluster was restored from a backup.
     private(set) var restored: Files?
     private(set) var authenticator: Authenticator?
+    private var indexDisk: (files: any FileSystem, lane: any Lane)?
     private var tasks: ClusterBackgroundTasks?
 
     init() throws {
@@ -87,7 +88,19 @@ final class VirtualFiles: @unchecked Sendable {
         }
         parts = (files(epoch: 1), groups, lane)
         restored = files(epoch: 2)
+        indexDisk = (world.files, blocking)
         self.authenticator = authenticator
+    }
+
+    /// Starts an indexer, which answers the searches of node 1.
+    func startIndexer() throws -> SearchIndexer {
+        let (disk, lane) = try #require(indexDisk)
+        let indexer = SearchIndexer(
+            try #require(parts).files, disk: disk, byteCountFreeMin: 0, on: lane)
+        parts?.files.askIndex = { node, request, _ in
+            node == 1 ? await indexer.answer(request) : nil
+        }
+        return indexer
     }
 
     var now: WallTime { parts?.lane.clock.wallTime() ?? WallTime(stored: 0) }

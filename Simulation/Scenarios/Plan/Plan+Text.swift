@@ -55,6 +55,7 @@ extension Plan {
         add("accounts", \.hasAccounts)
         add("sharing", \.hasSharing)
         add("trees", \.hasTrees)
+        add("search", \.hasSearch)
         add("keys", \.keyCount)
         add("value-bytes", \.valueByteCount)
         if usesLeases { lines.append("leases") }
@@ -128,6 +129,7 @@ extension Plan {
         case "sync": hasSync = try argument { Bool($0) }
         case "sharing": hasSharing = try argument { Bool($0) }
         case "trees": hasTrees = try argument { Bool($0) }
+        case "search": hasSearch = try argument { Bool($0) }
         case "accounts": hasAccounts = try argument { Bool($0) }
         case "files": hasFiles = try argument { Bool($0) }
         case "stories": hasStories = try argument { Bool($0) }

@@ -40,6 +40,9 @@ package struct Plan: Equatable, Sendable {
     package var hasSharing = false
     /// Whether the teams also walk and change their trees by path. Requires `hasSharing`.
     package var hasTrees = false
+    /// Whether gateways index the files, and the team searches them. Requires `hasSharing`, and one
+    /// team.
+    package var hasSearch = false
     /// The number of keys in each group.
     package var keyCount = 3
     /// The minimum size of a value. Large values cause early log compaction, and snapshots of many

@@ -18,6 +18,9 @@ final class SharingGateways: @unchecked Sendable {
     let settings: Files.Settings
     /// The gateways of the running nodes, in the order of their start.
     private(set) var running: [SharingGateway] = []
+    /// The nodes that have ever had a gateway.
+    private(set) var started: [UInt64] = []
+    let hasSearch: Bool
 
     init(_ plan: Plan, _ simulator: Simulator) {
         directories = plan.clients.indices.map { team in
@@ -31,6 +34,7 @@ final class SharingGateways: @unchecked Sendable {
         if random.chance(0.3) { settings.listedShareCountMax = 2 }
         if random.chance(0.5) { settings.accountCountPerPage = 2 }
         self.settings = settings
+        hasSearch = plan.hasSearch
     }
 
     func begin(
@@ -44,11 +48,16 @@ final class SharingGateways: @unchecked Sendable {
                 world: world)
         }
         running.append(gateway)
+        guard hasSearch else { return }
+        if !started.contains(node.rawValue) { started.append(node.rawValue) }
+        gateway.startIndexer(in: process, on: world.files, self)
+        updateIndexLayouts()
     }
 
     func ended(_ node: NodeID) {
         guard let place = running.firstIndex(where: { $0.node == node }) else { return }
         for call in running.remove(at: place).calls { call.finish() }
+        updateIndexLayouts()
     }
 }
 
@@ -77,6 +86,9 @@ final class SharingGateway: @unchecked Sendable {
     let lane: any Lane
     /// Each team has an authenticator with its own directory.
     let authenticators: [Authenticator]
+    private(set) var indexer: SearchIndexer?
+    /// The file service that knows the indexer's layout.
+    private var searching: Files?
     fileprivate var calls: [Call] = []
     private let storage: StorageClient
     private let hasher: ChunkHasher
@@ -103,8 +115,24 @@ final class SharingGateway: @unchecked Sendable {
         }
     }
 
+    fileprivate func startIndexer(
+        in process: Process, on disk: any FileSystem, _ gateways: SharingGateways
+    ) {
+        var files = files(of: 0, gateways.settings)
+        files.askIndex = { [weak gateways] node, request, _ in
+            await gateways?.askIndex(at: node, request)
+        }
+        searching = files
+        indexer = SearchIndexer(
+            files, disk: disk, byteCountFreeMin: 0, on: process.makeLane("search", mayBlock: true))
+    }
+
     func files(of team: Int, _ settings: Files.Settings, epoch: UInt64 = 1) -> Files {
-        Files(
+        if var files = searching, epoch == files.epoch {
+            files.settings = settings
+            return files
+        }
+        return Files(
             groups, storage, hasher, authenticators[team], notifier, clock: lane.clock,
             epoch: epoch,
             settings)

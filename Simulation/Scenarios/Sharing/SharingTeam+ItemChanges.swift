@@ -34,7 +34,8 @@ extension SharingTeam {
     }
 
     private func upload(_ name: String, to parent: ItemID, _ visitor: Visitor) async throws {
-        let data = (0..<draw(1...4)).map { _ in UInt8(draw(0...255)) }
+        var data = (0..<draw(1...4)).map { _ in UInt8(draw(0...255)) }
+        if gateways.hasSearch { data = Array(pick(Self.texts).utf8) }
         let hash = unsafe SHA256.digest(of: data.span.bytes)
         var file = UploadRequest(.name(name, in: parent))
         (file.byteCount, file.mediaType) = (data.count, pick(Self.mediaTypes))

@@ -120,6 +120,7 @@ final class SharingTeam: SimulatedCaller, @unchecked Sendable {
             cluster.simulator.note("\(name): \(step.rawValue)")
             try await take(step)
             if hasTrees, count >= Step.opening.count, chance(0.5) { try await takeTreeStep() }
+            if gateways.hasSearch, chance(0.5) { try await searchContent() }
             pending = nil
             if count < Step.opening.count { continue }
             await lane.sleep(random.duration(in: .zero...(.milliseconds(isCalm ? 2 : 10))))

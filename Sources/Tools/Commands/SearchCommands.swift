@@ -53,7 +53,8 @@ struct SearchCommands {
             ], arguments: [words],
             sections: [
                 HelpSection(
-                    "Options", [namesOnly, type, owner, tag, folder, newer, older, sizeMin, sizeMax, limit]),
+                    "Options",
+                    [namesOnly, type, owner, tag, folder, newer, older, sizeMin, sizeMax, limit]),
                 FileCommands.connection,
             ], action: CommandAction { try SearchCommands($0).search() }),
         Command(
@@ -124,7 +125,8 @@ struct SearchCommands {
         settings.say(
             lines.joined(separator: "\n"),
             object([
-                ("results", shown.json.content), ("has_more", .boolean(found.results.count > limit)),
+                ("results", shown.json.content),
+                ("has_more", .boolean(found.results.count > limit)),
                 ("facets", found.facets?.json.content ?? .null),
                 ("pending", number(found.pendingCount)), ("partial", found.omissions.json.content),
             ]))

@@ -5,7 +5,8 @@ extension API {
     package struct Search: APIOperation {
         package typealias Output = SearchResults
         package static let definition = OperationDefinition(
-            .get, "search", "Find files by name, content and more, including those shared with you.",
+            .get, "search",
+            "Find files by name, content and more, including those shared with you.",
             access: .read)
 
         package var text: String?

@@ -96,11 +96,14 @@ struct ContentSearch {
     private func isCut(_ ranked: [RankedHit], showsSomeWords: Bool) -> Bool {
         let exact = answers.filter(\.matches.isExact)
         let drives = Set(exact.map(\.drive.rawValue))
-        let shown = ranked.filter { drives.contains($0.drive) && ($0.hasAllWords || showsSomeWords) }
+        let shown = ranked.filter {
+            drives.contains($0.drive) && ($0.hasAllWords || showsSomeWords)
+        }
         return shown.count > Self.hitCountMax
             || exact.contains { answer in
                 answer.matches.isCut
-                    && shown.count { $0.drive == answer.drive.rawValue } == answer.matches.hits.count
+                    && shown.count { $0.drive == answer.drive.rawValue }
+                        == answer.matches.hits.count
             }
     }
 

@@ -23,7 +23,8 @@ extension Files {
             (names, place.namesCursor) = try await search(nameQuery, filter, request, for: caller)
             if place.namesCursor == nil { place.contentOffset = 0 }
         }
-        var content = try await ContentSearch(text, nameText: nameQuery.text, filter, self, for: caller)
+        var content = try await ContentSearch(
+            text, nameText: nameQuery.text, filter, self, for: caller)
         try await content.findHits()
         let others = content.hits.filter { !$0.isNameMatch }
         let shown = try await content.itemsWithPaths(
@@ -47,7 +48,9 @@ extension Files {
         return found
     }
 
-    private func search(_ query: NameQuery, _ filter: SearchFilter, _ page: PageRequest, for caller: Caller)
+    private func search(
+        _ query: NameQuery, _ filter: SearchFilter, _ page: PageRequest, for caller: Caller
+    )
         async throws -> (items: [Item], cursor: String?)
     {
         var filter = filter
@@ -78,7 +81,8 @@ private struct NameQuery {
         // Exclusions alone find nothing, so such a text must be part of a name.
         let isLiteral = Self.words(of: wanted).isEmpty
         text = isLiteral ? original : wanted
-        exclusions = isLiteral ? [] : parts.filter(isExcluded).map(Self.words).filter { !$0.isEmpty }
+        exclusions =
+            isLiteral ? [] : parts.filter(isExcluded).map(Self.words).filter { !$0.isEmpty }
     }
 
     func excludes(_ name: String) -> Bool {

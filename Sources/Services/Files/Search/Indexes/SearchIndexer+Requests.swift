@@ -31,7 +31,7 @@ extension SearchIndexer {
             return try await .matches(matches(of: query, asked, in: drive, until: deadline))
         case .snippets(let asked):
             // The gateway prefers some snippets in time to all of them too late.
-            let end = deadline - files.settings.indexAnswerTime / 2
+            let end = now + (deadline - now) / 2
             return try .snippets(snippets(of: query, asked.files, in: drive, until: end))
         }
     }

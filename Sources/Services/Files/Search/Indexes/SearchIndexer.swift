@@ -1,6 +1,6 @@
 internal import Cluster
 package import Identity
-package import Schema
+internal import Schema
 internal import Synchronization
 internal import TextIndex
 package import World
@@ -40,7 +40,7 @@ package actor SearchIndexer {
     private static let inboxCountMax = 4_096
 
     let files: Files
-    let lane: any Lane
+    package nonisolated let lane: any Lane
     private let disk: any FileSystem
     private let byteCountFreeMin: Int
     private(set) var layout: IndexLayout?

@@ -1,0 +1,17 @@
+"""The fixtures of the search tests. Each test has accounts of its own."""
+
+import pytest
+
+pytest.register_assert_rewrite("searcher")
+
+from searcher import Searcher
+
+
+@pytest.fixture
+def anna():
+    return Searcher()
+
+
+@pytest.fixture
+def ben():
+    return Searcher()

@@ -1,0 +1,63 @@
+"""An account that searches, and the administrator's commands."""
+
+import json
+import os
+import subprocess
+import time
+import urllib.parse
+import uuid
+
+from local_cluster import ROOT, User
+
+CAIRN = os.environ["CAIRN"]
+# No test depends on this limit. It ends a test that hangs, also on a busy machine.
+SECONDS_MAX = 300
+
+
+def eventually(look):
+    """Returns the first true result of a function."""
+    end = time.monotonic() + SECONDS_MAX
+    while not (result := look()):
+        assert time.monotonic() < end, "the expected state was not reached"
+        time.sleep(0.2)
+    return result
+
+
+def admin(*words):
+    """Runs `cairn admin` and returns its JSON, also if the command reports a problem."""
+    run = subprocess.run(
+        [f"{ROOT}/cluster/local", "cairn", "admin", *words, "--json"], capture_output=True, text=True,
+        timeout=SECONDS_MAX)
+    assert run.stdout, run.stderr
+    return json.loads(run.stdout)
+
+
+def names(answer):
+    return [result["name"] for result in answer["results"]]
+
+
+class Searcher(User):
+    def __init__(self):
+        super().__init__(f"user-{uuid.uuid4().hex[:8]}")
+
+    def search(self, text, node=1, **parameters):
+        """Sends one request, whatever the state of the indexes."""
+        return self.api("GET", "search?" + urllib.parse.urlencode({"q": text, **parameters}), node=node)
+
+    def find(self, text, count=1, **options):
+        """Repeats a search until a complete answer has this many results, each with its snippet."""
+        def look():
+            answer = self.search(text, **options)
+            is_whole = not answer["pending"] and not answer["partial"] and len(answer["results"]) == count
+            return is_whole and all("snippet" in hit for hit in answer["results"] if "score" in hit) and answer
+
+        return eventually(look)
+
+    def share(self, item, user, permission="read"):
+        return self.api("POST", "shares", {"resource_id": item, "share_with": [user.name], "permission": permission})
+
+    def run(self, *words):
+        """Runs a command of `cairn` with this account, and returns its output."""
+        run = subprocess.run([CAIRN, *words], env=os.environ | self.login, capture_output=True, text=True)
+        assert run.returncode == 0, run.stderr
+        return run.stdout
