@@ -148,6 +148,41 @@ import Testing
         #expect(try arrivals() == nil)
     }
 
+    @Test(arguments: 1...10 as ClosedRange<UInt64>)
+    mutating func `any sequence of changes keeps texts consistent, and leaves none behind`(
+        seed: UInt64
+    ) throws {
+        var (state, files) = (seed, [file])
+        func draw(_ count: Int) -> Int {
+            state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
+            return Int(state >> 33) % count
+        }
+        for step in 0..<60 {
+            let (item, other) = (files[draw(files.count)], files[draw(files.count)])
+            guard try shard.stat(item) != nil else { continue }
+            let (version, chunk) = (UInt64(draw(3) + 1), ContentTests.chunk(UInt8(draw(3) + 1)))
+            let action: DriveOperationAction =
+                switch draw(7) {
+                case 0: try set("text", of: item, awaitsRecognition: true)
+                case 1: try set(chunk: ContentTests.chunk(9), of: item)
+                case 2: .copy(item, to: WellKnownItem.root, "copy \(step)")
+                case 3: ContentTests.save(item, base: version, ContentTests.content(chunk))
+                case 4: .restoreVersion(RestoreVersion(item: .item(item), version: version))
+                case 5: .deleteVersion(DeleteVersion(item: .item(item), version: version))
+                default:
+                    .place(
+                        PlaceItem(
+                            item: .item(item), target: .item(other), isCopy: draw(2) == 0,
+                            isShallow: false, epoch: 1))
+                }
+            if let made = try shard.apply([action]).results.first?.item { files.append(made) }
+            try #require(try shard.problems() == [])
+        }
+        _ = try shard.apply(.deleteDrive(DeleteDrive(drive: Shard.drive)))
+        try shard.sweep()
+        #expect(try shard.referencedChunks() == [] && shard.problems() == [])
+    }
+
     @Test(
         arguments: [
             ("a.PDF", nil, TextSource.pdf), ("download", "application/pdf", .pdf),

@@ -10,7 +10,7 @@ internal import Glibc
 
     private let handle: XML_Parser
     private let dialect: DocumentPart.Dialect
-    /// The numbers of open elements whose characters are text, and of those that hide their content.
+    /// How many open elements make their characters text, and how many hide their content.
     private var (textDepth, hiddenDepth) = (0, 0)
     /// Whether the current cell's value is only an index into the shared strings.
     private var isSharedString = false

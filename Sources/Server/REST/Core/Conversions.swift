@@ -63,7 +63,7 @@ extension API.Item {
         if let details = item.details {
             description = details.description
             tags = details.tags
-            text = details.text.map { API.TextStatus($0) }
+            text = API.TextStatus(of: item)
             permissions = API.Permission.allCases.filter { Role($0) <= details.role }
         }
         sharedWith = item.collaborators?.list.map { API.Collaborator($0) }

@@ -60,7 +60,8 @@ extension RESTService {
 }
 
 extension API.TextStatus {
-    init(_ status: TextStatus) {
+    init?(of item: Item) {
+        guard let status = TextStatus(of: item) else { return nil }
         self.init()
         reason = status.reason
         state =

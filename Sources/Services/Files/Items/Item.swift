@@ -18,6 +18,7 @@ package struct Item: Sendable {
         package let digest: Digest?
         package let saved: WallTime
         package let blurHash: String?
+        let text: VersionText?
     }
 
     /// The metadata of an item that folder listings leave out.
@@ -25,8 +26,6 @@ package struct Item: Sendable {
         package let description: String?
         package let tags: [String]
         package let role: Role
-        /// Whether a file can be found by its content. Nil for a folder.
-        package let text: TextStatus?
     }
 
     /// A user, group or domain that shares give access to the item.
@@ -103,7 +102,7 @@ package struct Item: Sendable {
         mayBeLocked = answer.mayBeLocked == true
         details = Details(
             description: answer.details.description, tags: answer.details.tags,
-            role: Role(answer.role), text: TextStatus(answer.info))
+            role: Role(answer.role))
     }
 
     /// Builds the item as a command left it, even if it has changed since. Returning a later
@@ -125,7 +124,7 @@ extension Item.File {
             checksum: entry.checksum.map { Digest(bytes: $0.bytes) },
             hashes: ContentHashes(entry.hashes),
             digest: entry.digest.map { Digest(bytes: $0.bytes) },
-            saved: WallTime(stored: tag.saved), blurHash: entry.blurHash)
+            saved: WallTime(stored: tag.saved), blurHash: entry.blurHash, text: entry.text)
     }
 }
 

@@ -17,13 +17,12 @@ package struct TextStatus: Sendable, Equatable {
     }
 
     /// Returns nil for a folder.
-    init?(_ info: ItemInfo) {
-        let entry = info.entry
-        guard entry.kind == .file else { return nil }
-        if let text = entry.text {
+    package init?(of item: Item) {
+        guard let file = item.file else { return nil }
+        if let text = file.text {
             self.init(text)
-        } else if let byteCount = entry.byteCount {
-            self.init(TextSource(name: info.name, mediaType: entry.type), byteCount)
+        } else if file.byteCount > 0 {
+            self.init(TextSource(name: item.name, mediaType: file.mediaType), file.byteCount)
         } else {
             self.init(.empty, "The file is empty.")
         }
