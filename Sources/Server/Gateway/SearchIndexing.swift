@@ -62,6 +62,6 @@ final class SearchIndexing: Sendable {
                     gateways: isOn ? gateways.all : [], unreachable: gateways.unreachable,
                     own: node.node, language: settings[.searchLanguage].text ?? ""))
             hasLayout = true
-        } while (try? await Task.sleep(for: .milliseconds(hasLayout ? 1_000 : 100))) != nil
+        } while (try? await Task.sleep(for: .milliseconds(hasLayout ? 2_000 : 100))) != nil
     }
 }

@@ -133,12 +133,10 @@ struct SearchCommands {
         guard !settings[Terminal.json] else { return }
         if found.results.count > limit {
             Terminal.say("There are more than \(limit) results; add words, or raise --limit.\n")
-        }
-        if found.pendingCount > 0 {
-            Terminal.say("Some files are still being indexed, so results may be missing.\n")
-        }
-        if found.omissions.contains("index_unavailable") {
+        } else if found.omissions.contains("index_unavailable") {
             Terminal.say("The content of some files couldn't be searched; try again later.\n")
+        } else if found.pendingCount > 0 {
+            Terminal.say("Some files are still being indexed, so results may be missing.\n")
         } else if !found.omissions.isEmpty {
             Terminal.say("Not all files were considered; add words, --in or --owner.\n")
         }

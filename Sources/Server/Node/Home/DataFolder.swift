@@ -16,6 +16,7 @@ package import World
 ///     replicas/        journal, states and snapshots of its groups
 ///     chunks/          file contents, if the node stores any
 ///     pictures/        cached thumbnails, which can be rendered again
+///     search/          search indexes, which can be built again
 ///
 /// Only the user that runs the node can read them. Nodes with the metadata role have the CA's key,
 /// so that each of them can admit nodes and renew certificates. They hold all metadata and
