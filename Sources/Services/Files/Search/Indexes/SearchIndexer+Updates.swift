@@ -88,7 +88,7 @@ extension SearchIndexer {
         -> IndexChangesAnswer
     {
         let question = DriveQueryQuestion.indexChanges(IndexChangesQuery(position: position))
-        let answer = try await files.query(question, in: drive, Caller(actingAsOwnerOf: drive))
+        let answer = try await files.query(question, in: drive, Caller(indexing: drive))
         guard case .indexChanges(let page) = answer else { throw ServiceError.unexpectedAnswer }
         return page
     }
@@ -106,7 +106,7 @@ extension SearchIndexer {
         let (drive, position) = (update.drive, update.cursor.position)
         let answer = try await files.query(
             .indexItems(IndexItemsQuery(after: last, position: position)), in: drive,
-            Caller(actingAsOwnerOf: drive))
+            Caller(indexing: drive))
         guard case .indexItems(let page) = answer else { throw ServiceError.unexpectedAnswer }
         update.cursor.position.head = page.head
         let rows =
@@ -176,7 +176,7 @@ extension SearchIndexer {
             do {
                 let found = try await files.text(
                     of: ItemID(drive: drive, number: entry.item), version: entry.version,
-                    for: Caller(actingAsOwnerOf: drive))
+                    for: Caller(indexing: drive))
                 return Array(found.text.utf8)
             } catch let error as DriveError where [.noItem, .noVersion].contains(error.code) {
                 // A later change or a rollback has removed the version, and the index will learn so.
@@ -193,5 +193,13 @@ extension SearchIndexer {
         try store?.apply(
             update.changes, cursor: cursor, after: update.stored, to: update.drive.rawValue)
         (update.stored, update.changes) = (cursor, [])
+    }
+}
+
+extension Caller {
+    /// Reads with the owner's rights, but without using the owner's share of the gateway.
+    fileprivate init(indexing drive: DriveID) {
+        self.init(actingAsOwnerOf: drive)
+        isBackground = true
     }
 }
