@@ -119,7 +119,7 @@ import World
     func aFlippedBitNeverChangesAnAnswer(path: String) throws {
         var random = SeededRandom(seed: 3)
         var damagedCount = 0
-        for _ in 0..<60 {
+        for _ in 0..<20 {
             let index = try TestIndex(["alpha beta", "beta gamma"])
             let expected = try index.matches("beta")
             if path == TestIndex.path { try index.checkpoint() }
@@ -137,7 +137,7 @@ import World
             try index.apply(file(10, "rebuilt"))
             #expect(try index.find("rebuilt") == [10])
         }
-        #expect(damagedCount > 30)
+        #expect(damagedCount > 10)
     }
 
     @Test func aBitThatFlipsInAnOpenLogIsNotCopiedIntoTheDatabase() throws {

@@ -213,6 +213,7 @@ extension FileSystem {
         } catch {
             guard error.kind == .exists else { throw error }
         }
+        try syncFolder(path.lastIndex(of: "/").map { String(path[..<$0]) } ?? ".")
     }
 
     /// Returns whether the file was there.
