@@ -6,7 +6,8 @@ import TextIndex
     @Test(arguments: [
         ("Invoices were PAID", "invoice"), ("Café Zürich", "cafe"), ("cafe\u{301}s", "CAFÉ"),
         ("Straße", "STRASSE"), ("ﬁnal oﬃce", "office"), ("ΟΔΌΣ", "οδος"), ("Łódź", "lodz"),
-        ("in\u{ad}voice", "invoice"), ("ＡＢＣ１", "abc1"), ("Ёлка", "елка"), ("İstanbul", "istanbul"),
+        ("in\u{ad}voice", "invoice"), ("ＡＢＣ１", "abc1"), ("Ёлка", "елка"), ("бои\u{306}", "БОЙ"),
+        ("İstanbul", "istanbul"),
         ("snake_case(x)", "case"), ("東京都に住む", "京都"), ("東京都に住む", "京"), ("東京都", "都"),
         ("iPhoneを買う", "iphone"), ("서울에서", "서울"), ("हिन्दी भाषा", "हिन्दी"),
     ])

@@ -7,7 +7,7 @@ final class TextCodec {
     private var decompressor = Decompressor()
 
     init(language: String) {
-        stemmer = Stemmer(language: language)
+        stemmer = Stemmer(language: language, cachedCount: 1 << 14)
         do { compressor = try Compressor(level: 1) } catch { preconditionFailure("\(error)") }
     }
 

@@ -16,8 +16,13 @@ internal import CStemmer
     /// Whether a stem is known to begin like its word. Some languages remove prefixes.
     let keepsFirstByte: Bool
 
+    /// Recent words and their stems, by a hash of the word. Most words of a text are common ones,
+    /// and stemming them all would take a third of the time of indexing.
+    private var cache: [(word: [UInt8], stem: [UInt8])]
+
     /// An unknown language leaves words as they are.
-    init(language: String) {
+    init(language: String, cachedCount: Int = 1) {
+        cache = Array(repeating: ([], []), count: cachedCount)
         unsafe native = unsafe sb_stemmer_new(language, nil)
         keepsFirstByte = ["none", "english", "french", "german", "spanish"].contains(language)
     }
@@ -26,13 +31,28 @@ internal import CStemmer
 
     /// Replaces the scanner's current word with its stem.
     func stem(_ scanner: inout WordScanner) {
-        guard scanner.kind == .word, let native = unsafe native,
-            let stem = unsafe sb_stemmer_stem(native, scanner.word, Int32(scanner.word.count))
-        else { return }
-        let length = Int(unsafe sb_stemmer_length(native))
-        guard length > 0 else { return }
+        guard scanner.kind == .word else { return }
+        let stem = stem(of: scanner.word)
         scanner.word.removeAll(keepingCapacity: true)
-        unsafe scanner.word.append(contentsOf: UnsafeBufferPointer(start: stem, count: length))
+        scanner.word += stem
+    }
+
+    private func stem(of word: [UInt8]) -> [UInt8] {
+        var hash: UInt32 = 0x811c_9dc5
+        for byte in word { hash = (hash ^ UInt32(byte)) &* 0x100_0193 }
+        let slot = Int(hash % UInt32(cache.count))
+        if cache[slot].word == word { return cache[slot].stem }
+        // This is a copy, so that the scanner can reuse its buffer.
+        let word = word.map { $0 }
+        var stem = word
+        if let native = unsafe native,
+            let start = unsafe sb_stemmer_stem(native, word, Int32(word.count))
+        {
+            let length = Int(unsafe sb_stemmer_length(native))
+            if length > 0 { stem = unsafe Array(UnsafeBufferPointer(start: start, count: length)) }
+        }
+        cache[slot] = (word, stem)
+        return stem
     }
 
     /// The stems of all words of a text, each followed by a space.
@@ -41,8 +61,7 @@ internal import CStemmer
         bytes.reserveCapacity(text.count + 1)
         var scanner = WordScanner(text)
         while scanner.advance() {
-            stem(&scanner)
-            bytes += scanner.word
+            bytes += scanner.kind == .word ? stem(of: scanner.word) : scanner.word
             bytes.append(UInt8(ascii: " "))
             count += 1
         }

@@ -89,7 +89,31 @@ struct WordScanner {
         position += firstLength
     }
 
+    /// The folded form of each Latin, Greek and Cyrillic character, which spares most words the
+    /// slow normalisation. Combining marks have no entry.
+    private static let foldedCharacters: [[UInt8]?] = (0..<0x530 as Range<UInt32>).map { value in
+        guard let scalar = Unicode.Scalar(value), CharacterClass(scalar) == .letter else {
+            return nil
+        }
+        return normalizedAndFolded(Array(scalar.utf8))
+    }
+
     private static func folded(_ word: [UInt8]) -> [UInt8] {
+        var result: [UInt8] = []
+        result.reserveCapacity(wordByteCountMax)
+        var position = 0
+        while position < word.count {
+            let (scalar, length) = word.scalar(at: position)
+            guard scalar.value < foldedCharacters.count,
+                let folded = foldedCharacters[Int(scalar.value)]
+            else { return normalizedAndFolded(word) }
+            result += folded
+            position += length
+        }
+        return result
+    }
+
+    private static func normalizedAndFolded(_ word: [UInt8]) -> [UInt8] {
         var plain = ""
         var base: UInt32 = 0
         for scalar in String(decoding: word, as: UTF8.self)._nfd {
@@ -141,6 +165,9 @@ private enum CharacterClass {
     init(_ scalar: Unicode.Scalar) {
         switch scalar.value {
         case 0..<0x80: self = UInt8(scalar.value).isLetterOrDigit ? .letter : .separator
+        case 0xe0...0xf6, 0x3b1...0x3c9, 0x400...0x481:
+            // These common letters need no slow look at their category.
+            self = .letter
         case 0xad, 0x200c, 0x200d, 0x2060, 0xfe00...0xfe0f: self = .invisible
         case 0x3005...0x3007, 0x3041...0x309f, 0x30a1...0x30fa, 0x30fc...0x30ff, 0x3400...0x4dbf,
             0x4e00...0x9fff, 0xac00...0xd7a3, 0xf900...0xfaff, 0xff66...0xff9f, 0x20000...0x3ffff:
