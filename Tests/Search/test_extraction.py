@@ -27,7 +27,7 @@ def page_of(user, text):
 
 def as_guest(path, code):
     try:
-        return urllib.request.urlopen(f"https://127.0.0.1:{PORT + 20}/api/v1/{path}?link={code}", context=TLS)
+        return urllib.request.urlopen(f"https://127.0.0.1:{PORT + 10}/api/v1/{path}?link={code}", context=TLS)
     except urllib.error.HTTPError as error:
         return error
 
@@ -48,7 +48,7 @@ def test_a_pdf_is_found_at_its_page_which_guests_can_see(anna, ben):
     for path in "pages", "pages/2", "pages/2/text":
         assert b"no_preview" in as_guest(f"files/{file}/{path}", limited).read()
         with pytest.raises(AssertionError, match="404"):
-            ben.api("GET", f"files/{file}/{path}", node=2)
+            ben.api("GET", f"files/{file}/{path}")
 
 
 @pytest.mark.smoke
