@@ -3,7 +3,8 @@ internal import Glibc
 /// The mode in which a server runs its own executable in the sandbox. It reads the file `input`,
 /// and writes the text into the file `output`.
 package enum OfficeTextCommand {
-    package static let argument = "extract-office-text"
+    /// An environment variable selects the mode, because Swift finds no arguments without `/proc`.
+    package static let variable = "CAIRN_EXTRACT_OFFICE_TEXT"
 
     /// The exit codes, other than 0 for a complete text.
     package enum Status: Int32 {
@@ -13,7 +14,7 @@ package enum OfficeTextCommand {
 
     /// Runs the command and ends the process, if the process was started for it.
     package static func runIfRequested() {
-        guard CommandLine.arguments.dropFirst() == [argument] else { return }
+        guard unsafe getenv(variable) != nil else { return }
         exit(run()?.rawValue ?? 0)
     }
 

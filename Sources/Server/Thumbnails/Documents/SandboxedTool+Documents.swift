@@ -125,10 +125,10 @@ extension SandboxedTool {
         let libraries = Set(mapped.filter { $0.hasSuffix(".so") && !$0.hasPrefix("/usr/") })
         let folders = Set(libraries.map { $0.dropLast($0.reversed().prefix { $0 != "/" }.count) })
         return SandboxedTool(
-            ["/cairn", OfficeTextCommand.argument],
+            ["/cairn"],
             options: libraries.flatMap { ["--ro-bind", $0, $0] } + [
                 "--ro-bind", path, "/cairn", "--setenv", "LD_LIBRARY_PATH",
-                folders.joined(separator: ":"),
+                folders.joined(separator: ":"), "--setenv", OfficeTextCommand.variable, "1",
             ], processorSeconds: documentSeconds, outputByteCountMax: 2 * textByteCountMax)
     }()
 

@@ -30,6 +30,8 @@ extension Workspace {
         case .encrypted: throw UnreadableDocument(.encrypted)
         case .tooLarge: throw UnreadableDocument(.tooLarge)
         case .unwritable: throw SandboxFailure(description: "the text can't be written to disk")
+        case nil where status < 128:
+            throw SandboxFailure(description: "cairn ended with code \(status) in the sandbox")
         case .damaged, nil: throw UnreadableDocument(.damaged)
         }
     }
