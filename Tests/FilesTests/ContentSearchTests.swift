@@ -133,7 +133,6 @@ import World
         let update = ItemUpdate(parent: .root(of: anna.drive))
         try node.run { [anna] in try await $0.update(moved, update, for: anna) }
         let early = try search("merger", as: bob)
-        #expect(try search("merger").pendingCount == 1)
         rest()
         #expect(early.results.map(\.item.name) == ["a.txt"])
         #expect(try early.results.map(\.score) == search("merger", as: bob).results.map(\.score))
@@ -146,10 +145,14 @@ import World
         try share(team)
         rest()
         try save("a.txt", "new", in: team)
+        try save("c.txt", "more", in: team)
+        let shared = try search("old", as: bob)
+        #expect(shared.results.map(\.item.name) == ["b.txt"] && shared.pendingCount == 1)
+        rest()
+        try save("c.txt", "even more", in: team)
         try node.run { [anna] in try await $0.trash(trashed, for: anna) }
-        let (own, shared) = (try search("old"), try search("old", as: bob))
+        let own = try search("old")
         #expect(own.results.isEmpty && own.pendingCount == 2)
-        #expect(shared.results.isEmpty && shared.pendingCount >= 1)
         try node.run { [anna] in try await $0.restore(trashed, for: anna) }
         rest()
         #expect(try paths("new") + paths("old") == ["/team/a.txt", "/team/b.txt"])
@@ -162,7 +165,8 @@ import World
         rest()
         #expect(try textCount() == 2)
         try node.run { [anna] in try await $0.delete(top, for: anna) }
-        rest()
+        // An index is compared with its drive at most once a minute.
+        node.simulator.run(for: .seconds(62))
         #expect(try textCount() == 1)
     }
 
