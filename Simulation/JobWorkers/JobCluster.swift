@@ -72,7 +72,7 @@ final class JobCluster: @unchecked Sendable {
         for peer in 1...3 as ClosedRange<UInt64> where peer != node.rawValue {
             setup.peers[NodeID(peer)] = Endpoint(host: "n\(peer)", port: 7000)
         }
-        setup.journal.segmentByteCount = 4 << 20
+        setup.journal.segmentByteCount = 8 << 20
         let (device, notifier) = (devices[place], DriveChangeNotifier())
         let machine = CheckedMachine(
             cluster: self, limits: limits,
