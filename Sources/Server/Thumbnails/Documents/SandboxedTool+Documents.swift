@@ -26,7 +26,7 @@ enum ToolPackage: String {
         case .vips: [SourceFileType.image.program]
         // Without one of these, LibreOffice would report good files as damaged.
         case .libreOffice:
-            ["soffice.bin", "libswlo.so", "libsclo.so", "libsdlo.so"].map {
+            ["soffice.bin", "libswlo.so", "libsclo.so", "libslideshowlo.so"].map {
                 SandboxedTool.libreOfficeFolder + "/" + $0
             }
         }
