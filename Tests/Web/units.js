@@ -452,6 +452,7 @@ Deno.test("a snippet starts shortly before its first highlight, and splits no ch
             snippet: `${lead}hit end`,
             highlights: [{ start: lead.length, end: lead.length + 3 }],
         });
+    assertEqual(parts("a ........ 7 ")[0], "a … 7 ");
     assertEqual(parts("a "), ["a ", "hit", " end"]);
     assertEqual(parts("eleven long ".repeat(9))[0], `… ${"eleven long ".repeat(3)}`);
     assertEqual(parts(`${"😀".repeat(50)}.`)[0], `…${"😀".repeat(39)}.`);

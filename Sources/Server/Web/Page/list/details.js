@@ -140,6 +140,10 @@ function accessSection(access) {
     );
 }
 
+function searchText({ state, reason = "" }) {
+    return `${state === "searchable" ? "By name and content." : "By name only."} ${reason}`;
+}
+
 function propertiesSection(item) {
     const isOwn = item.modified_by === state.user?.user_id;
     const properties = {
@@ -148,7 +152,7 @@ function propertiesSection(item) {
         Size: item.type === "file" ? `${sizeText(item.size)}` : countText(item.child_count, "item"),
         Modified: `${fullTimeText(item.modified_at)}${isOwn ? " by you" : ""}`,
         Created: fullTimeText(item.created_at),
-        ...(item.text && { Search: item.text.reason ?? "The content can be searched." }),
+        ...(item.text && { Search: searchText(item.text) }),
     };
     return h(
         "dl.properties",

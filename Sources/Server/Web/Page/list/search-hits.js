@@ -21,7 +21,8 @@ export function snippetParts({ snippet, highlights = [] }) {
     if (parts.length > 1 && lead.length > leadLengthMax) {
         parts[0] = `…${lead.slice(-leadLengthMax).join("").replace(/^\S*\s/, " ")}`;
     }
-    return parts;
+    // The dots in a table of contents would fill the row.
+    return parts.map((text) => text.replace(/(\. ?){4,}/g, "… "));
 }
 
 // Returns the words of a file that matched the search, as the file spells them.
