@@ -181,6 +181,7 @@ def test_real_scans(anna):
     assert [states[name] for name in ("linn.png", "invalid.pdf", "blank.pdf")] == ["searchable", "damaged", "empty"]
     assert len(anna.api("GET", f"files/{files['enormous.pdf']}/pages/1")) < 4 << 20
     truth = collections.Counter(words((RESOURCES / "linn.txt").read_text()))
+    del truth["0"]  # The transcript has this digit for each bullet.
     found = collections.Counter(words(anna.api("GET", f"files/{files['linn.pdf']}/pages/1/text")["text"]))
     share = (truth & found).total() / truth.total()
     print(f"{share:.1%} of the words were recognized; {states}")
