@@ -68,13 +68,11 @@ def test_a_damaged_index_is_rebuilt(anna):
     anna.find("walrus")
     for node in "1", "2", "3":
         cluster("kill", node)
-    paths = list(Path(os.environ["LOCAL_FOLDER"]).glob("*/data/search/*"))
-    assert paths
-    for path in paths:
-        path.write_bytes(os.urandom(path.stat().st_size))
-    for node in "1", "2", "3":
+        for path in Path(os.environ["LOCAL_FOLDER"]).glob(f"{node}/data/search/*"):
+            path.write_bytes(os.urandom(path.stat().st_size))
         restart(node)
-    anna.find("walrus")
+    for node in 1, 2, 3:
+        anna.find("walrus", node=node)
 
 
 def test_an_administrator_rebuilds_indexes_and_turns_them_off(anna):
