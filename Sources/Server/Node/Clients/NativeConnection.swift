@@ -257,10 +257,11 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
             .noAccess, "this group can't be accessed directly; use a gateway")
         do throws(SchemaError) {
             switch body {
-            case .open(let open):
-                return isOpen(open.group) ? .success(body) : .failure(refusal)
+            case .command(let command) where !isOpen(command.group):
+                return Self.managesJobs(command.operation) ? .success(body) : .failure(refusal)
+            case .read(let read) where !isOpen(read.group):
+                return Self.listsJobs(read.query) ? .success(body) : .failure(refusal)
             case .command(var command):
-                guard isOpen(command.group) else { return .failure(refusal) }
                 if command.group == StateMachineFactory.control {
                     var asked = try ControlCommand(decoding: command.operation)
                     asked.actor = account
@@ -269,15 +270,14 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 }
                 return .success(.command(command))
             case .read(var read):
-                guard isOpen(read.group) else { return .failure(refusal) }
                 if read.group == StateMachineFactory.control {
                     var asked = try ControlQuery(decoding: read.query)
                     asked.actor = account
                     read.query = try asked.encoded()
                 }
                 return .success(.read(read))
-            case .status, .report, .locate, .readChunks, .verifyChunks, .transfer, .mark, .export,
-                .page, .log, .searchIndexes:
+            case .open, .status, .report, .locate, .readChunks, .verifyChunks, .transfer, .mark,
+                .export, .page, .log, .searchIndexes:
                 return .success(body)
             case .recoveryReports, .recover, .skipEntry:
                 return .failure(
@@ -288,6 +288,21 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
         } catch {
             return .failure(.notDone(.malformed, "the request is not valid in this version"))
         }
+    }
+
+    /// Whether a shard's command only retries or drops dead jobs. Files stay out of reach.
+    private static func managesJobs(_ operation: [UInt8]) -> Bool {
+        guard case .job(let job)? = (try? DriveCommand(decoding: operation))?.body else {
+            return false
+        }
+        switch job.step {
+        case .retry, .drop: return true
+        default: return false
+        }
+    }
+
+    private static func listsJobs(_ query: [UInt8]) -> Bool {
+        if case .jobs? = (try? ShardQuery(decoding: query))?.question { true } else { false }
     }
 
     private func handleUnauthenticated(_ request: ClientRequest) {
