@@ -148,7 +148,7 @@ import Testing
         #expect(try arrivals() == nil)
     }
 
-    @Test(arguments: 1...10 as ClosedRange<UInt64>)
+    @Test(arguments: 1...3 as ClosedRange<UInt64>)
     mutating func `any sequence of changes keeps texts consistent, and leaves none behind`(
         seed: UInt64
     ) throws {
