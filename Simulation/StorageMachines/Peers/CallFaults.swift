@@ -115,7 +115,7 @@ final class CallFaults: @unchecked Sendable {
         case .digest: .digest
         case .condemn: .condemn
         case .deleteChunks: .delete
-        case .owe, .describe, .problems: .other
+        case .owe, .describe, .problems, .index: .other
         }
     }
 }
