@@ -237,11 +237,11 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                     }
                         ?? .done(ClientDone(answer: [])))
             }
-        case .mark(let mark)
-        where StateMachineFactory.hasDrives(mark.group) && !host.serves(mark.group):
-            // A backup marks every shard, but may know the address of only one node.
-            host.forward(body, to: mark.group) { self.answer(ticket, $0) }
-        default: host.ask(body, ticket: ticket, client: self)
+        default:
+            guard let group = body.group, StateMachineFactory.hasDrives(group), !host.serves(group)
+            else { return host.ask(body, ticket: ticket, client: self) }
+            // Backups and `cairn admin jobs` need every shard, but may know only one node.
+            host.forward(body, to: group) { self.answer(ticket, $0) }
         }
     }
 
@@ -291,7 +291,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
     }
 
     /// Whether a shard's command only retries or drops dead jobs. Files stay out of reach.
-    private static func managesJobs(_ operation: [UInt8]) -> Bool {
+    static func managesJobs(_ operation: [UInt8]) -> Bool {
         guard case .job(let job)? = (try? DriveCommand(decoding: operation))?.body else {
             return false
         }
@@ -301,7 +301,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
         }
     }
 
-    private static func listsJobs(_ query: [UInt8]) -> Bool {
+    static func listsJobs(_ query: [UInt8]) -> Bool {
         if case .jobs? = (try? ShardQuery(decoding: query))?.question { true } else { false }
     }
 

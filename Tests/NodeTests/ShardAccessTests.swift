@@ -1,0 +1,25 @@
+import Schema
+import Testing
+
+@testable import Node
+
+@Suite struct ShardAccessTests {
+    @Test func `an administrator may manage a shard's dead jobs, but can't reach its files`() {
+        func allows(_ body: DriveCommandBody) -> Bool {
+            NativeConnection.managesJobs(encoded(DriveCommand(body: body)))
+        }
+        func job(_ step: JobCommandStep) -> DriveCommandBody {
+            .job(JobCommand(drive: 1, kind: .text, step: step))
+        }
+        #expect(allows(job(.retry(RetryJobs()))) && allows(job(.drop(DropJobs()))))
+        #expect(!allows(job(.lease(LeaseJobs(countMax: 1)))))
+        #expect(!allows(.deleteDrive(DeleteDrive(drive: 1))))
+        #expect(!NativeConnection.managesJobs([255]))
+
+        let dead = JobsQuery(question: .dead(DeadJobsQuery(drive: 1, kind: .text)))
+        let stat = DriveQuery(
+            drive: 1, actor: Actor(user: 1), time: 0, question: .stat(StatQuery()))
+        #expect(NativeConnection.listsJobs(encoded(ShardQuery(question: .jobs(dead)))))
+        #expect(!NativeConnection.listsJobs(encoded(ShardQuery(question: .drive(stat)))))
+    }
+}
