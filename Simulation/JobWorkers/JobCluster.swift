@@ -107,6 +107,7 @@ final class JobCluster: @unchecked Sendable {
         settings.renewalInterval = .seconds(1)
         settings.obstacleInterval = .seconds(2)
         settings.retryInterval = .milliseconds(500)
+        settings.sweepInterval = .seconds(10)
         settings.answerTime = .seconds(2)
         let handlers = [JobKind.thumbnail, .maintenance].map {
             SimulatedHandler(kind: $0, cluster: self, groups: groups, lane: lane)

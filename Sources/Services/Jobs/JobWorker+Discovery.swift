@@ -37,7 +37,6 @@ extension JobWorker {
 
     static let formatVersion: UInt32 = 5
     private static let checkedDriveCountMax = 100_000
-    private static let sweepInterval = Duration.seconds(60)
 
     /// Does a bounded amount of work, and returns when there is more.
     func discover() async -> Instant {
@@ -130,7 +129,7 @@ extension JobWorker {
         guard discovery.isStarted else { return }
         if discovery.isSweepWanted, discovery.sweep.isEmpty, now >= discovery.nextSweep {
             discovery.isSweepWanted = false
-            discovery.nextSweep = now + Self.sweepInterval
+            discovery.nextSweep = now + settings.sweepInterval
             discovery.sweep = discovery.shards.map { ($0, 0) }
         }
         if let drive = discovery.uncheckedDrives.min() {

@@ -22,6 +22,8 @@ package actor JobWorker {
         /// The time after which a failed request to a group is repeated.
         package var retryInterval = Duration.seconds(2)
         package var rescanInterval = Duration.seconds(600)
+        /// The shortest time between two checks of all drives that missed changes cause.
+        package var sweepInterval = Duration.seconds(60)
         /// The time between two checks of a kind's obstacle, and for which a kind is paused.
         package var obstacleInterval = Duration.seconds(30)
         /// The time between two renewals of a lease. It must be well below the lease's lifetime.
