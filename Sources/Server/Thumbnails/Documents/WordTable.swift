@@ -1,5 +1,6 @@
 /// The words of one page, from the tab-separated table that both `pdftotext` and Tesseract write.
-/// The program may have been compromised, so any bytes are accepted.
+/// The program may have been compromised, so any bytes are accepted. They are never compared as a
+/// `String`, which takes quadratic time for a run of combining marks.
 struct WordTable {
     struct Word {
         let text: String
@@ -9,6 +10,8 @@ struct WordTable {
     }
 
     private static let wordCountMax = 20_000
+    /// The rest of a longer field is ignored. A line of a script without spaces is one word.
+    private static let fieldByteCountMax = 1_024
 
     private(set) var (width, height) = (0.0, 0.0)
     private(set) var lines: [[Word]] = []
@@ -18,25 +21,27 @@ struct WordTable {
         for row in bytes.lazy.split(separator: 0x0A) where wordCount < Self.wordCountMax {
             let fields = Array(row).split(
                 separator: 0x09, maxSplits: 11, omittingEmptySubsequences: false
-            ).map { String(decoding: $0, as: UTF8.self) }
+            ).map { $0.prefix(Self.fieldByteCountMax) }
             // `pdftotext` reports the size that a page has before its rotation.
-            if fields.count == 1, fields[0].hasSuffix(" 90") || fields[0].hasSuffix(" 270") {
+            if fields.count == 1, fields[0].ends(with: " 90") || fields[0].ends(with: " 270") {
                 (width, height) = (height, width)
             }
             guard fields.count == 12 else { continue }
-            let numbers = fields[6...10].compactMap { Double($0) }.filter { abs($0) < 1e9 }
+            let numbers = fields[6...10].compactMap { Double(String(decoding: $0, as: UTF8.self)) }
+                .filter { abs($0) < 1e9 }
             guard numbers.count == 5 else { continue }
-            if fields[0] == "1" { (width, height) = (numbers[2], numbers[3]) }
-            guard fields[0] == "5" else {
+            if fields[0].elementsEqual("1".utf8) { (width, height) = (numbers[2], numbers[3]) }
+            guard fields[0].elementsEqual("5".utf8) else {
                 if !line.isEmpty { lines.append(line) }
                 line = []
                 continue
             }
-            guard !fields[11].allSatisfy(\.isWhitespace) else { continue }
+            let text = String(decoding: fields[11], as: UTF8.self)
+            guard !text.unicodeScalars.allSatisfy(\.properties.isWhitespace) else { continue }
             wordCount += 1
             line.append(
                 Word(
-                    text: fields[11], left: numbers[0], top: numbers[1], width: numbers[2],
+                    text: text, left: numbers[0], top: numbers[1], width: numbers[2],
                     height: numbers[3], confidence: numbers[4]))
         }
         if !line.isEmpty { lines.append(line) }
@@ -48,6 +53,10 @@ struct WordTable {
         lines.filter { $0.reduce(0) { $0 + $1.confidence } >= 50 * Double($0.count) }
             .map { $0.map(\.text).joined(separator: " ") + "\n" }.joined()
     }
+}
+
+extension ArraySlice<UInt8> {
+    func ends(with end: String) -> Bool { suffix(end.utf8.count).elementsEqual(end.utf8) }
 }
 
 /// The text of a page, and where its words are.

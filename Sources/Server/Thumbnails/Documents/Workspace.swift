@@ -129,12 +129,14 @@ struct Workspace {
 
     func pageCount(of pdf: String) throws -> Int {
         let status = try run(.pdfInfo, on: pdf, to: "info")
-        let lines = String(decoding: try bytes(of: "info"), as: UTF8.self).split(separator: "\n")
-        if status != 0, lines.contains(where: { $0.hasSuffix("Incorrect password") }) {
+        // These stay bytes, because a `String` compares combining marks in quadratic time.
+        let lines = try bytes(of: "info").split(separator: 0x0A)
+        if status != 0, lines.contains(where: { $0.ends(with: "Incorrect password") }) {
             throw UnreadableDocument(.encrypted)
         }
         // The document's title comes earlier, and may contain any line.
-        let field = lines.last { $0.hasPrefix("Pages:") }?.split(separator: " ").last
+        let field = lines.last { $0.starts(with: "Pages:".utf8) }?.split(separator: 0x20).last
+            .map { String(decoding: $0, as: UTF8.self) }
         guard status == 0, let count = field.flatMap({ Int($0) }), count > 0 else {
             throw UnreadableDocument(.damaged)
         }

@@ -73,7 +73,14 @@ extension Workspace {
         try checkSpace()
         try convert("scan", to: "words", with: .recognition)
         // Join the words that a hyphen splits at the end of a line, as `pdftotext` does.
-        let text = WordTable(try bytes(of: "words")).text
-        return text.replacing("-\n", with: "").replacing("\u{0C}", with: " ")
+        var text: [UInt8] = []
+        for byte in WordTable(try bytes(of: "words")).text.utf8 {
+            if byte == 0x0A, text.last == UInt8(ascii: "-") {
+                text.removeLast()
+            } else {
+                text.append(byte == 0x0C ? 0x20 : byte)
+            }
+        }
+        return String(decoding: text, as: UTF8.self)
     }
 }
