@@ -9,7 +9,8 @@ internal import World
 /// 1. An index of each drive returns its best hits with their word counts. Scores are computed
 ///    here, from the sum of all statistics, so that they can be compared.
 /// 2. The drive's shard checks each hit. Results, counts and snippets come only from checked hits.
-/// 3. If an index can't limit its statistics to readable files, the checked hits replace them.
+/// 3. If an index can't limit itself to readable files, all its hits are checked before the ranking,
+///    and replace its statistics. Otherwise a hidden hit would show by displacing another one.
 /// 4. An index that fails or is late is left out, and the results say so.
 struct ContentSearch {
     struct Hit: Sendable {
@@ -69,17 +70,14 @@ struct ContentSearch {
         }.compactMap(\.self)
         if answers.count < questions.count { omissions.insert(.indexUnavailable) }
         pendingCount = answers.reduce(0) { $0 + Int(min($1.matches.pendingCount, 1 << 40)) }
-        var matches = answers.map { (drive: $0.drive.rawValue, matches: DriveMatches($0.matches)) }
+        var matches = try await readableMatches()
         let ranked = TextRanking.rank(matches)
         let best = ranked.prefix(Self.hitCountMax).map { (id: $0.id, stamp: $0.version) }
         let checked = try await check(best, wantsPaths: false)
         for (place, answer) in answers.enumerated() {
-            let passed = matches[place].matches.hits.filter {
-                checked[ItemID(drive: answer.drive, number: $0.item)] != nil
+            matches[place].matches.hits.removeAll {
+                checked[ItemID(drive: answer.drive, number: $0.item)] == nil
             }
-            matches[place].matches.hits = passed
-            guard !answer.matches.isExact else { continue }
-            matches[place].matches.statistics = TextStatistics(of: passed)
         }
         let kept = TextRanking.trimmed(TextRanking.rank(matches))
         hits = kept.compactMap { ranked in
@@ -89,6 +87,21 @@ struct ContentSearch {
         }
         if isCut(ranked, showsSomeWords: kept.count == checked.count) {
             omissions.insert(.tooManyHits)
+        }
+    }
+
+    /// The answers, without what they say about files that the caller can't read (invariant 3).
+    private func readableMatches() async throws -> [(drive: UInt64, matches: DriveMatches)] {
+        try await concurrently(answers) { [self] answer in
+            var matches = DriveMatches(answer.matches)
+            if !answer.matches.isExact {
+                let stamped = answer.matches.hits.map(\.file)
+                let passed = try await check(stamped, in: answer.drive, wantsPaths: false)
+                let numbers = Set(passed.map(\.item.id.number))
+                matches.hits.removeAll { !numbers.contains($0.item) }
+                matches.statistics = TextStatistics(of: matches.hits)
+            }
+            return (drive: answer.drive.rawValue, matches: matches)
         }
     }
 
