@@ -94,6 +94,20 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
+    @Test mutating func `versions that cost no quota keep no text`() throws {
+        let same = ContentTests.content(ContentTests.chunk(1, byteCount: 100_000))
+        for version in 1...4 as ClosedRange<UInt8> {
+            _ = try shard.done(set(chunk: ContentTests.chunk(10 + version, byteCount: 1 << 20)))
+            _ = try shard.done(ContentTests.save(file, base: UInt64(version), same))
+        }
+        try shard.sweep()
+        let texts = (11...14).map { ContentTests.id($0) }
+        #expect(try shard.areReferenced(texts, byFiles: true) == [true, false, false, false])
+        _ = try shard.done(.restoreVersion(RestoreVersion(item: .item(file), version: 2)))
+        #expect(try shard.stat(file)?.info.entry.wantsText(name: "a.pdf") == true)
+        #expect(try shard.problems() == [])
+    }
+
     @Test mutating func `only character recognition replaces a text`() throws {
         _ = try shard.done(set("embedded", awaitsRecognition: true))
         _ = try shard.done(set("again", awaitsRecognition: true))

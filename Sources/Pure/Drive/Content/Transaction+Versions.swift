@@ -63,6 +63,7 @@ extension Transaction {
             MetadataFee.version(chunkCount: try chunkCount(of: version))
             + MetadataFee.headers(version.headers)
         replaceFee(nil, with: version.fee)
+        try dropUncoveredText(of: entry)
         let number = (entry.version ?? 0) + 1
         entry.version = number
         entry.byteCount = version.byteCount == 0 ? nil : version.byteCount

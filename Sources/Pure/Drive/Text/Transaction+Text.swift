@@ -5,7 +5,8 @@ internal import Schema
 //
 // 1. A text belongs to a version, and is stored in a manifest. So copies share it, and backups,
 //    slot moves and garbage collection treat it like content.
-// 2. It costs no quota. Instead, the size of its version limits it.
+// 2. It costs no quota. Instead, the size of its version limits it. An earlier version keeps its text
+//    only in proportion to the quota that the version costs.
 // 3. Its arrival changes no revision, ETag or feed. Indexers read the log of arrivals, which has at
 //    most one row for each file and so is never trimmed.
 // 4. A position in that log is a time. So a reader's position stays valid after a rollback.
@@ -67,6 +68,18 @@ extension Transaction {
         if let manifest = version.text?.manifest { try drop(manifest: manifest, of: nil) }
     }
 
+    /// Drops the text of a version that is being replaced, if its quota doesn't cover it (invariant 2).
+    /// Versions that share their bytes cost almost nothing, but each gets a text of its own.
+    func dropUncoveredText(of entry: EntryRow) throws(Failure) {
+        guard let number = entry.version, let text = entry.text?.manifest else { return }
+        var version = try storedVersion(number, of: entry.item)
+        guard try manifest(text).byteCount / UInt64(Limits.textRatioMax) > version.byteCountCharged
+        else { return }
+        try dropText(of: version)
+        version.text = nil
+        try put(version, at: keys.version(entry.item, number))
+    }
+
     /// Also removes the file from the log of arrivals. The caller persists the changed entry.
     func replaceText(of entry: inout EntryRow, with text: VersionText?) throws(Failure) {
         if let position = entry.textArrival { try remove(keys.textArrival(position, entry.item)) }
@@ -125,9 +138,13 @@ extension DriveKeys {
 
 extension Limits {
     package static let textByteCountMax = 1 << 20
+    /// The bytes of text that one byte of a file may have.
+    static let textRatioMax = 64
 
     /// A small, highly compressed file must not take much storage that no quota covers.
     package static func textByteCountMax(forFileOf byteCount: UInt64) -> Int {
-        min(textByteCountMax, (16 << 10) + 64 * Int(min(byteCount, UInt64(textByteCountMax))))
+        min(
+            textByteCountMax,
+            (16 << 10) + textRatioMax * Int(min(byteCount, UInt64(textByteCountMax))))
     }
 }
