@@ -170,6 +170,25 @@ import World
         #expect(try textCount() == 1)
     }
 
+    @Test func `removing many texts lets other requests in`() throws {
+        let saved = try (1...20).map { try save("\($0).txt", "text") }
+        rest()
+        try node.run { [anna, indexer] files in
+            await indexer.stop()
+            for id in saved { try await files.delete(id, for: anna) }
+        }
+        node.simulator.run(for: .seconds(12))
+        try follow(gateways: [1])
+        let counts = try node.run { [indexer] _ in
+            var counts: Set<UInt64> = []
+            for _ in 0..<100_000 where !counts.contains(0) {
+                counts.insert(await indexer.report().textCount)
+            }
+            return counts
+        }
+        #expect(counts.contains(0) && counts.contains { 0 < $0 && $0 < 20 })
+    }
+
     @Test func `indexes follow the layout, the language and a rebuild`() throws {
         try save("a.txt", "Häuser")
         try follow(gateways: [])

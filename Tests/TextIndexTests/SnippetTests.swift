@@ -32,6 +32,13 @@ import TextIndex
         #expect(try index.snippet("京")?.highlighted == ["京", "京"])
     }
 
+    @Test func endlessRepetitionsAreNotReadToTheEnd() throws {
+        let index = try TestIndex([String(repeating: "x ", count: 30_000) + "y"])
+        #expect(try index.snippet("x y")?.text.hasPrefix("x x") == true)
+        let phrase = "\"" + String(repeating: "x ", count: 31) + "y\""
+        #expect(try index.snippet(phrase)?.text.hasPrefix("x x") == true)
+    }
+
     @Test func anotherVersionHasNoSnippet() throws {
         let index = try TestIndex(["old"])
         try index.apply(file(10, "new", version: 2))

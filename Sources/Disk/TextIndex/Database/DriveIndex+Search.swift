@@ -83,6 +83,8 @@ extension DriveIndex {
     private func occurrences(of term: TextQuery.Term, among scoped: ScopedTexts) throws -> [UInt8] {
         var counts = [UInt8](repeating: 0, count: scoped.texts.count)
         guard !counts.isEmpty else { return counts }
+        // Matching a phrase in cached pages takes time, but SQLite doesn't look at the clock then.
+        guard !vfs.isPastDeadline() else { throw TextIndexError.timedOut }
         try database.run(
             "SELECT rowid, occurrences(words) FROM words WHERE words MATCH ?",
             [.text(String(decoding: term.expression, as: UTF8.self))]

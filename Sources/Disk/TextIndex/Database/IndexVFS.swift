@@ -57,7 +57,7 @@ internal import World
         return try result.get()
     }
 
-    private func isPastDeadline() -> Bool {
+    func isPastDeadline() -> Bool {
         guard let deadline, clock.now() >= deadline else { return false }
         failure = failure ?? TextIndexError.timedOut
         return true

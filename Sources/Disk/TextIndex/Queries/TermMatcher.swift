@@ -1,4 +1,5 @@
-/// Finds the terms of a query in a text, in the order in which they end.
+/// Finds the terms of a query in a text, in the order in which they end. It stops early in a text
+/// that repeats the query's words without end, because each word then costs hundreds of steps.
 struct TermMatcher {
     struct Match {
         /// The index into the query's terms.
@@ -7,6 +8,11 @@ struct TermMatcher {
         let pageBreakCount: Int
     }
 
+    private static let matchCountMax = 20_000
+    /// The limit on comparisons that continue a phrase.
+    private static let continuationCountMax = 500_000
+
+    private var (matchCount, continuationCount) = (0, 0)
     private var scanner: WordScanner
     private let terms: [TextQuery.Term]
     private let stemmer: Stemmer
@@ -31,7 +37,9 @@ struct TermMatcher {
     }
 
     mutating func next() -> Match? {
-        while found.isEmpty, scanner.advance() {
+        while found.isEmpty, matchCount < Self.matchCountMax,
+            continuationCount < Self.continuationCountMax, scanner.advance()
+        {
             guard isWithinMatch || isFirstByte[Int(scanner.word[0])] else { continue }
             stemmer.stem(&scanner)
             recent[wordCount % recent.count] = (scanner.range.lowerBound, scanner.pageBreakCount)
@@ -46,6 +54,7 @@ struct TermMatcher {
         let term = terms[index]
         let last = term.stems.count - 1
         var candidates = progress[index] << 1 | 1
+        continuationCount += progress[index].nonzeroBitCount
         progress[index] = 0
         while candidates != 0 {
             let place = candidates.trailingZeroBitCount
@@ -62,6 +71,7 @@ struct TermMatcher {
             let first = recent[(wordCount - term.stems.count) % recent.count]
             let range = scanner.range
             let end = isPrefix ? range.prefix(stem.count).upperBound : range.upperBound
+            matchCount += 1
             found.append(
                 Match(term: index, range: first.start..<end, pageBreakCount: first.pageBreakCount))
         }

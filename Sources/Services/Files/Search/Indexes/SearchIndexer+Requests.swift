@@ -28,12 +28,27 @@ extension SearchIndexer {
         let query = TextQuery(request.text, language: layout.language)
         switch request.question {
         case .matches(let asked):
+            guard timeShares.admits(asked.actor.user, at: now) else { return nil }
+            timeShares.noteSearch(for: request.text, in: request.drive, by: asked.actor.user)
             return try await .matches(matches(of: query, asked, in: drive, until: deadline))
         case .snippets(let asked):
             // The gateway prefers some snippets in time to all of them too late.
             let end = now + (deadline - now) / 2
-            return try .snippets(snippets(of: query, asked.files, in: drive, until: end))
+            let account = timeShares.account(thatSearched: request.text, in: request.drive)
+            return try charging(account) {
+                try .snippets(snippets(of: query, asked.files, in: drive, until: end))
+            }
         }
+    }
+
+    /// Runs work that blocks the lane, unless the account has used up its share of the time.
+    private func charging<Result>(_ account: UInt64, _ work: () throws -> Result) throws -> Result {
+        let start = now
+        guard timeShares.admits(account, at: start) else {
+            throw ServiceError(.unavailable, "overloaded", "this server is busy; try again soon")
+        }
+        defer { timeShares.charge(account, from: start, to: now) }
+        return try work()
     }
 
     private func cursor(of drive: DriveID) throws -> IndexCursor? {
@@ -59,12 +74,14 @@ extension SearchIndexer {
         if scope.pendingCount > 0 || scope.sequenceLast != cursor.position.feed.sequence {
             schedule(drive)
         }
-        var matches = IndexMatches(
+        let found = try charging(asked.actor.user) {
             try store.search(
                 query, in: drive.rawValue,
                 scope: IndexScope(
                     roots: scope.roots.map(\.item), excluded: scope.excluded.map(\.item)),
-                hitCountMax: Int(asked.hitCountMax), timeLimit: deadline - now))
+                hitCountMax: Int(asked.hitCountMax), timeLimit: deadline - now)
+        }
+        var matches = IndexMatches(found)
         let isOwner = asked.actor.user == drive.owner.rawValue
         // The scope says nothing about rows that are older than the feed, or newer than the scope.
         let isCovered = !cursor.isStale && cursor.position.head.sequence <= scope.sequenceLast

@@ -26,10 +26,14 @@ extension SearchIndexer {
         var stored: [UInt8]?
         var cursor: IndexCursor
         var changes: [IndexChange] = []
+        /// How many texts `changes` removes from the index.
+        var droppedCount = 0
     }
 
     /// A search waits for a commit, so commits are kept short.
     private static let commitByteCount = 1 << 20
+    /// Removing a text from an index takes about as long as adding it.
+    private static let commitDroppedCount = 8
     private static let textCountAtOnce = 16
     private static let comparedRowCountMax = 2_000
 
@@ -117,7 +121,7 @@ extension SearchIndexer {
             page.last ?? .max, rows.dropFirst(Self.comparedRowCountMax - 1).last?.id ?? .max)
         let present = Set(page.entries.map(\.item))
         for row in rows where row.id <= end && !present.contains(row.id) {
-            update.changes.append(.remove(item: row.id))
+            try await add(.remove(item: row.id), dropsText: row.hasText, to: &update)
         }
         try await apply(page.entries.filter { $0.item <= end }, to: &update)
         update.cursor.compared = end == .max ? nil : end
@@ -138,14 +142,18 @@ extension SearchIndexer {
         for entry in entries {
             let known = try store?.item(entry.item, of: update.drive.rawValue)
             guard let parent = entry.parent else {
-                if known != nil { update.changes.append(.remove(item: entry.item)) }
-                if known?.isFolder == true { update.cursor.hasOrphans = true }
+                guard let known else { continue }
+                if known.isFolder { update.cursor.hasOrphans = true }
+                try await add(.remove(item: entry.item), dropsText: known.hasText, to: &update)
                 continue
             }
             let item = IndexedItem(
                 id: entry.item, parent: parent, isFolder: entry.stamp == nil,
                 version: entry.stamp ?? 0, hasText: known?.hasText ?? false)
-            if item != known { update.changes.append(.put(item)) }
+            if item != known {
+                let dropsText = item.hasText && item.version != known?.version
+                try await add(.put(item), dropsText: dropsText, to: &update)
+            }
             if !item.isFolder, item.version != known?.version || !item.hasText {
                 unread.append(entry)
             }
@@ -167,6 +175,14 @@ extension SearchIndexer {
                 await Task.yield()
             }
         }
+    }
+
+    private func add(_ change: IndexChange, dropsText: Bool, to update: inout Update) async throws {
+        update.changes.append(change)
+        if dropsText { update.droppedCount += 1 }
+        guard update.droppedCount >= Self.commitDroppedCount else { return }
+        try commit(&update)
+        await Task.yield()
     }
 
     /// Returns nil in place of a text that is skipped (invariant 4).
@@ -192,7 +208,7 @@ extension SearchIndexer {
         guard cursor != update.stored || !update.changes.isEmpty else { return }
         try store?.apply(
             update.changes, cursor: cursor, after: update.stored, to: update.drive.rawValue)
-        (update.stored, update.changes) = (cursor, [])
+        (update.stored, update.changes, update.droppedCount) = (cursor, [], 0)
     }
 }
 

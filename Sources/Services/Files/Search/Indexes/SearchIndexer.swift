@@ -47,6 +47,7 @@ package actor SearchIndexer {
     private(set) var store: TextIndexStore?
     var drives: [DriveID: DriveState] = [:]
     var requestCount = 0
+    var timeShares = SearchTimeShares()
     private var ready: ArraySlice<DriveID> = []
     private var delayed: [DriveID: Instant] = [:]
     private var workerCount = 0
