@@ -131,10 +131,12 @@ package final class HTTPService: Sendable {
         for server in servers { await server.replace(certificate: certificate) }
     }
 
+    /// Gives up the running jobs. That takes commands, so the node must still be running.
+    package func stopJobs() async { await jobs.stop() }
+
     package func stop(within time: Duration) async {
         sampling.cancel()
         proxyWatching.cancel()
-        await jobs.stop()
         for server in servers { await server.stop(within: time) }
         await metricsServer?.stop(within: time)
         await indexing.stop()

@@ -82,6 +82,7 @@ struct NodeProcess {
         }
         logger.info("stopping")
         setup.cancel()
+        await clients.stopJobs()
         await node.stop()
         await clients.stop(within: Self.stopTimeout)
         for loop in loops + [signals] { loop.stop() }
