@@ -194,7 +194,8 @@ static void parse(Connection *c, const char *bytes, size_t size) {
 
 static void check(const Connection *c) {
     const Request *request = c->request;
-    if (c->status != 200 && !(c->status == 201 && request->kind == PUT)) fail(c, "wrong status");
+    const int other_success = request->kind == PUT ? 201 : 207;
+    if (c->status != 200 && c->status != other_success) fail(c, "wrong status");
     if (c->is_blocked) fail(c, "an answer before the end of the request");
     if (request->kind != PUT && request->size && c->received != request->size) fail(c, "wrong length");
     const char *place = c->text, *end = c->text + c->text_size;
