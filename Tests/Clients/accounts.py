@@ -65,7 +65,7 @@ class Account(User):
         self.app_password = self.api("POST", "me/tokens", {"name": "Tests"})["token"]
         self.environment = {
             **self.login, "HOME": str(self.home), "LC_ALL": "C.UTF-8", "QT_QPA_PLATFORM": "offscreen",
-            "PATH": f"{Path(sys.executable).parent}:{Path(CAIRN).parent}:{os.environ['PATH']}"}
+            "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}"}
 
     def stored(self, path=""):
         """Maps the path of each file below a folder to its hash, as the REST API sees them."""
@@ -118,6 +118,9 @@ class Account(User):
             errors="replace", stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=SECONDS_MAX)
         assert not check or result.returncode == 0, result.stdout[-4000:]
         return result
+
+    def cairn(self, *words, **options):
+        return self.run(CAIRN, *words, **options)
 
     # Each of the following methods returns a function that runs one client with this account.
 

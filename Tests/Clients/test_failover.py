@@ -81,7 +81,7 @@ def all_tags(account, node):
 
 
 def test_restarts_and_moved_slots_change_no_etag(anna):
-    anna.run("cairn", "put", make_tree(anna.home / "tree", large=5 * MIB), "/")
+    anna.cairn("put", make_tree(anna.home / "tree", large=5 * MIB), "/")
     anna.s3().put_object(Bucket="tree", Key="by/s3", Body=b"content")
     tags = all_tags(anna, 1)
     assert len(tags) > 50

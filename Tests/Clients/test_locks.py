@@ -42,11 +42,11 @@ def test_a_lock_holds_on_every_node_until_its_owner_breaks_it(anna):
     for node in (1, 2, 3):
         assert anna.dav("PUT", "plan.txt", "other", node=node).status == 423
         assert anna.dav("PUT", "plan.txt", "mine", held, node).status == 204
-    assert "locked 'plan.txt'" in anna.run("cairn", "rm", "plan.txt", check=False).stdout
-    anna.run("cairn", "unlock", "/")
+    assert "locked 'plan.txt'" in anna.cairn("rm", "plan.txt", check=False).stdout
+    anna.cairn("unlock", "/")
     assert anna.dav("PUT", "plan.txt", "late", held).status == 412
     assert anna.dav("GET", "plan.txt").body == b"mine"
-    anna.run("cairn", "rm", "plan.txt")
+    anna.cairn("rm", "plan.txt")
 
 
 def test_one_of_many_concurrent_clients_gets_the_lock_on_a_free_name(anna):
@@ -126,7 +126,7 @@ def test_a_token_is_useless_to_another_user(anna, ben):
     assert ben.dav("MOVE", shared, headers={"Destination": "/dav/taken"}).status == 423
     assert ben.stored() == {}
     assert ben.dav("PUT", shared, "x", {"If": f"({token})"}).status == 204
-    anna.run("cairn", "unlock", "team/file")
+    anna.cairn("unlock", "team/file")
     token = token_of(lock(anna, "team/file"))
     assert ben.dav("UNLOCK", shared, headers={"Lock-Token": token}).status == 403
     assert lock(ben, "Shared with me/").status == 403
@@ -149,14 +149,14 @@ def test_sync_keeps_an_edit_of_a_locked_file_and_sends_it_later(anna):
     anna.dav("PUT", "synced/file", "old")
     local = anna.home / "local"
     local.mkdir()
-    anna.run("cairn", "sync", local, "--remote", "/synced", "--once")
+    anna.cairn("sync", local, "--remote", "/synced", "--once")
     token = token_of(lock(anna, "synced/file"))
     (local / "file").write_text("edited")
     (local / "free").write_text("new")
-    assert "locked" in anna.run("cairn", "sync", local, "--once", check=False).stdout
+    assert "locked" in anna.cairn("sync", local, "--once", check=False).stdout
     assert [anna.dav("GET", f"synced/{name}").body for name in ("file", "free")] == [b"old", b"new"]
     anna.dav("UNLOCK", "synced/file", headers={"Lock-Token": token})
-    anna.run("cairn", "sync", local, "--once")
+    anna.cairn("sync", local, "--once")
     assert anna.dav("GET", "synced/file").body == b"edited"
 
 

@@ -28,15 +28,15 @@ def fetch(account, url, method="GET", body=None, headers={}):
 
 @smoke
 def test_a_revoked_key_fails_at_once_on_every_node(anna):
-    printed = anna.run("cairn", "access-key", "create", "backup").stdout
+    printed = anna.cairn("access-key", "create", "backup").stdout
     key = [line.split("=")[1] for line in printed.splitlines()]
     everywhere = lambda: {outcome(Signer(anna, key, node=node).request("GET", "")) for node in (1, 2, 3)}
     assert everywhere() == everywhere() == {200}
-    listed = anna.run("cairn", "access-key", "list").stdout
+    listed = anna.cairn("access-key", "list").stdout
     assert "backup (access key, " in listed and len(listed.splitlines()) == 1
     # This is the name of an API token.
-    assert "have no access key" in anna.run("cairn", "access-key", "revoke", "Tests", check=False).stdout
-    anna.run("cairn", "access-key", "revoke", "backup")
+    assert "have no access key" in anna.cairn("access-key", "revoke", "Tests", check=False).stdout
+    anna.cairn("access-key", "revoke", "backup")
     assert everywhere() == {"403 InvalidAccessKeyId"}
 
 
@@ -80,8 +80,7 @@ def test_a_signature_covers_the_whole_request_and_its_time(anna, s3):
     assert outcome(signer.send("PUT", "box/a", b"", headers)) == 200
 
 
-@smoke
-@pytest.mark.parametrize("size", [0, 5, 5 * MIB + 1])
+@pytest.mark.parametrize("size", [0, 5, pytest.param(5 * MIB + 1, marks=smoke)])
 @pytest.mark.parametrize("form", [
     "hash", "UNSIGNED-PAYLOAD", SIGNED_CHUNKS, f"{SIGNED_CHUNKS}-TRAILER", "STREAMING-UNSIGNED-PAYLOAD-TRAILER"])
 def test_only_an_intact_body_is_saved(anna, s3, form, size):

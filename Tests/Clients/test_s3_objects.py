@@ -118,7 +118,7 @@ def test_a_read_only_key_lists_a_large_folder_that_another_protocol_filled(anna,
     names = [f"{'aB'[number % 2]}{number}" for number in range(2_100)]
     for name in names:
         (anna.home / "many" / name).touch()
-    anna.run("cairn", "put", "many", "b")
+    anna.cairn("put", "many", "b")
     key = anna.api("POST", "me/access-keys", {"name": "Reader", "is_read_only": True})
     reader = anna.s3(key=(key["access_key_id"], key["secret_access_key"]))
     assert listed(reader) == sorted(f"many/{name}" for name in names)

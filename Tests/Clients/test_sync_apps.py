@@ -6,7 +6,7 @@ import time
 
 import pytest
 
-from accounts import CAIRN, MIB, hashes, make_tree, needs
+from accounts import MIB, hashes, make_tree, needs
 
 NEXTCLOUD = pytest.param("nextcloudcmd", marks=needs("nextcloudcmd"))
 OWNCLOUD = pytest.param("owncloudcmd", marks=needs("owncloudcmd"))
@@ -77,8 +77,8 @@ def test_a_shared_folder_is_synced_with_its_rights(anna, ben, gateway, program):
     editable, readable = ben.create_folder("Plans"), ben.create_folder("Rules")
     ben.put(editable, "plan.txt", b"first")
     ben.put(readable, "rule.txt", b"rule")
-    ben.run(CAIRN, "share", "/Plans", "--with", anna.name, "--permission", "editor")
-    ben.run(CAIRN, "share", "/Rules", "--with", anna.name, "--permission", "viewer")
+    ben.cairn("share", "/Plans", "--with", anna.name, "--permission", "editor")
+    ben.cairn("share", "/Rules", "--with", anna.name, "--permission", "viewer")
     while len(anna.api("GET", "shared-with-me")["items"]) < 2:
         time.sleep(0.1)
     laptop = anna.home / "laptop"
@@ -100,7 +100,7 @@ def test_cairn_sync_and_nextcloud_share_a_folder(anna, gateway):
 
     def sync_both():
         for _ in range(2):
-            anna.run(CAIRN, "sync", native, "--remote", "/Team", "--once")
+            anna.cairn("sync", native, "--remote", "/Team", "--once")
             backdate(other)
             sync_other()
         assert hashes(native) == anna.stored("Team") == hashes(other / "Team")

@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from accounts import CAIRN, MIB
+from accounts import MIB
 from test_webdav import place, properties
 
 SHARE = "Shared with me/Plans"
@@ -12,7 +12,7 @@ SHARE = "Shared with me/Plans"
 
 def share_plans(owner, user):
     assert owner.dav("MKCOL", "Plans").status == 201
-    owner.run(CAIRN, "share", "/Plans", "--with", user.name, "--permission", "editor")
+    owner.cairn("share", "/Plans", "--with", user.name, "--permission", "editor")
     while not user.api("GET", "shared-with-me")["items"]:
         time.sleep(0.1)
 

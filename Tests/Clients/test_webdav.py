@@ -8,7 +8,7 @@ import urllib.parse
 
 import pytest
 
-from accounts import AWKWARD_NAMES, CAIRN, MIB
+from accounts import AWKWARD_NAMES, MIB
 from local_cluster import PORT
 
 PREFIXES = {"d": "DAV:", "oc": "http://owncloud.org/ns", "nc": "http://nextcloud.org/ns", "x": "urn:x"}
@@ -110,7 +110,7 @@ def test_a_read_only_token_changes_nothing(anna):
 @pytest.mark.parametrize("role, letters", [("viewer", "SG"), ("commenter", "SG"), ("editor", "SGDNVW")])
 def test_a_share_allows_what_its_role_allows(anna, ben, role, letters):
     ben.put(ben.create_folder("Plans"), "a", b"a")
-    ben.run(CAIRN, "share", "/Plans", "--with", anna.name, "--permission", role)
+    ben.cairn("share", "/Plans", "--with", anna.name, "--permission", role)
     while not anna.api("GET", "shared-with-me")["items"]:
         time.sleep(0.1)
     share = "Shared with me/Plans"
