@@ -213,23 +213,26 @@ let package = Package(
         module("TextMerge", in: "Pure"),
 
         module("Coding", in: "Base", uses: ["CISAL", "CZstd"]),
+        module("CombiningMarks", in: "Base"),
         module("Crypto", in: "Base", uses: ["COpenSSL", "World"]),
         // Made by `make schema`.
         .target(name: "CSchema", dependencies: ["CProtobufC"], path: "Sources/Base/CSchema"),
-        module("JSON", in: "Base"),
+        module("JSON", in: "Base", uses: ["CombiningMarks"]),
         module("KeyValue", in: "Base", uses: ["Schema"]),
         module("Schema", in: "Base", uses: ["CProtobufC", "CSchema"], excluding: ["Proto"]),
         module("World", in: "Base"),
 
         module("CommandLine", in: "System", uses: ["JSON", "World"]),
         module("Descriptors", in: "System"),
-        module("HTTP", in: "System", uses: ["CMicroHTTPD", "CWslay", "Platform", "World"]),
+        module(
+            "HTTP", in: "System",
+            uses: ["CMicroHTTPD", "CombiningMarks", "CWslay", "Platform", "World"]),
         module("Platform", in: "System", uses: ["CEvent", "CLinux", "COpenSSL", "World"]),
         module(
             "RocksDB", in: "System", uses: ["Coding", "CRocksDB", "CRocksDBFailures", "KeyValue"]),
         module("SQLite", in: "System", uses: ["CSQLite"]),
         module("Telemetry", in: "System", uses: ["World"]),
-        module("XML", in: "System", uses: ["CExpat"]),
+        module("XML", in: "System", uses: ["CExpat", "CombiningMarks"]),
 
         library("CArgon2"),
         library("CCurl"),

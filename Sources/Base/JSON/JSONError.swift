@@ -1,9 +1,12 @@
+internal import CombiningMarks
+
 /// The reason why a text is not valid JSON (RFC 8259), or exceeds the parser's limits.
 package struct JSONError: Error, Equatable, Sendable, CustomStringConvertible {
     package enum Reason: Equatable, Sendable {
         case tooLarge(byteCountMax: Int)
         case tooDeep(depthMax: Int)
         case tooManyValues(countMax: Int)
+        case tooManyMarks
         case byteOrderMark
         case invalidUTF8
         case ended(expected: String)
@@ -29,6 +32,7 @@ package struct JSONError: Error, Equatable, Sendable, CustomStringConvertible {
         case .tooLarge(let byteCountMax): "larger than the \(byteCountMax) bytes allowed"
         case .tooDeep(let depthMax): "nested deeper than the \(depthMax) levels allowed"
         case .tooManyValues(let countMax): "has more than the \(countMax) values allowed"
+        case .tooManyMarks: "a string \(CombiningMarks.advice)"
         case .byteOrderMark: "begins with a byte order mark; save it as UTF-8 without one"
         case .invalidUTF8: "not UTF-8"
         case .ended(let expected): "the text ends where \(expected) should be"

@@ -1,11 +1,18 @@
+internal import CombiningMarks
+
 package struct JSONLimits: Sendable {
     package var byteCountMax: Int
     /// The limit on the nesting of arrays and objects. It also bounds the parser's recursion.
     package var depthMax: Int
     /// The limit on the number of values in a document, which bounds the memory of the parsed form.
     package var valueCountMax: Int
+    /// Whether strings must be within the limit of `CombiningMarks`, as those of a request must.
+    package var limitsMarks: Bool
 
-    package init(byteCountMax: Int, depthMax: Int, valueCountMax: Int = .max) {
+    package init(
+        byteCountMax: Int, depthMax: Int, valueCountMax: Int = .max, limitsMarks: Bool = false
+    ) {
+        self.limitsMarks = limitsMarks
         self.valueCountMax = valueCountMax
         self.byteCountMax = byteCountMax
         self.depthMax = depthMax
@@ -164,6 +171,12 @@ private struct JSONParser {
     }
 
     private mutating func string() throws(JSONError) -> String {
+        let text = try unescapedString()
+        if limits.limitsMarks, CombiningMarks.exceedLimit(in: text) { throw error(.tooManyMarks) }
+        return text
+    }
+
+    private mutating func unescapedString() throws(JSONError) -> String {
         offset += 1
         let start = offset
         while let byte = peek, byte >= 0x20, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\")

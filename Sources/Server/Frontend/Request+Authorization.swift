@@ -15,10 +15,10 @@ extension Request {
         case "bearer": return String(words[1])
         case "basic":
             guard let pair = Base64.decode(words[1]),
-                let text = String(validating: pair, as: UTF8.self),
-                let colon = text.firstIndex(of: ":")
+                let colon = pair.firstIndex(of: UInt8(ascii: ":"))
             else { return nil }
-            return String(text[text.index(after: colon)...])
+            // Tokens are ASCII. Other text could have enough combining marks to be slow to hash.
+            return String(validating: pair[(colon + 1)...], as: Unicode.ASCII.self)
         default: return nil
         }
     }

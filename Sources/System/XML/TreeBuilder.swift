@@ -1,3 +1,5 @@
+internal import CombiningMarks
+
 /// Builds a tree from the tags and text of a well-formed document, and resolves its namespaces.
 struct TreeBuilder {
     private static let declarationNamespace = "http://www.w3.org/2000/xmlns/"
@@ -27,6 +29,7 @@ struct TreeBuilder {
         let bindingCount = bindings.count
         var plain: [(prefix: String, local: String, value: String)] = []
         for attribute in attributes {
+            try checkMarks(in: attribute.value)
             switch try split(attribute.name) {
             case ("", "xmlns"): try bind("", to: attribute.value)
             case ("xmlns", let prefix): try bind(prefix, to: attribute.value)
@@ -44,9 +47,11 @@ struct TreeBuilder {
         path.append((element, bindingCount))
     }
 
-    mutating func close() {
+    mutating func close() throws(XMLError) {
         endText()
         guard let (element, bindingCount) = path.popLast() else { return }
+        // The pieces of text between its children are compared as one string.
+        try checkMarks(in: element.text)
         bindings.removeLast(bindings.count - bindingCount)
         if path.isEmpty {
             root = element
@@ -72,7 +77,8 @@ struct TreeBuilder {
     }
 
     private func namespace(of prefix: String) throws(XMLError) -> String {
-        guard let binding = bindings.last(where: { $0.prefix == prefix }) else {
+        guard let binding = bindings.last(where: { $0.prefix.isIdentical(inBytesTo: prefix) })
+        else {
             throw .badNamespace(prefix: prefix)
         }
         return binding.namespace
@@ -80,6 +86,7 @@ struct TreeBuilder {
 
     private func split(_ name: String) throws(XMLError) -> (prefix: String, local: String) {
         try require(name.utf8.count, atMost: XMLLimits.nameByteCountMax, "bytes in a name")
+        try checkMarks(in: name)
         let colon = UInt8(ascii: ":")
         guard name.utf8.contains(colon) else { return ("", name) }
         let parts = name.utf8.split(separator: colon, omittingEmptySubsequences: false)
@@ -95,6 +102,11 @@ struct TreeBuilder {
         guard let first = local.unicodeScalars.first else { return false }
         if first.isASCII { return first >= "A" }
         return (try? XMLElement(parsing: Array("<\(first)/>".utf8))) != nil
+    }
+
+    private func checkMarks(in text: String) throws(XMLError) {
+        guard CombiningMarks.exceedLimit(in: text) else { return }
+        throw .tooLarge(limit: CombiningMarks.runCountMax, unit: "combining marks in a row")
     }
 
     private func require(_ count: Int, atMost limit: Int, _ unit: String) throws(XMLError) {

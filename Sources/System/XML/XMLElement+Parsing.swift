@@ -63,7 +63,7 @@ extension XMLElement {
             }
         }
         unsafe XML_SetEndElementHandler(handle) { context, _ in
-            unsafe ExpatParser.of(context).run { $0.close() }
+            unsafe ExpatParser.of(context).run { builder throws(XMLError) in try builder.close() }
         }
         unsafe XML_SetCharacterDataHandler(handle) { context, start, count in
             let bytes = unsafe UnsafeRawBufferPointer(start: start, count: Int(count))

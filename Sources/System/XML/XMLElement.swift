@@ -14,6 +14,18 @@ package struct XMLName: Hashable, Sendable, CustomStringConvertible {
 
     /// The name in the form `{DAV:}href`.
     package var description: String { "{\(namespace)}\(local)" }
+
+    package static func == (left: XMLName, right: XMLName) -> Bool {
+        left.local.isIdentical(inBytesTo: right.local)
+            && left.namespace.isIdentical(inBytesTo: right.namespace)
+    }
+}
+
+extension String {
+    /// Compares as XML does. `==` would normalise both strings, which is a hundred times slower.
+    package func isIdentical(inBytesTo other: String) -> Bool {
+        utf8.count == other.utf8.count && utf8.elementsEqual(other.utf8)
+    }
 }
 
 /// An element with everything in it, except for comments and processing instructions.

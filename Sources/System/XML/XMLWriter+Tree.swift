@@ -32,7 +32,8 @@ extension XMLWriter {
             case "": attribute(each.name.local, each.value)
             case XMLName.reservedNamespace: attribute("xml:" + each.name.local, each.value)
             case let namespace:
-                let index = declared.firstIndex(of: namespace) ?? declared.count
+                let known = declared.firstIndex { $0.isIdentical(inBytesTo: namespace) }
+                let index = known ?? declared.count
                 if index == declared.count {
                     declared.append(namespace)
                     attribute("xmlns:a\(index)", namespace)

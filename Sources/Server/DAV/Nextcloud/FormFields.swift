@@ -64,7 +64,8 @@ struct FormFields {
     }
 
     private static func json(_ body: [UInt8]) throws -> [(name: String, value: String)] {
-        let limits = JSONLimits(byteCountMax: byteCountMax, depthMax: 8, valueCountMax: 128)
+        let limits = JSONLimits(
+            byteCountMax: byteCountMax, depthMax: 8, valueCountMax: 128, limitsMarks: true)
         guard case .object(let members) = (try? JSONValue(parsing: body, limits: limits))?.content
         else { throw DAVError(400, "bad_json", "the body must be a small JSON object") }
         return members.compactMap { member in

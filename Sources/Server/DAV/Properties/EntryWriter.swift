@@ -52,14 +52,15 @@ struct EntryWriter {
         }
         for property in entry.properties
         where selection.kind == .all
-            ? property.xmlName != nil : selection.dead.contains(where: { $0.key == property.name })
+            ? property.xmlName != nil
+            : selection.dead.contains(where: { $0.key.isIdentical(inBytesTo: property.name) })
         {
             xml.markup(bytes: Array(property.value.utf8))
         }
         xml.closePropertyGroup(status: 200)
 
         let absent = selection.dead.filter { dead in
-            !entry.properties.contains { $0.name == dead.key }
+            !entry.properties.contains { $0.name.isIdentical(inBytesTo: dead.key) }
         }
         guard missing != 0 || !absent.isEmpty || !selection.unknownMarkup.isEmpty else { return }
         xml.openPropertyGroup()

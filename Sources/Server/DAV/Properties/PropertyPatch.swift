@@ -101,7 +101,7 @@ struct PropertyPatch {
     /// The last instruction for a property decides.
     private mutating func forget(_ name: XMLName) {
         let key = name.description
-        update.properties.removeAll { $0.name == key }
-        update.removedProperties.removeAll { $0 == key }
+        update.properties.removeAll { $0.name.isIdentical(inBytesTo: key) }
+        update.removedProperties.removeAll { $0.isIdentical(inBytesTo: key) }
     }
 }

@@ -32,7 +32,8 @@ extension APICall {
     static func json(_ bytes: [UInt8]) throws -> JSONValue {
         guard !bytes.isEmpty else { return object([]) }
         let limits = JSONLimits(
-            byteCountMax: bodyByteCountMax, depthMax: 16, valueCountMax: valueCountMax)
+            byteCountMax: bodyByteCountMax, depthMax: 16, valueCountMax: valueCountMax,
+            limitsMarks: true)
         do {
             return try JSONValue(parsing: bytes, limits: limits)
         } catch { throw HTTPError(status: 400, code: "bad_json", message: "\(error)") }

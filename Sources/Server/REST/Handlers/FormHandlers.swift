@@ -123,7 +123,9 @@ private final class Form: ByteSource {
                 set(JSONMember("size", Int(text)?.json ?? text.json))
             case let name where Self.names.contains(name):
                 let bytes = try await readField(byteCountMax: 8 << 10)
-                set(JSONMember(name, String(decoding: bytes, as: UTF8.self).json))
+                let text = String(decoding: bytes, as: UTF8.self)
+                try HTTPError.checkMarks(in: text, of: "the field `\(name)`")
+                set(JSONMember(name, text.json))
             default:
                 throw Self.invalid(
                     "the field `\(part.name)` is unknown; a form has "

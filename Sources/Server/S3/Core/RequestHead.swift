@@ -44,6 +44,7 @@ package struct RequestHead {
         guard !bytes.contains(0), let name = String(validating: bucket, as: UTF8.self),
             let key = String(validating: bytes.dropFirst(bucket.count + 1), as: UTF8.self)
         else { throw S3Error(.invalidURI, "the path is not UTF-8, or has a zero byte") }
+        for text in [name, key] { try HTTPError.checkMarks(in: text, of: "the path") }
         return (name, key)
     }
 

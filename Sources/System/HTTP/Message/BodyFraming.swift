@@ -1,4 +1,5 @@
 internal import CMicroHTTPD
+internal import CombiningMarks
 
 /// Where a request's body ends, by RFC 9112, section 6. Ambiguous requests are rejected: if two
 /// chained servers disagree about the end of a body, requests can be smuggled past the first.
@@ -25,6 +26,7 @@ struct BodyFraming {
         if scan.isMalformed {
             throw .badRequest("bad_field", "a header field's name contains invalid characters")
         }
+        if scan.hasTooManyMarks { throw .tooManyMarks(in: "a header field") }
         if isHTTP11, scan.hostCount != 1 {
             throw .badRequest(
                 "bad_host", "HTTP/1.1 requires one Host field, found \(scan.hostCount)")
@@ -55,12 +57,15 @@ struct BodyFraming {
         var isUnknownEncoding = false
         var expectsContinue = false
         var isMalformed = false
+        var hasTooManyMarks = false
 
         mutating func see(_ name: UnsafeRawBufferPointer, _ value: UnsafeRawBufferPointer) {
             guard let last = unsafe name.last, last != 0x20, last != 0x09 else {
                 isMalformed = true
                 return
             }
+            unsafe checkMarks(in: name)
+            unsafe checkMarks(in: value)
             switch name.count {
             case 4 where unsafe equals(name, "host"): hostCount += 1
             case 6 where unsafe equals(name, "expect"):
@@ -76,6 +81,12 @@ struct BodyFraming {
                 isUnknownEncoding = unsafe !equals(value, "chunked")
             default: break
             }
+        }
+
+        private mutating func checkMarks(in bytes: UnsafeRawBufferPointer) {
+            guard bytes.count > CombiningMarks.harmlessByteCount else { return }
+            let text = unsafe String(decoding: bytes, as: UTF8.self)
+            if CombiningMarks.exceedLimit(in: text) { hasTooManyMarks = true }
         }
 
         /// Compares bytes with `word`, ignoring case. `word` must be in lower case.

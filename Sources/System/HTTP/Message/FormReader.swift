@@ -54,6 +54,7 @@ package final class FormReader: @unchecked Sendable {
             try await receive(atLeast: window.count - start + 1)
         }
         let text = String(decoding: window[start..<(end ?? start)], as: UTF8.self)
+        try HTTPError.checkMarks(in: text, of: "a header of the form")
         start = (end ?? start) + 4
         var fields: [String: String] = [:]
         for line in text.split(whereSeparator: \.isNewline) {

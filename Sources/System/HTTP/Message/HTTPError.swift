@@ -1,3 +1,5 @@
+internal import CombiningMarks
+
 /// An error response, thrown by handlers or by the server itself. The client receives it as
 /// `{"error": {"code", "message", "details"}}`.
 package struct HTTPError: Error, Equatable, Sendable, CustomStringConvertible {
@@ -116,4 +118,15 @@ package enum ConnectionError: Error, Equatable, Sendable {
     case tooSlow
     /// The server was stopped, and the grace period for requests is over.
     case stopping
+}
+
+extension HTTPError {
+    /// Refuses text that would take very long to compare. `subject` names it in the message.
+    package static func checkMarks(in text: String, of subject: String) throws(HTTPError) {
+        if CombiningMarks.exceedLimit(in: text) { throw tooManyMarks(in: subject) }
+    }
+
+    static func tooManyMarks(in subject: String) -> HTTPError {
+        .badRequest("bad_text", "\(subject) \(CombiningMarks.advice)")
+    }
 }

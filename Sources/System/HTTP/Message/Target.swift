@@ -88,6 +88,7 @@ package struct Target: Equatable, Sendable {
         guard let result = String(validating: bytes, as: UTF8.self), !bytes.contains(0) else {
             throw .badRequest("bad_encoding", "\(self.text) is not UTF-8, or has a zero byte")
         }
+        try HTTPError.checkMarks(in: result, of: "the URL")
         return result
     }
 }
