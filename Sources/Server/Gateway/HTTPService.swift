@@ -39,10 +39,8 @@ package final class HTTPService: Sendable {
         let monitor = RequestMonitor(
             admitter, history, registry: registry, log: log, logsAccess: settings.logsAccess)
         let services = try Self.services(of: node, folder, admitter, history)
-        var onlyS3 = services
-        onlyS3.servesOnlyS3 = true
         let listeners: [(Endpoint, ServiceTable)] =
-            settings.listen.map { ($0, services) } + settings.s3Listen.map { ($0, onlyS3) }
+            settings.listen.map { ($0, services) } + settings.s3Listen.map { ($0, services.onlyS3) }
         let page = WebPageSource(
             folder: settings.webFolder, on: try EventLoop(name: "page", mayBlock: true))
         mainServerCount = loops.count * settings.listen.count
@@ -177,8 +175,9 @@ package final class HTTPService: Sendable {
         return ServiceTable(
             rest: rest, dav: DAVService(files, admitter, thumbnails),
             s3: S3Service(
-                files, admitter, prefix: ServiceTable.s3Prefix),
-            rootS3: S3Service(files, admitter, prefix: ""))
+                files, admitter, prefix: S3Service.pathPrefix),
+            rootS3: S3Service(files, admitter, prefix: "", reserving: ServiceTable.siteNames),
+            soleS3: S3Service(files, admitter, prefix: ""))
     }
 }
 

@@ -13,11 +13,20 @@ package final class S3Service: ProtocolService {
     let admitter: RequestAdmitter
     /// The path before the bucket: `/s3`, or nothing at the port of S3.
     let prefix: String
+    /// The buckets that aren't served, because their addresses mean something else.
+    let reservedBuckets: Set<String>
     private let signingKeys = SigningKeyCache()
 
     var authenticator: Authenticator { admitter.authenticator }
 
-    package init(_ files: Files, _ admitter: RequestAdmitter, prefix: String) {
+    /// A signature doesn't say whether a path's first segment is this prefix or a bucket. So no
+    /// listener serves a bucket of that name, or a URL for it would open another bucket elsewhere.
+    package static let pathPrefix = "/s3"
+
+    package init(
+        _ files: Files, _ admitter: RequestAdmitter, prefix: String, reserving: Set<String> = []
+    ) {
+        reservedBuckets = reserving.union([String(Self.pathPrefix.dropFirst())])
         self.files = files
         self.admitter = admitter
         self.prefix = prefix
@@ -35,6 +44,11 @@ package final class S3Service: ProtocolService {
         record.operation = operation.rawValue
         record.kind = operation.isUpload ? .upload : .interactive
         let (credentials, payload) = try await verify(head, from: origin.address)
+        guard !reservedBuckets.contains(head.bucket) else {
+            throw S3Error(
+                .invalidBucketName,
+                "the name \(head.bucket) is reserved at this endpoint; choose another bucket")
+        }
         let isRead = request.method == "GET" || request.method == "HEAD"
         // A read begins with a query of the caller's drive, and so do parts and large uploads.
         let beginsWithQuery =

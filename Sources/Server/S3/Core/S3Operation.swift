@@ -81,6 +81,8 @@ package enum S3Operation: String, Sendable {
                 selector = name
             } else if name == "versionId", value != "null" {
                 throw S3Error.notImplemented("?versionId")
+            } else if !isRead, needsHeader(name.lowercased()) {
+                throw S3Error.notImplemented("\(name) in the query")
             } else if isRead
                 ? unsupportedReads.contains(name)
                 : !writeParameters.contains(name) && !name.lowercased().hasPrefix("x-")
@@ -93,6 +95,13 @@ package enum S3Operation: String, Sendable {
             throw S3Error.notImplemented("the header \(field.name)")
         }
         return selector
+    }
+
+    /// Presigners move headers into the query. If these were ignored there, a URL for a copy would
+    /// let its holder upload any content.
+    private static func needsHeader(_ name: String) -> Bool {
+        name.hasPrefix("x-amz-copy-source")
+            || unsupportedHeaderPrefixes.contains(where: name.hasPrefix)
     }
 
     private static func ofBucket(_ method: String, _ selector: String?) -> S3Operation? {

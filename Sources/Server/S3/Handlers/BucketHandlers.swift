@@ -7,7 +7,9 @@ internal import XML
 extension S3Service {
     func listBuckets(_ call: S3Call) async throws -> Response {
         let prefix = call.parameter("prefix") ?? ""
-        let buckets = try await files.buckets(for: call.caller)
+        let buckets = try await files.buckets(for: call.caller).filter {
+            !reservedBuckets.contains($0.name)
+        }
         return .xml("ListAllMyBucketsResult") { xml in
             xml.element("Owner") { $0.account(call.caller) }
             xml.open("Buckets")

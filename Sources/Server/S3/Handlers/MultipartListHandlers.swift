@@ -60,6 +60,7 @@ private struct UploadListing {
         limit = min(try call.number("max-uploads") ?? .max, limitMax)
         prefix = call.parameter("prefix") ?? ""
         delimiter = call.parameter("delimiter") ?? ""
+        try ObjectFilter.check(delimiter: delimiter)
         keyMarker = call.parameter("key-marker") ?? ""
         idMarker = call.parameter("upload-id-marker") ?? ""
     }

@@ -63,6 +63,8 @@ enum ObjectMetadata {
         let type = value("content-type") ?? content.mediaType
         headers.removeAll { $0.name == "content-type" }
         if value("cache-control") == nil { headers.append(.privateCaching) }
+        // Each user has another object at this address, even if its `Cache-Control` is `public`.
+        headers.append(HeaderField("Vary", "Authorization"))
         // A browser can load only a presigned URL, which has no `Authorization` header.
         return headers
             + HeaderField.sandboxed(type: type, keepsType: call.header("authorization") != nil)

@@ -13,6 +13,15 @@ package struct ObjectFilter: Sendable {
     package var countMax = 1_000
 
     package init() {}
+
+    /// Finding the delimiter in a key takes time in proportion to the product of their lengths.
+    package static func check(delimiter: String) throws {
+        let byteCountMax = 16
+        guard delimiter.utf8.count > byteCountMax else { return }
+        throw ServiceError(
+            .invalid, "bad_delimiter",
+            "the delimiter is longer than \(byteCountMax) bytes; use a slash")
+    }
 }
 
 /// Objects and common prefixes, each in the order of their bytes.
@@ -38,11 +47,7 @@ extension Files {
     ) async throws -> ObjectPage {
         let start = ObjectKey(bucket: bucket, key: filter.prefix)
         try start.checkBucket()
-        guard filter.delimiter.utf8.count <= Self.filterByteCountMax else {
-            throw ServiceError(
-                .invalid, "bad_delimiter",
-                "the delimiter is longer than \(Self.filterByteCountMax) bytes; use a slash")
-        }
+        try ObjectFilter.check(delimiter: filter.delimiter)
         var page = ObjectPage()
         guard var question = Self.firstQuery(from: start, filter) else {
             try await requireBucket(bucket, for: caller)
