@@ -10,6 +10,10 @@ const pageCache = "cairn-page";
 const pageURL = "/drive";
 const fileNames = /\/web\/[\w-]+\.(?:js|css)/g;
 const timeoutMilliseconds = 5000;
+// These addresses never show the page. Some serve users' files, which must not be cached as the
+// page, and whose download must not end at the timeout.
+const otherPaths = /^\/(api|web|s3|dav|ocs|remote\.php|index\.php)\//;
+const signedQuery = /[?&](X-Amz-Credential|AWSAccessKeyId)=/;
 
 addEventListener("install", (event) => {
     // With the Static Routing API, requests don't have to wait for this service worker to start.
@@ -28,10 +32,10 @@ addEventListener("activate", (event) => event.waitUntil(clients.claim()));
 
 addEventListener("fetch", (event) => {
     const { request } = event;
-    const { origin, pathname } = new URL(request.url);
+    const { origin, pathname, search } = new URL(request.url);
     if (origin !== location.origin) return;
     if (pathname.startsWith("/kept/")) event.respondWith(caches.match(request));
-    else if (request.mode === "navigate" && !/^\/(api|web)\//.test(pathname)) {
+    else if (request.mode === "navigate" && !otherPaths.test(pathname) && !signedQuery.test(search)) {
         event.respondWith(openPage(event));
     }
 });
@@ -42,7 +46,10 @@ async function openPage(event) {
             signal: AbortSignal.timeout(timeoutMilliseconds),
         });
         // Other addresses, such as /metrics, must not replace the cached page.
-        const isPage = response.ok && response.headers.get("Content-Type")?.startsWith("text/html");
+        const isPage =
+            response.ok &&
+            response.headers.get("Content-Type")?.startsWith("text/html") &&
+            response.headers.get("Content-Security-Policy") !== "sandbox";
         if (isPage) event.waitUntil(cachePage(response.clone()).catch(() => {}));
         return response;
     } catch (error) {
