@@ -94,17 +94,16 @@ extension Files {
         return locks
     }
 
-    /// Refuses a locked item before a long transfer, whose last command would be refused anyway.
-    func checkUnlocked(_ item: StatAnswer, in drive: DriveID, _ caller: Caller) async throws {
-        guard item.mayBeLocked == true else { return }
-        let question = LocksQuery(item: item.info.entry.item)
-        guard case .locks(let answer) = try await query(.locks(question), in: drive, caller) else {
-            throw ServiceError.unexpectedAnswer
+    /// Refuses an item that a lock keeps in its place, before a long transfer that ends by removing
+    /// or replacing it. The lock may be on the item, above it, or anywhere below it.
+    func checkUnlocked(_ item: UInt64, in drive: DriveID, _ caller: Caller) async throws {
+        // This is a trial. The second operation refers to its own result, so the drive always
+        // refuses it, and undoes the first.
+        let operations = [ItemReference(number: item), ItemReference(operation: 1)].map {
+            DriveOperation(action: .trash(TrashItem(item: $0)))
         }
-        let submitted = caller.actor.locks.map(\.token)
-        let isHeld = answer.locks.compactMap(\.token).contains(where: submitted.contains)
-        guard answer.locks.isEmpty || isHeld else {
-            throw DriveError(code: .locked, name: item.info.name)
+        do { _ = try await change(operations, in: drive, caller) } catch let error as DriveError {
+            if error.code == .locked { throw error }
         }
     }
 

@@ -66,7 +66,9 @@ struct CopyOrMoveExecutor {
         guard precondition.conditions.allSatisfy({ $0.holds(for: entry) }) else {
             throw DriveError(code: .changed, item: entry.item, name: source.info.name)
         }
-        if state.isMove { try await files.checkUnlocked(source, in: sourceDrive, caller) }
+        if state.isMove, source.mayBeLocked == true {
+            try await files.checkUnlocked(entry.item, in: sourceDrive, caller)
+        }
         try await checkTarget()
         state.survey.revision = entry.revision
         state.survey.changeLast = entry.folder?.changeLast ?? 0

@@ -34,22 +34,26 @@ struct StagedPlacement {
     private var placingKey: IdempotencyKey { key.part(3) }
 
     func run(_ precondition: Precondition) async throws -> PlacedItem {
-        let original = try await find(place.item, in: source.base.drive)
-        if caller.request != nil, place.isCopy || original == nil,
+        let found = try await find(place.item, in: source.base.drive)
+        if caller.request != nil, place.isCopy || found == nil,
             let first = try await files.firstAnswer(to: placingKey, in: drive, caller)?.results
                 .first
         {
             return PlacedItem(first, in: drive)
         }
-        guard let original else { throw DriveError(code: .noItem) }
+        guard let original = found?.item else { throw DriveError(code: .noItem) }
         try precondition.check(TreeEntry(original, in: source.base.drive, at: source.place))
         let existing = try await find(target.reference, in: drive)
-        let tag = existing.map { $0.info.entry.tag(stamp: $0.stamp) }
+        let tag = existing.map { $0.item.info.entry.tag(stamp: $0.item.stamp) }
         guard place.conditions.allSatisfy({ $0.holds(for: tag) }) else {
             throw DriveError(code: .changed, name: place.name)
         }
-        guard let name = place.name else { return try await replaceSharedFile(with: original) }
-        guard let folder = try await find(place.target, in: drive)?.info.entry,
+        guard let name = place.name else {
+            if !place.isCopy { try await checkUnlocked(found, in: source.base.drive) }
+            return try await replaceSharedFile(with: original)
+        }
+        try await checkUnlocked(existing, in: drive)
+        guard let folder = try await find(place.target, in: drive)?.item.info.entry,
             folder.kind == .folder
         else { throw DriveError(code: .parentMissing) }
         let valid: String
@@ -69,10 +73,15 @@ struct StagedPlacement {
         }
     }
 
-    private func find(_ item: ItemReference, in drive: DriveID) async throws -> BrowsedItem? {
-        do { return try await files.browse(files.browsing(item), in: drive, caller).item } catch let
+    private func find(_ item: ItemReference, in drive: DriveID) async throws -> BrowseAnswer? {
+        do { return try await files.browse(files.browsing(item), in: drive, caller) } catch let
             error as DriveError where error.isMissingItem
         { return nil }
+    }
+
+    private func checkUnlocked(_ found: BrowseAnswer?, in drive: DriveID) async throws {
+        guard let found, found.mayBeLocked == true else { return }
+        try await files.checkUnlocked(found.item.info.entry.item, in: drive, caller)
     }
 
     private func executor(
