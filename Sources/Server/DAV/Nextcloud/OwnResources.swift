@@ -38,15 +38,15 @@ extension DAVService {
         let selection = try PropertySelection(propfind: try await readXML(call))
         let own = href(call.names, isFolder: next != nil)
         let wantsMembers = try call.depth() != .zero
-        var first: [(href: String, properties: [XMLElement])]? = [(own, properties)]
+        var first: [Member]? = [Member(name: "", properties: properties)]
         return try await multistatus(call) {
             if let page = first.take() { return page }
-            guard wantsMembers, let next, let members = try await next() else { return nil }
-            return members.map {
-                (own + href([$0.name], isFolder: $0.isFolder).dropFirst(), $0.properties)
-            }
-        } write: { (resource: (href: String, properties: [XMLElement]), body) in
-            body.add(href: resource.href, resource.properties, selection)
+            guard wantsMembers, let next else { return nil }
+            return try await next()
+        } write: { (member: Member, body) in
+            // The URL may be long, so a page doesn't hold a copy of it for each member.
+            let url = own + href([member.name], isFolder: member.isFolder).dropFirst()
+            body.add(href: url, member.properties, selection)
         }
     }
 }
