@@ -6,15 +6,6 @@ import Testing
 
 /// Gateways on nodes that have no replica of a shard, and gateways that refuse requests.
 @Suite(.ownThread) struct GatewaySlowTests {
-    /// Whether the condition comes true within a minute.
-    private func eventually(_ condition: () throws -> Bool) rethrows -> Bool {
-        for _ in 0..<300 {
-            if try condition() { return true }
-            usleep(200_000)
-        }
-        return false
-    }
-
     /// Starts a long poll. The returned function waits for its response.
     private func waitForChange(at server: RunningServer, _ person: TestUser) throws -> () throws ->
         String

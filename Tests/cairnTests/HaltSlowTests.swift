@@ -76,8 +76,13 @@ import Testing
             #expect(three.servers[node].stop() == 0)
             try three.restart(node)
             guard node == 0 else { continue }
-            let refused = try three.cairn("admin", "group", "skip-entry", Self.map, entry)
-            #expect(refused.code == 1 && refused.talk.contains("nodes 1 are past"), "\(refused)")
+            // Until the node has applied the entry, the command is refused for another reason.
+            let isPast = try eventually {
+                let refused = try three.cairn("admin", "group", "skip-entry", Self.map, entry)
+                try #require(refused.code == 1, "\(refused)")
+                return refused.talk.contains("nodes 1 are past")
+            }
+            #expect(isPast)
         }
         #expect(try three.cairn("kv", "get", "a").output == Self.poison + "\n")
         #expect(try three.status().code == 0)

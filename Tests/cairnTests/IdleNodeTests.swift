@@ -27,12 +27,4 @@ import Testing
             #expect(try eventually(requiresHTTPS))
         }
     }
-
-    private func eventually(_ condition: () throws -> Bool) rethrows -> Bool {
-        for _ in 0..<600 {
-            if try condition() { return true }
-            usleep(200_000)
-        }
-        return false
-    }
 }

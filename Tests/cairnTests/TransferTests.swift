@@ -263,7 +263,7 @@ import Testing
             """
             umask 022; mkdir -p z/new z/own out/z/own; head -c 3000000 /dev/zero >z/new/large
             chmod 555 z/new z/own; touch -d @1700000000 z/new; cairn put -q z
-            (ulimit -c 0; ulimit -f 100; cairn get -q /z out; true) 2>/dev/null
+            (ulimit -c 0 -f 100; env --default-signal cairn get -q /z out || true) 2>/dev/null
             stat -c %a out/z/new; cairn get -q /z out
             stat -c '%a %Y' out/z/new; stat -c %a out/z/own; ls -A out/z/new; chmod -R u+w z out
             """)
