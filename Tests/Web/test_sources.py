@@ -43,6 +43,11 @@ def test_every_imported_name_is_exported():
             assert set(names) <= set(EXPORT.findall(SOURCES[source])), (path, source)
 
 
+def test_nothing_expects_exports_from_a_bundle_that_loads_on_demand():
+    for path, text in SOURCES.items():
+        assert not re.search(r"(\(|= )await import\(|import\([^)]*\)\s*\.then\(\(?[{\w]", text), path
+
+
 def test_imports_have_no_cycles():
     TopologicalSorter({path: [source for source, _ in imports(path)] for path in SOURCES}).prepare()
 

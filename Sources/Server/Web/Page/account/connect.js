@@ -2,7 +2,6 @@
 // on demand.
 import { field, form, openDialog } from "../base/dialogs.js";
 import { h, iconButton } from "../base/dom.js";
-import { announce } from "../base/toasts.js";
 import { sendConfirmed } from "./confirm.js";
 import { drawQRCode } from "./qr-code.js";
 
@@ -28,7 +27,7 @@ const kinds = {
 };
 
 // `onCreated` is called once the credentials exist.
-export function openConnectDialog(api, user, onCreated = () => {}) {
+export function openConnectDialog(api, onCreated) {
     openDialog("Connect a device", (close) =>
         form(
             [
@@ -39,7 +38,12 @@ export function openConnectDialog(api, user, onCreated = () => {}) {
                         h(
                             "label.check",
                             {},
-                            h("input", { type: "radio", name: "kind", value, checked: index === 0 }),
+                            h("input", {
+                                type: "radio",
+                                name: "kind",
+                                value,
+                                checked: index === 0,
+                            }),
                             h("span", {}, title, h("span.hint", {}, hint)),
                         )
                     ),
@@ -55,6 +59,7 @@ export function openConnectDialog(api, user, onCreated = () => {}) {
             "Continue",
             async ({ kind, name, is_read_only }) => {
                 const { title, path, steps } = kinds[kind];
+                const user = await api("GET", "me");
                 const created = await sendConfirmed(api, "POST", path, {
                     name: name.trim() || title,
                     is_read_only: Boolean(is_read_only),
@@ -82,7 +87,8 @@ function syncAppSteps(origin, name, { token }) {
         copyable("App password", token),
         phoneLogin(`nc://login/user:${name}&password:${token}&server:${origin}`),
         snippets({
-            nextcloudcmd: `nextcloudcmd --user ${name} --password ${token} ~/Cairn ${origin}`,
+            nextcloudcmd: "mkdir -p ~/Cairn && " +
+                `nextcloudcmd --user ${name} --password ${token} ~/Cairn ${origin}`,
         }),
     ];
 }
@@ -112,7 +118,7 @@ function webDAVSteps(origin, name, { token }) {
             "Windows (Command Prompt)": `net use Z: ${url} /user:${name} ${token}`,
             rclone: `rclone config create cairn webdav vendor=nextcloud user=${name} ` +
                 `pass=${token} url=${origin}/remote.php/dav/files/${name} --obscure`,
-            curl: `curl -u ${name}:${token} -T notes.txt ${url}/`,
+            curl: `curl --fail-with-body -u ${name}:${token} -T notes.txt ${url}/`,
         }),
     ];
 }
@@ -125,7 +131,7 @@ function s3Steps(url, _name, { access_key_id: id, secret_access_key: secret }) {
         copyable("Access key ID", id),
         copyable("Secret access key", secret),
         snippets({
-            rclone: `rclone config create cairn s3 provider=Other endpoint=${url} ` +
+            rclone: `rclone config create cairn-s3 s3 provider=Other endpoint=${url} ` +
                 `access_key_id=${id} secret_access_key=${secret}`,
             "AWS CLI": `${variables}; aws --endpoint-url ${url} s3 ls`,
             restic: `${variables}; restic -r s3:${url}/backups init`,
@@ -139,15 +145,23 @@ function snippets(lines) {
         {},
         h("summary", {}, "Commands to copy"),
         Object.entries(lines).map(([title, line]) => copyable(title, line)),
+        h(
+            "p.hint",
+            {},
+            "If a program doesn't trust the server's certificate, ask your administrator for the " +
+                "CA's certificate, and install it on that device.",
+        ),
     );
 }
 
 function copyable(label, value) {
     const part = field(label, { value, readonly: true, onfocus: (event) => event.target.select() });
+    const status = h("span.hint", { role: "status" });
     const copy = async () => {
         part.querySelector("input").select();
+        status.replaceChildren();
         // Without HTTPS there is no clipboard, and the text stays selected for Ctrl+C.
-        await navigator.clipboard?.writeText(value).then(() => announce("Copied."), () => {});
+        await navigator.clipboard?.writeText(value).then(() => status.append("Copied."), () => {});
     };
-    return h("div.copyable", {}, part, iconButton("copy", `Copy ${label}`, copy));
+    return h("div.copyable", {}, part, status, iconButton("copy", `Copy ${label}`, copy));
 }

@@ -1,4 +1,4 @@
-// The settings page. It is loaded on demand. `host` is { api, user, showToast, showError, theme,
+// The settings page. It is loaded on demand. `host` is { api, showToast, showError, theme,
 // setTheme(name) }.
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
@@ -22,6 +22,11 @@ function currentPasswordField() {
 customElements.define(
     "cairn-settings",
     class extends HTMLElement {
+        // The account menu calls this too, because a bundle has no exports.
+        static connectDevice(api, settings) {
+            openConnectDialog(api, () => settings?.#load());
+        }
+
         connectedCallback() {
             this.className = "panel";
             this.sessions = h("ul.panel-list", {});
@@ -46,11 +51,15 @@ customElements.define(
                         "Scripts and apps use a token or an access key instead of your password.",
                     ),
                     this.tokens,
-                    h("button.command.outlined", {
-                        type: "button",
-                        onclick: () =>
-                            openConnectDialog(this.host.api, this.host.user, () => this.#load()),
-                    }, "Connect a device"),
+                    h(
+                        "button.command.outlined",
+                        {
+                            type: "button",
+                            onclick: () => this.constructor.connectDevice(this.host.api, this),
+                        },
+                        icon("link"),
+                        "Connect a device",
+                    ),
                     " ",
                     h(
                         "button.command.outlined",

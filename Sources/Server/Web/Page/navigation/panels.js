@@ -37,10 +37,15 @@ export function setUpPanels(go) {
 
 async function connectDevice() {
     try {
-        (await import("../account/connect.js")).openConnectDialog(api, state.user);
+        await loaders.settings();
     } catch {
-        showLoadError("Couldn't load this dialog.");
+        return showLoadError("Couldn't load this dialog.");
     }
+    // If the settings are open, they list the new token.
+    customElements.get("cairn-settings").connectDevice(
+        api,
+        panelView.querySelector("cairn-settings"),
+    );
 }
 
 async function openByID(id) {
@@ -73,7 +78,6 @@ export async function showPanel(place) {
         showError,
         openItem: openByID,
         refreshUser: refreshUser,
-        user: state.user,
         theme: loadPreference("theme", "system"),
         setTheme: (name) => {
             savePreference("theme", name);

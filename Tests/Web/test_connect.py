@@ -1,0 +1,78 @@
+"""The dialog "Connect a device". Its commands run in a shell as they are shown."""
+
+import os
+import shutil
+import subprocess
+import uuid
+
+import pytest
+from local_cluster import User
+from playwright.sync_api import expect
+
+
+@pytest.fixture
+def user():
+    return User(f"connie-{uuid.uuid4().hex[:8]}")
+
+
+def connect(page, kind):
+    """Fills in the open dialog, and returns the values of the next one by their labels."""
+    page.get_by_role("radio", name=kind).check()
+    page.get_by_role("button", name="Continue").click()
+    page.get_by_text("Commands to copy").click()
+    fields = page.locator("dialog .field").all()
+    return {field.locator("span").inner_text(): field.locator("input").input_value() for field in fields}
+
+
+def open_from_menu(page, user):
+    page.get_by_role("button", name=user.name).click()
+    page.get_by_role("menuitem", name="Connect a device").click()
+
+
+@pytest.mark.smoke
+def test_the_menu_creates_a_password_that_can_be_copied(open_page, user):
+    page = open_page(user=user, permissions=["clipboard-read", "clipboard-write"])
+    open_from_menu(page, user)
+    values = connect(page, "WebDAV")
+    page.get_by_role("button", name="Copy App password").click()
+    expect(page.get_by_text("Copied.")).to_be_visible()
+    assert page.evaluate("navigator.clipboard.readText()") == values["App password"]
+    assert values["User name"] == user.name
+
+
+def test_a_phone_that_opens_the_settings_directly_gets_its_key(open_page, user):
+    page = open_page("/drive/settings", user=user, viewport={"width": 360, "height": 640})
+    page.get_by_role("button", name="Connect a device").click()
+    assert connect(page, "S3")["Secret access key"]
+    assert page.get_by_role("dialog").evaluate("(dialog) => dialog.scrollWidth <= dialog.clientWidth")
+    page.keyboard.press("Escape")
+    expect(page.get_by_role("button", name="Revoke Backup program (S3)")).to_be_visible()
+
+
+@pytest.mark.parametrize("kind, label, then, expected", [
+    ("Nextcloud", "nextcloudcmd", "ls Cairn", "Letters"),
+    ("WebDAV", "curl", "$CAIRN ls", "notes.txt"),
+    ("WebDAV", "rclone", "rclone lsd cairn:", "Letters"),
+    ("S3", "rclone", "rclone lsd cairn-s3:", "Letters"),
+    ("S3", "AWS CLI", "true", "Letters"),
+    ("S3", "restic", "$CAIRN ls", "backups")])
+def test_each_command_works_as_shown(open_page, user, tmp_path, kind, label, then, expected):
+    program = label.split()[0].lower()
+    if not shutil.which(program):
+        pytest.skip(f"{program} is not installed")
+    user.create_folder("Letters")
+    (tmp_path / "notes.txt").write_text("notes")
+    page = open_page(user=user)
+    open_from_menu(page, user)
+    line = connect(page, kind)[label]
+    # These make each program trust the cluster's CA. rclone fails if the AWS CLI's variable is set.
+    trust = "AWS_CA_BUNDLE" if program == "aws" else "SSL_CERT_FILE"
+    variables = user.login | {
+        trust: user.login["CAIRN_CA"], "HOME": str(tmp_path), "PATH": os.environ["PATH"], "CAIRN": os.environ["CAIRN"],
+        "RESTIC_PASSWORD": "for the tests", "QT_QPA_PLATFORM": "offscreen"}
+    if program == "nextcloudcmd":
+        line = line.replace("nextcloudcmd", "nextcloudcmd --trust")  # it has no such variable
+    run = subprocess.run(
+        ["bash", "-c", f"{line} && {then}"], cwd=tmp_path, env=variables, input="", text=True, capture_output=True,
+        timeout=300)
+    assert run.returncode == 0 and expected in run.stdout, run.stderr[-2000:]
