@@ -103,3 +103,21 @@ def test_restic_backs_up_prunes_and_restores(anna, new_balancer, is_plain):
     restic("check", "--read-data")
     restic("restore", "latest", "--target", "back")
     assert hashes(anna.home / "back/source") == hashes(source)
+
+
+@needs("rclone")
+def test_a_mirror_never_loses_a_decomposed_name_silently(anna, s3_gateway):
+    source = anna.home / "source"
+    source.mkdir()
+    for name, size in ("cafe\u0301", 1), ("large e\u0301", 9 * MIB), ("th\u00e9", 1):
+        (source / name).write_bytes(bytes(size))
+    aws = anna.aws(s3_gateway.url)
+    aws("s3", "mb", "s3://tree")
+    refused = aws("s3", "sync", "--delete", source, "s3://tree", check=False)
+    assert refused.returncode != 0 and refused.stdout.count("Unicode form C") == 2
+    assert "Unicode form C" in aws("s3", "cp", "s3://tree/th\u00e9", "s3://tree/e\u0301", check=False).stdout
+    assert list(anna.stored("tree")) == ["th\u00e9"]
+    rclone = anna.rclone("s3", s3_gateway.url)
+    rclone("sync", source, "cairn:tree")
+    assert "There was nothing to transfer" in rclone("sync", "-v", source, "cairn:tree").stdout
+    assert sorted(anna.stored("tree")) == ["caf\u00e9", "large \u00e9", "th\u00e9"]

@@ -57,6 +57,10 @@ extension S3Service {
 
     /// The target and the metadata of the object that a request puts.
     func uploadRequest(for call: S3Call) throws -> UploadRequest {
+        // A program that mirrors a folder would take the listed form of such a key for another
+        // object, and delete what it has just put. Only rclone is known to compare normalized keys.
+        guard call.objectKey.isNormalized || call.header("user-agent")?.hasPrefix("rclone/") == true
+        else { throw Self.keyIsNotNormalized }
         var upload = UploadRequest(.object(call.objectKey, in: call.caller.drive))
         ObjectMetadata.read(from: call, into: &upload)
         return upload
@@ -66,6 +70,11 @@ extension S3Service {
         try await files.putFolder(
             call.objectKey, mustBeNew: precondition.ifNoneMatch != nil, for: call.caller)
     }
+
+    private static let keyIsNotNormalized = S3Error(
+        .invalidArgument,
+        "the key is not in Unicode form C, so a listing would spell it differently; "
+            + "rename the file (`convmv -f utf8 -t utf8 --nfc`), or upload it with rclone")
 
     private static let folderHasContent = S3Error(
         .invalidArgument, "a key that ends in a slash is a folder, so its object must be empty")

@@ -1,4 +1,5 @@
 internal import Identity
+internal import Names
 
 /// The address of an S3 object. The bucket is a top-level folder of the caller's drive, and the key
 /// is a path below it.
@@ -31,6 +32,9 @@ package struct ObjectKey: Sendable {
     package var path: String { bucket + "/" + key }
 
     package var isFolder: Bool { key.utf8.last == Self.slash }
+
+    /// Whether the key has the Unicode form in which it would be stored and listed.
+    package var isNormalized: Bool { Names.normalized(key).utf8.elementsEqual(key.utf8) }
 
     /// The key after its last slash.
     var name: String { String(Substring(key.utf8[nameStart...])) }
