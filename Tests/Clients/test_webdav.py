@@ -9,7 +9,7 @@ import urllib.parse
 import pytest
 
 from accounts import AWKWARD_NAMES, MIB
-from local_cluster import PORT
+from local_cluster import PORT, cluster
 
 PREFIXES = {"d": "DAV:", "oc": "http://owncloud.org/ns", "nc": "http://nextcloud.org/ns", "x": "urn:x"}
 DECLARATIONS = " ".join(f'xmlns:{prefix}="{uri}"' for prefix, uri in PREFIXES.items())
@@ -97,6 +97,18 @@ def test_only_an_app_password_gives_access(anna, ben):
     assert ben.request("GET", f"/remote.php/dav/files/{anna.name}/page.html").status == 403
     page = anna.dav("GET", "page.html").headers
     assert page["Content-Security-Policy"] == "sandbox" and page["Content-Disposition"].startswith("attachment")
+
+
+def test_a_session_is_told_to_use_an_app_password(anna):
+    reply = anna.request("GET", "/dav/", headers={"Authorization": f"Bearer {anna.token}"})
+    assert reply.status == 401 and b"cairn api-token create" in reply.body
+
+
+def test_a_full_drive_names_the_trash_that_fills_it(anna):
+    cluster("cairn", "admin", "user", "set", anna.name, "--quota", "1MB")
+    assert anna.dav("PUT", "old", bytes(600_000)).status == 201 and anna.dav("DELETE", "old").status == 204
+    reply = anna.dav("PUT", "new", bytes(600_000))
+    assert reply.status == 507 and b"empty the trash" in reply.body
 
 
 def test_a_read_only_token_changes_nothing(anna):

@@ -161,7 +161,8 @@ extension DriveError: CustomStringConvertible {
             "quota exceeded: this needs \(size(self.value)), with \(size(self.limit)) free; "
                 + (reserved.map {
                     "unfinished uploads have reserved \(size($0)); cancel them (`cairn uploads`), "
-                } ?? "") + "delete files or old versions permanently, or ask for a larger quota"
+                } ?? "")
+                + "empty the trash, delete files or old versions, or ask for a larger quota"
         case .linkByteLimit:
             "the upload needs \(size(self.value)), and this link accepts only \(size(self.limit)) more; "
                 + "ask its owner to raise its upload limit"

@@ -147,7 +147,7 @@ extension Authenticator {
         } else if let token = caller.token,
             !requirement.accepted.contains(token.isSession ? .session : .apiToken)
         {
-            throw ServiceError.sessionRequired
+            throw token.isSession ? Self.unauthorized : ServiceError.sessionRequired
         }
         if requirement.needsAdministrator { try caller.requireAdministrator() }
     }
