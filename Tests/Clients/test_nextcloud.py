@@ -338,3 +338,29 @@ def test_a_link_has_its_password_and_needs_the_header_of_ocs(anna):
     assert ocs(anna, "PUT", f"{SHARES}/{link['id']}", password="")["password"] is None
     assert anna.api("GET", f"links/{link['token']}")["name"] == "file"
     assert [item["id"] for item in ocs(anna, "GET", SHARES)] == [link["id"]]
+
+
+# The desktop app's window
+
+
+def test_the_default_permissions_enable_the_share_dialog_and_allow_only_viewing(anna, ben):
+    default = ocs(anna, "GET", "cloud/capabilities")["capabilities"]["files_sharing"]["default_permissions"]
+    put(anna, "a.txt")
+    assert default & 16 and share(anna, "/a.txt", ben, default)["permissions"] == 1
+
+
+def test_the_search_field_and_private_links_lead_to_the_web_page(anna, ben):
+    folder = anna.create_folder("Reports")
+    file = anna.put(folder, "Annual report.txt", b"text")
+    share(anna, "/Reports/Annual report.txt", ben, 1)
+    assert [provider["id"] for provider in ocs(anna, "GET", "search/providers")] == ["files"]
+    body = f"<d:propfind {DECLARATIONS}><d:prop><oc:privatelink/></d:prop></d:propfind>"
+    for user, term, parent, page in [
+            (anna, "reports", "/", f"/drive/folder/{folder}"),
+            (anna, "ann", "/Reports", f"/drive/folder/{folder}?view={file}"),
+            (ben, "ann", "/Shared with me", f"/drive/shared?view={file}")]:
+        found, = ocs(user, "GET", "search/providers/files/search", term=term)["entries"]
+        assert (found["subline"], found["resourceUrl"]) == (parent, anna.login["CAIRN_URL"] + page)
+        own, = resources(user.dav("PROPFIND", found["attributes"]["path"][1:], body, {"Depth": "0"})).values()
+        assert own["privatelink"] == found["resourceUrl"]
+    assert ocs(anna, "GET", "search/providers/files/search", term="nothing")["entries"] == []

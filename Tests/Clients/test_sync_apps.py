@@ -116,3 +116,11 @@ def test_cairn_sync_and_nextcloud_share_a_folder(anna, gateway):
     sync_both()
     assert sorted(path.name for path in native.glob("[elmr]*")) == ["empty", "moved", "renamed"]
     assert (native / "empty").read_text() == "other"
+
+
+@both_apps
+def test_a_file_with_the_time_0_is_downloaded(anna, gateway, program):
+    assert anna.dav("PUT", "unpacked.txt", b"text", {"X-OC-Mtime": "0"}).status == 201
+    anna.syncer(program, gateway.url, anna.home / "laptop")()
+    assert hashes(anna.home / "laptop") == anna.stored()
+    assert b"01 Jan 1970 00:00:00" in anna.dav("PROPFIND", "unpacked.txt").body

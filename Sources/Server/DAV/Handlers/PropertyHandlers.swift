@@ -52,7 +52,8 @@ extension DAVService {
     func entryWriter(_ selection: PropertySelection, hasFolders: Bool, _ call: DAVCall)
         async throws -> EntryWriter
     {
-        var writer = EntryWriter(selection: selection, caller: call.caller, epoch: files.epoch)
+        var writer = EntryWriter(
+            selection: selection, caller: call.caller, epoch: files.epoch, site: call.origin.url)
         if hasFolders, selection.live.contains(where: { $0 == .quotaUsed || $0 == .quotaAvailable })
         {
             writer.usage = try await files.usage(for: call.caller)

@@ -9,6 +9,8 @@ struct EntryWriter {
     let caller: Caller
     /// Changes when the cluster is restored from a backup.
     let epoch: UInt64
+    /// The address of the web page, without a path.
+    let site: String
     /// The usage of the caller's drive, if the selection needs it.
     var usage: DriveUsage?
     /// The locks, if the selection needs them. Search results have none.
@@ -80,9 +82,9 @@ struct EntryWriter {
         return switch property {
         case .resourceType: xml.put(tag, markup: entry.item.isFolder ? "<d:collection/>" : "")
         case .entityTag: xml.put(tag, entry.tag.description)
-        case .modified: xml.put(tag, entry.item.modified.httpShortText)
+        case .modified: xml.put(tag, modified(entry).httpShortText)
         case .created: xml.put(tag, entry.item.created.text)
-        case .displayName: xml.put(tag, entry.item.name)
+        case .displayName: xml.put(tag, entry.place == .root ? caller.name : entry.item.name)
         case .contentLength: xml.put(tag, entry.item.file?.byteCount)
         case .contentType: xml.put(tag, entry.item.file?.mediaType)
         case .quotaUsed: xml.put(tag, usage(at: entry)?.used)
@@ -100,6 +102,7 @@ struct EntryWriter {
         case .ownerID, .ownerName:
             xml.put(tag, entry.item.id.drive == caller.drive ? caller.name : nil)
         case .commentCount: xml.put(tag, UInt64(entry.item.commentCount))
+        case .privateLink: xml.put(tag, site + entry.pagePath)
         case .hasPreview: xml.put(tag, markup: entry.item.hasPreview ? "true" : "false")
         case .mountType: xml.put(tag, markup: entry.isSharedWithCaller ? "shared" : "")
         case .isEncrypted: xml.put(tag, markup: "0")
@@ -107,6 +110,13 @@ struct EntryWriter {
         case .uploadTime:
             xml.put(tag, entry.item.file.map { UInt64(clamping: $0.saved.secondsSince1970) })
         }
+    }
+
+    /// The sync apps, which ask for `oc:id`, refuse to download a file whose time is 0.
+    private func modified(_ entry: TreeEntry) -> WallTime {
+        let time = entry.item.modified
+        guard time.secondsSince1970 < 1, selection.live.contains(.id) else { return time }
+        return WallTime(nanosecondsSince1970: 1_000_000_000)
     }
 
     /// Only the folders of the caller's own drive have a quota that the caller may know.

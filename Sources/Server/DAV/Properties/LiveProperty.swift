@@ -6,7 +6,7 @@ enum LiveProperty: CaseIterable {
     case resourceType, entityTag, modified, created, displayName, contentLength, contentType
     case quotaUsed, quotaAvailable, lockDiscovery, supportedLock
     case id, fileID, permissions, size, checksums, dataFingerprint, favorite
-    case ownerID, ownerName, commentCount
+    case ownerID, ownerName, commentCount, privateLink
     case hasPreview, mountType, isEncrypted, creationTime, uploadTime
 
     /// The properties of `allprop`, which are those of RFC 4918.
@@ -47,6 +47,7 @@ enum LiveProperty: CaseIterable {
         case .ownerID: "oc:owner-id"
         case .ownerName: "oc:owner-display-name"
         case .commentCount: "oc:comments-count"
+        case .privateLink: "oc:privatelink"
         case .hasPreview: "nc:has-preview"
         case .mountType: "nc:mount-type"
         case .isEncrypted: "nc:is-encrypted"

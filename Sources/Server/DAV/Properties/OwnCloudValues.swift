@@ -29,6 +29,16 @@ extension ItemID {
 extension TreeEntry {
     var isSharedWithCaller: Bool { place != .root && place != .own }
 
+    /// Where the web page shows the entry. The address itself gives no access.
+    var pagePath: String {
+        if place == .sharedWithMe { return "/drive/shared" }
+        if item.isFolder { return "/drive/folder/\(item.id)" }
+        guard place == .own || place == .insideShare, let parent = item.parent else {
+            return "/drive/shared?view=\(item.id)"
+        }
+        return "/drive/folder/\(parent)?view=\(item.id)"
+    }
+
     /// The letters of `oc:permissions`. The apps don't try what the letters don't allow.
     func permissions(isReadOnly: Bool) -> String {
         // S: shared with the caller. R: may be shared. G: readable.

@@ -30,7 +30,9 @@ extension DAVService {
             "checksums": .members([
                 "supportedTypes": .list([.string("SHA1")]), "preferredUploadType": .string("SHA1"),
             ]),
-            "files": .members(["bigfilechunking": yes, "undelete": yes, "versioning": yes]),
+            "files": .members([
+                "bigfilechunking": yes, "undelete": yes, "versioning": yes, "privateLinks": yes,
+            ]),
             "files_sharing": Self.sharing(allowsLinks: try await authenticator.allowsLinks),
         ])
         return .members([
@@ -54,7 +56,8 @@ extension DAVService {
         return .members([
             "api_enabled": yes, "public": links, "resharing": no, "group_sharing": yes,
             "user": .members(["send_mail": no]),
-            "default_permissions": number(SharePermissions.read.rawValue),
+            // Without the bit `share`, the desktop app says that sharing is disabled.
+            "default_permissions": number(SharePermissions([.read, .share]).rawValue),
             "federation": .members(["outgoing": no, "incoming": no]),
         ])
     }

@@ -25,6 +25,9 @@ extension DAVService {
                 try call.requireOwner(path[2])
                 return try await describeUser(call)
             }
+        case ("GET", ["search", "providers"]): .ocs("ocs_search_providers", .read, searchProviders)
+        case ("GET", ["search", "providers", "files", "search"]):
+            .ocs("ocs_search", .read, searchNames)
         case ("GET", ["core", "getapppassword"]):
             .ocs("ocs_app_password", .read) { _ in
                 throw DAVError(403, "forbidden", "you already use an app password; keep it")
