@@ -11,6 +11,7 @@ import shutil
 import subprocess
 import sys
 import urllib.parse
+import urllib.request
 import uuid
 from base64 import b64encode
 from pathlib import Path
@@ -51,6 +52,15 @@ def hashes(folder):
         if path.is_file() and not any(name.startswith(".") for name in path.relative_to(folder).parts)}
 
 
+def metric(name):
+    """The sum of a metric over the three nodes."""
+    total = 0
+    for node in 1, 2, 3:
+        with urllib.request.urlopen(f"http://127.0.0.1:{PORT + 10 * node + 4}/metrics") as response:
+            total += sum(float(line.split()[1]) for line in response if line.startswith(f"{name} ".encode()))
+    return total
+
+
 class Reply(collections.namedtuple("Reply", "status headers body")):
     @property
     def xml(self):
@@ -58,8 +68,8 @@ class Reply(collections.namedtuple("Reply", "status headers body")):
 
 
 class Account(User):
-    def __init__(self, home):
-        super().__init__(f"user-{uuid.uuid4().hex[:8]}")
+    def __init__(self, home, **variables):
+        super().__init__(f"user-{uuid.uuid4().hex[:8]}", **variables)
         self.home, self.ca = Path(home), self.login["CAIRN_CA"]
         self.home.mkdir(parents=True, exist_ok=True)
         self.app_password = self.api("POST", "me/tokens", {"name": "Tests"})["token"]
@@ -83,7 +93,7 @@ class Account(User):
     def open(self, method, target, body=None, headers={}, node=1, signs_in=True):
         """Sends one request with the app password. `target` must be percent-encoded."""
         basic = b64encode(f"{self.name}:{self.app_password}".encode()).decode()
-        connection = http.client.HTTPSConnection("127.0.0.1", PORT + 10 * node, context=TLS, timeout=SECONDS_MAX)
+        connection = http.client.HTTPSConnection("127.0.0.1", self.port + 10 * node, context=TLS, timeout=SECONDS_MAX)
         try:
             connection.request(
                 method, target, body.encode() if isinstance(body, str) else body,
@@ -101,12 +111,12 @@ class Account(User):
         key = self.api("POST", "me/access-keys", {"name": "Tests"})
         return key["access_key_id"], key["secret_access_key"]
 
-    def s3(self, url=f"https://127.0.0.1:{PORT + 15}", key=None, **options):
+    def s3(self, url=None, key=None, **options):
         """Returns a client of boto3. `options` go to its `Config`."""
         import boto3
         import botocore.config
 
-        key_id, secret = key or self.access_key
+        url, (key_id, secret) = url or f"https://127.0.0.1:{self.port + 15}", key or self.access_key
         return boto3.client(
             "s3", endpoint_url=url, aws_access_key_id=key_id, aws_secret_access_key=secret, region_name="us-east-1",
             verify=self.ca, config=botocore.config.Config(**{"retries": {"max_attempts": 0}} | options))
@@ -116,7 +126,8 @@ class Account(User):
         result = subprocess.run(
             list(map(str, words)), cwd=self.home, env=self.environment | variables, input=input, text=True,
             errors="replace", stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=SECONDS_MAX)
-        assert not check or result.returncode == 0, result.stdout[-4000:]
+        if check and result.returncode != 0:
+            pytest.fail(f"{words[0]} exited with {result.returncode}:\n{result.stdout[-4000:]}")
         return result
 
     def cairn(self, *words, **options):

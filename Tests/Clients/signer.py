@@ -5,8 +5,6 @@ import hashlib
 import hmac
 from urllib.parse import parse_qsl, quote
 
-from local_cluster import PORT
-
 SIGNED_CHUNKS = "STREAMING-AWS4-HMAC-SHA256-PAYLOAD"
 
 
@@ -35,7 +33,7 @@ class Signer:
         path, _, query = f"/s3/{target}".partition("?")
         pairs = sorted((quote(name, ""), quote(value, "")) for name, value in parse_qsl(query, keep_blank_values=True))
         fields = dict(sorted((headers | {
-            "host": f"127.0.0.1:{PORT + 10 * self.node}", "x-amz-date": self.time,
+            "host": f"127.0.0.1:{self.account.port + 10 * self.node}", "x-amz-date": self.time,
             "x-amz-content-sha256": payload}).items()))
         request = "\n".join([
             method, path, "&".join(map("=".join, pairs)), *(f"{name}:{value}" for name, value in fields.items()), "",

@@ -63,8 +63,13 @@ def test_boto3_transfers_with_its_defaults(anna, new_balancer, is_plain):
     source = make_tree(anna.home / "source", large=9 * MIB, count=0)
     s3 = anna.s3(new_balancer(offset=5, is_plain=is_plain).url)
     s3.create_bucket(Bucket="tree")
+    forms = set()
+    for operation in "PutObject", "UploadPart":
+        s3.meta.events.register(
+            f"before-send.s3.{operation}", lambda request, **_: forms.add(request.headers["X-Amz-Content-SHA256"]))
     for path in hashes(source):
         s3.upload_file(source / path, "tree", path)
+    assert is_plain or forms == {b"STREAMING-UNSIGNED-PAYLOAD-TRAILER"}
     pages = s3.get_paginator("list_objects_v2").paginate(Bucket="tree", PaginationConfig={"PageSize": 4})
     keys = [entry["Key"] for page in pages for entry in page["Contents"]]
     assert keys == sorted(hashes(source), key=str.encode)

@@ -7,7 +7,7 @@ import pytest
 
 from accounts import MIB, hashes, make_tree, needs
 from local_cluster import cluster, kill_and_restart
-from test_sync_apps import backdate
+from test_sync_apps import backdate, outwait_backoff
 
 CLIENTS = [pytest.param(name, marks=[] if name == "aws" else needs(name.split("-")[0])) for name in (
     "rclone-other", "rclone-nextcloud", "rclone-s3", "aws", "s3cmd", "nextcloudcmd", "owncloudcmd")]
@@ -36,11 +36,42 @@ def test_the_node_that_serves_a_transfer_is_killed(anna, new_balancer, kill, cli
     (back / "tree").mkdir(parents=True)
     for copy, folder in zip(copier(client, anna, balancer), (source, back)):
         balancer.after(12 * MIB, kill)
-        if copy(folder, check=False).returncode != 0 or client.endswith("cloudcmd"):
+        has_failed = copy(folder, check=False).returncode != 0
+        if client.endswith("cloudcmd"):
+            outwait_backoff()
+        if has_failed or client.endswith("cloudcmd"):
             copy(folder)
         assert kill.dead
         kill.revive()
     assert hashes(back) == anna.stored() == hashes(source)
+
+
+@pytest.mark.parametrize("client", ["boto3", pytest.param("curl", marks=needs("curl")), pytest.param("cadaver", marks=needs("cadaver"))])
+def test_one_large_file_is_sent_and_fetched_while_its_node_dies(anna, new_balancer, kill, client):
+    source, balancer = make_tree(anna.home / "source", large=24 * MIB, count=0), new_balancer(is_plain=client == "cadaver")
+    (anna.home / ".netrc").write_text(f"machine 127.0.0.1 login {anna.name} password {anna.app_password}\n")
+    anna.create_folder("tree")
+    url = f"{balancer.url}/dav/tree/"
+    if client == "boto3":
+        s3 = anna.s3(balancer.url, retries={"mode": "standard", "max_attempts": 5})
+        steps = [lambda: s3.upload_file(source / "large.bin", "tree", "large.bin"),
+                 lambda: s3.download_file("tree", "large.bin", anna.home / "back.bin")]
+    elif client == "curl":
+        curl = "curl", "-sSf", "--netrc", "--cacert", anna.ca, "--retry", 5, "--retry-all-errors", f"{url}large.bin"
+        steps = [lambda: anna.run(*curl, "-T", "source/large.bin"), lambda: anna.run(*curl, "-o", "back.bin")]
+    else:
+        # cadaver gives up after an error, so its user tries again.
+        def run(command):
+            assert any("succeeded" in anna.run("cadaver", url, input=f"{command}\nquit\n").stdout for _ in range(2))
+
+        steps = [lambda: run("put source/large.bin large.bin"), lambda: run("get large.bin back.bin")]
+    for step in steps:
+        balancer.after(12 * MIB, kill)
+        step()
+        assert kill.dead
+        kill.revive()
+    assert (anna.home / "back.bin").read_bytes() == (source / "large.bin").read_bytes()
+    assert anna.stored() == {"tree/large.bin": hashes(source)["large.bin"]}
 
 
 @needs("restic")
@@ -80,16 +111,25 @@ def all_tags(account, node):
     return tags | {entry["Key"]: entry["ETag"] for entry in account.s3().list_objects_v2(Bucket="tree")["Contents"]}
 
 
-def test_restarts_and_moved_slots_change_no_etag(anna):
+@needs("nextcloudcmd")
+def test_restarts_and_moved_slots_change_no_etag(anna, gateway):
     anna.cairn("put", make_tree(anna.home / "tree", large=5 * MIB), "/")
     anna.s3().put_object(Bucket="tree", Key="by/s3", Body=b"content")
     tags = all_tags(anna, 1)
     assert len(tags) > 50
+    sync = anna.syncer("nextcloudcmd", gateway.url, anna.home / "laptop")
+    sync()
     for node in 1, 2, 3:
         kill_and_restart(str(node))
         assert all_tags(anna, node) == tags
     move_slot_of(anna)
     assert all_tags(anna, 2) == tags
+    # The new shard goes on counting changes where the old one has stopped.
+    anna.dav("PUT", "tree/a/b/c/new", "new")
+    before = gateway.bytes_down
+    sync()
+    assert gateway.bytes_down - before < 100_000
+    assert hashes(anna.home / "laptop") == anna.stored()
 
 
 def move_slot_of(account):
@@ -97,10 +137,10 @@ def move_slot_of(account):
     def admin(*words):
         return json.loads(cluster("cairn", "admin", "shard", *words, "--json"))
 
-    slot = int(account.api("GET", "folders/root")["id"].split("-")[0], 16) >> 52
+    slot = int(account.items("root")[0]["id"].split("-")[0], 16) >> 52
     shard = admin("add")["shard"]
     while f'"shard":{shard},"state":"serving"' not in cluster("cairn", "admin", "shard", "list", "--json"):
         time.sleep(0.2)
     admin("move", str(slot), "--to", str(shard))
-    while not any(row["shard"] == shard and row["slots"] for row in admin("list")["shards"]):
+    while not any(row["shard"] == shard and row["slots"] for row in admin("list")):
         time.sleep(0.2)

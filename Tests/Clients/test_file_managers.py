@@ -51,13 +51,17 @@ def test_curl_uploads_from_a_pipe_and_resumes_a_download(anna, gateway):
 
 @needs("mount.davfs")
 @pytest.mark.skipif(os.geteuid() != 0 or not os.path.exists("/dev/fuse"), reason="davfs2 needs FUSE and root")
-def test_davfs2_mounts_the_drive(anna, new_balancer):
+@pytest.mark.parametrize("loses_node", [False, True])
+def test_davfs2_mounts_the_drive(anna, new_balancer, kill, loses_node):
     source, mount = make_tree(anna.home / "source", large=5 * MIB), anna.home / "mount"
+    balancer = new_balancer(is_plain=True)
+    if loses_node:
+        balancer.after(3 * MIB, kill)
     mount.mkdir()
     # On recent kernels, listing a folder fails with EINVAL if davfs2 has its default buffer.
     (anna.home / "davfs2.conf").write_text("delay_upload 0\nbuf_size 64\n")
     anna.run(
-        "mount.davfs", f"{new_balancer(is_plain=True).url}/dav/", mount, "-o", f"conf={anna.home}/davfs2.conf",
+        "mount.davfs", f"{balancer.url}/dav/", mount, "-o", f"conf={anna.home}/davfs2.conf",
         input=f"{anna.name}\n{anna.app_password}\n")
     try:
         shutil.copytree(source, mount / "tree", copy_function=shutil.copyfile)
@@ -70,6 +74,10 @@ def test_davfs2_mounts_the_drive(anna, new_balancer):
         anna.run("umount", "-i", mount)
     # The daemon finishes its uploads after the unmount.
     deadline = time.monotonic() + SECONDS_MAX
+    while loses_node and not kill.dead and time.monotonic() < deadline:
+        time.sleep(0.5)
+    assert bool(kill.dead) == loses_node
+    kill.revive()
     while anna.stored("tree") != hashes(source) and time.monotonic() < deadline:
         time.sleep(0.5)
     assert anna.stored("tree") == hashes(source)

@@ -288,14 +288,15 @@ def test_favorites_are_stars(anna):
     assert anna.dav("REPORT", "", "<other/>").status == 403
 
 
+PNG = b"\x89PNG\r\n\x1a\n" + b"".join(
+    struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk))
+    for chunk in (b"IHDR" + struct.pack(">IIBBBBB", 8, 8, 8, 0, 0, 0, 0), b"IDAT" + zlib.compress(bytes(72)), b"IEND"))
+
+
 @needs("vipsthumbnail")
 @needs("bwrap")
 def test_an_image_has_a_preview_at_each_address(anna):
-    def chunk(kind, content):
-        return struct.pack(">I", len(content)) + kind + content + struct.pack(">I", zlib.crc32(kind + content))
-
-    header = chunk(b"IHDR", struct.pack(">IIBBBBB", 8, 8, 8, 0, 0, 0, 0))
-    file = put(anna, "a b.png", b"\x89PNG\r\n\x1a\n" + header + chunk(b"IDAT", zlib.compress(bytes(72))) + chunk(b"IEND", b""))
+    file = put(anna, "a b.png", PNG)
     for target in f"core/preview?fileId={file}&x=64", "core/preview.png?file=/a+b.png", "apps/files/api/v1/thumbnail/64/64/a%20b.png":
         reply = anna.request("GET", f"/index.php/{target}")
         assert reply.body[8:12] == b"WEBP", reply

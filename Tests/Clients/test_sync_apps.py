@@ -25,6 +25,11 @@ def backdate(folder):
 backdate.count = 0
 
 
+def outwait_backoff():
+    """For 25 seconds, the apps skip a file whose transfer has failed."""
+    time.sleep(26)
+
+
 def contents(folder, pattern):
     return sorted(path.read_text() for path in folder.glob(pattern))
 
@@ -67,6 +72,7 @@ def test_an_interrupted_upload_resumes(anna, gateway, program):
     sync(check=False, **fixed_pieces)
     assert gateway.is_closed and "large.bin" not in anna.stored()
     gateway.is_closed, before = False, gateway.bytes_up
+    outwait_backoff()
     sync(**fixed_pieces)
     assert anna.stored() == hashes(laptop)
     assert gateway.bytes_up - before < 35 * MIB
@@ -116,6 +122,13 @@ def test_cairn_sync_and_nextcloud_share_a_folder(anna, gateway):
     sync_both()
     assert sorted(path.name for path in native.glob("[elmr]*")) == ["empty", "moved", "renamed"]
     assert (native / "empty").read_text() == "other"
+
+    (native / "UPPER.txt").write_text("from cairn sync")
+    (other / "Team/UPPER.txt").write_text("from the app")
+    backdate(native), backdate(other)
+    sync_other()
+    sync_both()
+    assert contents(native, "UPPER*") == ["from cairn sync", "from the app"]
 
 
 @both_apps
