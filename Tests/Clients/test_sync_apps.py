@@ -52,12 +52,11 @@ def test_two_computers_exchange_edits_renames_and_conflicts(anna, gateway, progr
     shutil.rmtree(desktop / "sub folder ü")
     backdate(laptop), backdate(desktop)
     before = gateway.bytes_up + gateway.bytes_down
-    for sync in sync_laptop, sync_desktop, sync_laptop:
+    # The second run on the desktop uploads the conflicted copy that the first has made.
+    for sync in sync_laptop, sync_desktop, sync_desktop, sync_laptop:
         sync()
     assert gateway.bytes_up + gateway.bytes_down - before < 2 * MIB, "a renamed file was transferred again"
-    # The apps keep a conflicted copy on the computer that made it.
-    assert contents(desktop, "UPPER*") == ["from the desktop", "from the laptop"]
-    next(desktop.glob("UPPER (*")).unlink()
+    assert contents(laptop, "UPPER*") == ["from the desktop", "from the laptop"]
     assert hashes(desktop) == anna.stored() == hashes(laptop)
     assert (laptop / "a/b/c/new.txt").exists() and not (laptop / "sub folder ü").exists()
 

@@ -34,6 +34,9 @@ extension DAVService {
                 "bigfilechunking": yes, "undelete": yes, "versioning": yes, "privateLinks": yes,
             ]),
             "files_sharing": Self.sharing(allowsLinks: try await authenticator.allowsLinks),
+            // Without this, the desktop apps ignore every name with "(conflicted copy". They would
+            // neither upload their own conflicted copies nor download those of `cairn sync`.
+            "uploadConflictFiles": yes,
         ])
         return .members([
             "version": .members([
