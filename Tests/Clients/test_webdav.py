@@ -106,6 +106,8 @@ def test_a_session_is_told_to_use_an_app_password(anna):
 
 def test_a_full_drive_names_the_trash_that_fills_it(anna):
     cluster("cairn", "admin", "user", "set", anna.name, "--quota", "1MB")
+    while anna.api("GET", "me")["quota"]["total"] != 1_000_000:
+        time.sleep(0.1)
     assert anna.dav("PUT", "old", bytes(600_000)).status == 201 and anna.dav("DELETE", "old").status == 204
     reply = anna.dav("PUT", "new", bytes(600_000))
     assert reply.status == 507 and b"empty the trash" in reply.body
