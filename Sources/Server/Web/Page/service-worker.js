@@ -35,7 +35,9 @@ addEventListener("fetch", (event) => {
     const { origin, pathname, search } = new URL(request.url);
     if (origin !== location.origin) return;
     if (pathname.startsWith("/kept/")) event.respondWith(caches.match(request));
-    else if (request.mode === "navigate" && !otherPaths.test(pathname) && !signedQuery.test(search)) {
+    else if (
+        request.mode === "navigate" && !otherPaths.test(pathname) && !signedQuery.test(search)
+    ) {
         event.respondWith(openPage(event));
     }
 });
@@ -46,8 +48,7 @@ async function openPage(event) {
             signal: AbortSignal.timeout(timeoutMilliseconds),
         });
         // Other addresses, such as /metrics, must not replace the cached page.
-        const isPage =
-            response.ok &&
+        const isPage = response.ok &&
             response.headers.get("Content-Type")?.startsWith("text/html") &&
             response.headers.get("Content-Security-Policy") !== "sandbox";
         if (isPage) event.waitUntil(cachePage(response.clone()).catch(() => {}));

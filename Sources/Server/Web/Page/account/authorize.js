@@ -23,7 +23,10 @@ customElements.define(
                 this.#showConsent(flow, app, await this.#user());
             } catch (error) {
                 if (error.code === "login_flow_expired") {
-                    return this.#show("This request has expired", "Start the login again in the app.");
+                    return this.#show(
+                        "This request has expired",
+                        "Start the login again in the app.",
+                    );
                 }
                 const retry = form([], "Try again", () => this.#start());
                 this.#show("Couldn't open this request", errorMessage(error), retry);
@@ -56,12 +59,20 @@ customElements.define(
                 this.#start();
             };
             const deny = () => this.#show("Access not granted", "You can close this window.");
-            const button = (title, onclick) => h("button.command", { type: "button", onclick }, title);
-            const facts = [["App", app.app_name], ["IP address", app.address], ["Account", user.name]];
+            const button = (title, onclick) =>
+                h("button.command", { type: "button", onclick }, title);
+            const facts = [["App", app.app_name], ["IP address", app.address], [
+                "Account",
+                user.name,
+            ]];
             this.#show(
                 "Connect this app?",
                 "It will be able to read, change, delete and share all your files.",
-                h("dl", {}, facts.flatMap(([name, text]) => [h("dt", {}, name), h("dd", {}, text)])),
+                h(
+                    "dl",
+                    {},
+                    facts.flatMap(([name, text]) => [h("dt", {}, name), h("dd", {}, text)]),
+                ),
                 h(
                     "p",
                     {},
@@ -69,7 +80,12 @@ customElements.define(
                         "If someone sent you this link, cancel.",
                 ),
                 form([], "Grant access", grant),
-                h("footer", {}, button("Cancel", deny), button("Use another account", switchAccount)),
+                h(
+                    "footer",
+                    {},
+                    button("Cancel", deny),
+                    button("Use another account", switchAccount),
+                ),
             );
         }
 
