@@ -59,6 +59,8 @@ dav_trash_delete              DELETE {own_trash}/{second}                     20
 dav_trash_delete              DELETE {trash}                                  204 403 403 403 403 401 204
 ocs_user                      GET {ocs}/cloud/users/{name}                    200 403 403 403 200 401 200
 ocs_app_password              GET {ocs}/core/getapppassword                   403 403 403 403 403 401 403
+ocs_search_providers          GET {ocs}/search/providers                      200 200 200 200 200 401 200
+ocs_search                    GET {ocs}/search/providers/files/search?term=se 200 200 200 200 200 401 200
 ocs_sharees                   GET {sharing}/sharees?search=nobody             200 200 200 200 200 401 200
 ocs_share_list                GET {sharing}/shares?path={path}                200 200 200 404 200 401 200
 ocs_share_create              POST {sharing}/shares share                     200 403 403 404 403 401 200
