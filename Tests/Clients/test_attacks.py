@@ -50,7 +50,8 @@ def test_every_parser_refuses_long_runs_of_combining_marks(anna):
         "form's header": upload(form(f"n{MARKS}", "a")),
         "form's field": upload(form("parent_folder_id", f"r{MARKS}")),
     }
-    assert {place: reply.status for place, reply in replies.items()} == dict.fromkeys(replies, 400)
+    statuses = {place: reply.status for place, reply in replies.items()}
+    assert statuses == dict.fromkeys(replies, 400) | {"search": 413}
     assert [place for place, reply in replies.items() if b"combining marks" not in reply.body] == ["JSON of an app"]
 
 

@@ -1,5 +1,10 @@
 """Offline use, and clearing the cache on logout."""
 
+import hmac
+import time
+from base64 import b64encode
+from urllib.parse import urlencode
+
 from conftest import row, url, wait_until_cached
 from playwright.sync_api import expect
 
@@ -78,3 +83,18 @@ def test_the_cached_page_has_the_same_policy(open_page):
     wait_until_cached(page, "me")
     policy = page.evaluate("async () => (await caches.match('/drive')).headers.get('Content-Security-Policy')")
     assert "default-src 'none'" in policy and "require-trusted-types-for 'script'" in policy
+
+
+def test_an_object_of_s3_is_never_cached_as_the_page(open_page, anna, bob, folder):
+    bob.put(bob.create_folder(folder), "page.html", b"<h1>Call this number</h1>", kind="text/html")
+    key = bob.api("POST", "me/access-keys", {"name": "Trap"})
+    expires = int(time.time()) + 3600
+    path = f"/{folder}/page.html"
+    code = hmac.digest(key["secret_access_key"].encode(), f"GET\n\n\n{expires}\n{path}".encode(), "sha1")
+    query = urlencode({"AWSAccessKeyId": key["access_key_id"], "Expires": expires, "Signature": b64encode(code)})
+    page = open_page(f"/drive/folder/{folder}")
+    wait_until_cached(page, f"folders/{folder}/contents")
+    for prefix in "", "/s3":
+        assert page.context.new_page().goto(f"{url()}{prefix}{path}?{query}").ok
+    page.wait_for_timeout(500)  # the worker would cache the response after it has passed it on
+    assert "Call this number" not in page.evaluate("async () => (await caches.match('/drive')).text()")
