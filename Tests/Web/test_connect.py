@@ -49,6 +49,22 @@ def test_a_phone_that_opens_the_settings_directly_gets_its_key(open_page, user):
     expect(page.get_by_role("button", name="Revoke Backup program (S3)")).to_be_visible()
 
 
+def test_an_older_session_confirms_with_its_password(open_page, user):
+    def answer_as_to_an_older_session(route):
+        if "current_password" in route.request.post_data_json:
+            return route.continue_()
+        route.fulfill(status=403, json={"error": {"code": "confirmation_required", "message": "log in again"}})
+
+    page = open_page(user=user, service_workers="block")
+    page.route("**/api/v1/me/tokens", answer_as_to_an_older_session)
+    open_from_menu(page, user)
+    page.get_by_role("button", name="Continue").click()
+    page.get_by_label("Your password").fill(user.password)
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("textbox", name="App password")).not_to_have_value("")
+    expect(page.get_by_role("dialog")).to_have_count(1)
+
+
 @pytest.mark.parametrize("kind, label, then, expected", [
     ("Nextcloud", "nextcloudcmd", "ls Cairn", "Letters"),
     ("WebDAV", "curl", "$CAIRN ls", "notes.txt"),
