@@ -275,3 +275,14 @@ def test_a_long_listing_is_whole_or_broken_off(anna):
         anna.api("DELETE", f"files/{folder}?permanent=true")
         with pytest.raises((http.client.IncompleteRead, OSError)):
             response.read()
+
+
+def test_a_listing_is_whole_if_its_pages_end_early_because_of_large_properties(anna):
+    # A shard ends a page after 512 KiB of properties, so these files take three pages.
+    names = [f"{number:02}" for number in range(80)]
+    assert anna.dav("PUT", "00", "").status == 201
+    assert list(patch(anna, "00", "".join(f"<x:p{number}>{'v' * 900}</x:p{number}>" for number in range(15)))) == [200]
+    for name in names[1:]:
+        assert place(anna, "COPY", "00", name).status == 201
+    found = listing(anna.dav("PROPFIND", "", propfind("d:getetag", "x:p0"), {"Depth": "1"}))
+    assert list(found) == ["/dav/"] + [f"/dav/{name}" for name in names]
