@@ -63,8 +63,13 @@ def test_boto3_transfers_with_its_defaults(anna, new_balancer, is_plain):
     source = make_tree(anna.home / "source", large=9 * MIB, count=0)
     s3 = anna.s3(new_balancer(offset=5, is_plain=is_plain).url)
     s3.create_bucket(Bucket="tree")
+    forms = set()
+    for operation in "PutObject", "UploadPart":
+        s3.meta.events.register(
+            f"before-send.s3.{operation}", lambda request, **_: forms.add(request.headers["X-Amz-Content-SHA256"]))
     for path in hashes(source):
         s3.upload_file(source / path, "tree", path)
+    assert is_plain or forms == {b"STREAMING-UNSIGNED-PAYLOAD-TRAILER"}
     pages = s3.get_paginator("list_objects_v2").paginate(Bucket="tree", PaginationConfig={"PageSize": 4})
     keys = [entry["Key"] for page in pages for entry in page["Contents"]]
     assert keys == sorted(hashes(source), key=str.encode)
@@ -103,3 +108,21 @@ def test_restic_backs_up_prunes_and_restores(anna, new_balancer, is_plain):
     restic("check", "--read-data")
     restic("restore", "latest", "--target", "back")
     assert hashes(anna.home / "back/source") == hashes(source)
+
+
+@needs("rclone")
+def test_a_mirror_never_loses_a_decomposed_name_silently(anna, s3_gateway):
+    source = anna.home / "source"
+    source.mkdir()
+    for name, size in ("cafe\u0301", 1), ("large e\u0301", 9 * MIB), ("th\u00e9", 1):
+        (source / name).write_bytes(bytes(size))
+    aws = anna.aws(s3_gateway.url)
+    aws("s3", "mb", "s3://tree")
+    refused = aws("s3", "sync", "--delete", source, "s3://tree", check=False)
+    assert refused.returncode != 0 and refused.stdout.count("Unicode form C") == 2
+    assert "Unicode form C" in aws("s3", "cp", "s3://tree/th\u00e9", "s3://tree/e\u0301", check=False).stdout
+    assert list(anna.stored("tree")) == ["th\u00e9"]
+    rclone = anna.rclone("s3", s3_gateway.url)
+    rclone("sync", source, "cairn:tree")
+    assert "There was nothing to transfer" in rclone("sync", "-v", source, "cairn:tree").stdout
+    assert sorted(anna.stored("tree")) == ["caf\u00e9", "large \u00e9", "th\u00e9"]

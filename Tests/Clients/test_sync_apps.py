@@ -6,7 +6,7 @@ import time
 
 import pytest
 
-from accounts import CAIRN, MIB, hashes, make_tree, needs
+from accounts import MIB, hashes, make_tree, needs
 
 NEXTCLOUD = pytest.param("nextcloudcmd", marks=needs("nextcloudcmd"))
 OWNCLOUD = pytest.param("owncloudcmd", marks=needs("owncloudcmd"))
@@ -23,6 +23,11 @@ def backdate(folder):
 
 
 backdate.count = 0
+
+
+def outwait_backoff():
+    """For 25 seconds, the apps skip a file whose transfer has failed."""
+    time.sleep(26)
 
 
 def contents(folder, pattern):
@@ -47,12 +52,11 @@ def test_two_computers_exchange_edits_renames_and_conflicts(anna, gateway, progr
     shutil.rmtree(desktop / "sub folder ü")
     backdate(laptop), backdate(desktop)
     before = gateway.bytes_up + gateway.bytes_down
-    for sync in sync_laptop, sync_desktop, sync_laptop:
+    # The second run on the desktop uploads the conflicted copy that the first has made.
+    for sync in sync_laptop, sync_desktop, sync_desktop, sync_laptop:
         sync()
     assert gateway.bytes_up + gateway.bytes_down - before < 2 * MIB, "a renamed file was transferred again"
-    # The apps keep a conflicted copy on the computer that made it.
-    assert contents(desktop, "UPPER*") == ["from the desktop", "from the laptop"]
-    next(desktop.glob("UPPER (*")).unlink()
+    assert contents(laptop, "UPPER*") == ["from the desktop", "from the laptop"]
     assert hashes(desktop) == anna.stored() == hashes(laptop)
     assert (laptop / "a/b/c/new.txt").exists() and not (laptop / "sub folder ü").exists()
 
@@ -67,6 +71,7 @@ def test_an_interrupted_upload_resumes(anna, gateway, program):
     sync(check=False, **fixed_pieces)
     assert gateway.is_closed and "large.bin" not in anna.stored()
     gateway.is_closed, before = False, gateway.bytes_up
+    outwait_backoff()
     sync(**fixed_pieces)
     assert anna.stored() == hashes(laptop)
     assert gateway.bytes_up - before < 35 * MIB
@@ -77,8 +82,8 @@ def test_a_shared_folder_is_synced_with_its_rights(anna, ben, gateway, program):
     editable, readable = ben.create_folder("Plans"), ben.create_folder("Rules")
     ben.put(editable, "plan.txt", b"first")
     ben.put(readable, "rule.txt", b"rule")
-    ben.run(CAIRN, "share", "/Plans", "--with", anna.name, "--permission", "editor")
-    ben.run(CAIRN, "share", "/Rules", "--with", anna.name, "--permission", "viewer")
+    ben.cairn("share", "/Plans", "--with", anna.name, "--permission", "editor")
+    ben.cairn("share", "/Rules", "--with", anna.name, "--permission", "viewer")
     while len(anna.api("GET", "shared-with-me")["items"]) < 2:
         time.sleep(0.1)
     laptop = anna.home / "laptop"
@@ -100,7 +105,7 @@ def test_cairn_sync_and_nextcloud_share_a_folder(anna, gateway):
 
     def sync_both():
         for _ in range(2):
-            anna.run(CAIRN, "sync", native, "--remote", "/Team", "--once")
+            anna.cairn("sync", native, "--remote", "/Team", "--once")
             backdate(other)
             sync_other()
         assert hashes(native) == anna.stored("Team") == hashes(other / "Team")
@@ -116,3 +121,18 @@ def test_cairn_sync_and_nextcloud_share_a_folder(anna, gateway):
     sync_both()
     assert sorted(path.name for path in native.glob("[elmr]*")) == ["empty", "moved", "renamed"]
     assert (native / "empty").read_text() == "other"
+
+    (native / "UPPER.txt").write_text("from cairn sync")
+    (other / "Team/UPPER.txt").write_text("from the app")
+    backdate(native), backdate(other)
+    sync_other()
+    sync_both()
+    assert contents(native, "UPPER*") == ["from cairn sync", "from the app"]
+
+
+@both_apps
+def test_a_file_with_the_time_0_is_downloaded(anna, gateway, program):
+    assert anna.dav("PUT", "unpacked.txt", b"text", {"X-OC-Mtime": "0"}).status == 201
+    anna.syncer(program, gateway.url, anna.home / "laptop")()
+    assert hashes(anna.home / "laptop") == anna.stored()
+    assert b"01 Jan 1970 00:00:00" in anna.dav("PROPFIND", "unpacked.txt").body

@@ -8,8 +8,8 @@ import urllib.parse
 
 import pytest
 
-from accounts import AWKWARD_NAMES, CAIRN, MIB
-from local_cluster import PORT
+from accounts import AWKWARD_NAMES, MIB
+from local_cluster import PORT, cluster
 
 PREFIXES = {"d": "DAV:", "oc": "http://owncloud.org/ns", "nc": "http://nextcloud.org/ns", "x": "urn:x"}
 DECLARATIONS = " ".join(f'xmlns:{prefix}="{uri}"' for prefix, uri in PREFIXES.items())
@@ -99,6 +99,20 @@ def test_only_an_app_password_gives_access(anna, ben):
     assert page["Content-Security-Policy"] == "sandbox" and page["Content-Disposition"].startswith("attachment")
 
 
+def test_a_session_is_told_to_use_an_app_password(anna):
+    reply = anna.request("GET", "/dav/", headers={"Authorization": f"Bearer {anna.token}"})
+    assert reply.status == 401 and b"cairn api-token create" in reply.body
+
+
+def test_a_full_drive_names_the_trash_that_fills_it(anna):
+    cluster("cairn", "admin", "user", "set", anna.name, "--quota", "1MB")
+    while anna.api("GET", "me")["quota"]["total"] != 1_000_000:
+        time.sleep(0.1)
+    assert anna.dav("PUT", "old", bytes(600_000)).status == 201 and anna.dav("DELETE", "old").status == 204
+    reply = anna.dav("PUT", "new", bytes(600_000))
+    assert reply.status == 507 and b"empty the trash" in reply.body
+
+
 def test_a_read_only_token_changes_nothing(anna):
     anna.dav("PUT", "a", "a")
     anna.app_password = anna.api("POST", "me/tokens", {"name": "Viewer", "is_read_only": True})["token"]
@@ -110,7 +124,7 @@ def test_a_read_only_token_changes_nothing(anna):
 @pytest.mark.parametrize("role, letters", [("viewer", "SG"), ("commenter", "SG"), ("editor", "SGDNVW")])
 def test_a_share_allows_what_its_role_allows(anna, ben, role, letters):
     ben.put(ben.create_folder("Plans"), "a", b"a")
-    ben.run(CAIRN, "share", "/Plans", "--with", anna.name, "--permission", role)
+    ben.cairn("share", "/Plans", "--with", anna.name, "--permission", role)
     while not anna.api("GET", "shared-with-me")["items"]:
         time.sleep(0.1)
     share = "Shared with me/Plans"
@@ -261,3 +275,14 @@ def test_a_long_listing_is_whole_or_broken_off(anna):
         anna.api("DELETE", f"files/{folder}?permanent=true")
         with pytest.raises((http.client.IncompleteRead, OSError)):
             response.read()
+
+
+def test_a_listing_is_whole_if_its_pages_end_early_because_of_large_properties(anna):
+    # A shard ends a page after 512 KiB of properties, so these files take three pages.
+    names = [f"{number:02}" for number in range(80)]
+    assert anna.dav("PUT", "00", "").status == 201
+    assert list(patch(anna, "00", "".join(f"<x:p{number}>{'v' * 900}</x:p{number}>" for number in range(15)))) == [200]
+    for name in names[1:]:
+        assert place(anna, "COPY", "00", name).status == 201
+    found = listing(anna.dav("PROPFIND", "", propfind("d:getetag", "x:p0"), {"Depth": "1"}))
+    assert list(found) == ["/dav/"] + [f"/dav/{name}" for name in names]

@@ -47,10 +47,8 @@ package final class HTTPService: Sendable {
         jobs = try BackgroundJobs(
             handlers, authenticator, node: node, registry: registry, logger: log.logger(for: "jobs")
         )
-        var onlyS3 = services
-        onlyS3.servesOnlyS3 = true
         let listeners: [(Endpoint, ServiceTable)] =
-            settings.listen.map { ($0, services) } + settings.s3Listen.map { ($0, onlyS3) }
+            settings.listen.map { ($0, services) } + settings.s3Listen.map { ($0, services.onlyS3) }
         let page = WebPageSource(
             folder: settings.webFolder, on: try EventLoop(name: "page", mayBlock: true))
         mainServerCount = loops.count * settings.listen.count
@@ -192,8 +190,9 @@ package final class HTTPService: Sendable {
         let table = ServiceTable(
             rest: rest, dav: DAVService(files, admitter, thumbnails),
             s3: S3Service(
-                files, admitter, prefix: ServiceTable.s3Prefix),
-            rootS3: S3Service(files, admitter, prefix: ""))
+                files, admitter, prefix: S3Service.pathPrefix),
+            rootS3: S3Service(files, admitter, prefix: "", reserving: ServiceTable.siteNames),
+            soleS3: S3Service(files, admitter, prefix: ""))
         let textJobs: [any JobHandler] = [JobKind.text, .ocr].map { kind in
             TextJobs(kind, in: folder.path + "/pictures", files) {
                 try EventLoop(name: $0, mayBlock: true)
