@@ -148,6 +148,22 @@ extension Files {
         #expect(names == ["b", "c", "a", "d", "e"])
     }
 
+    @Test func `a share whose drive doesn't answer is an error, and never a missing entry`() throws
+    {
+        try put("own", "x", by: bob)
+        try node.stall(anna.drive)
+        #expect(try text("own", for: bob) == "x")
+        for path in ["", shared, "\(shared)/team"] {
+            let kind = try node.run { [bob] files -> ServiceError.Kind? in
+                do { _ = try await files.names(path, bob) } catch {
+                    return ServiceError(error)?.kind
+                }
+                return nil
+            }
+            #expect(kind == .unavailable, "\(path)")
+        }
+    }
+
     @Test func `a folder's size follows its files, and is absent if it has too many`() throws {
         try folder("team/inner", by: anna)
         try put("team/x", "12", by: anna)

@@ -131,6 +131,20 @@ final class VirtualFiles: @unchecked Sendable {
         try #require(answer.refused == nil)
     }
 
+    /// Makes a drive stop answering, as if the move of its slot had stalled.
+    func stall(_ drive: DriveID) throws {
+        let (_, groups, lane) = try #require(parts)
+        for step in [SlotStep.leave, .freeze] {
+            let step = StepSlot(
+                slot: HashSlots.slot(of: drive.rawValue), move: 1, step: step, other: 2)
+            try run { _ in
+                _ = try await groups.command(
+                    group: 1, encoded(DriveCommand(body: .stepSlot(step))),
+                    until: lane.clock.now() + .seconds(5))
+            }
+        }
+    }
+
     /// The code of the error, or nil if the call succeeds.
     func refusal<Value>(_ body: @escaping @Sendable (Files) async throws -> Value) -> String? {
         do { try run(body) } catch { return ServiceError(error)?.code ?? "\(error)" }
