@@ -30,8 +30,9 @@ final class JobCluster: @unchecked Sendable {
     private(set) var gateways: [Gateway?] = [nil, nil, nil]
     var counts: [String: Int] = [:]
     var flaw: String?
-    /// The number of commands and queries that the shards have received.
-    var requestCount = 0
+    /// The commands and queries about jobs that the shards have received. Nil while
+    /// they aren't recorded.
+    var requests: [String]?
     /// Whether handlers fail, pause and take longer than their leases.
     var hasFaults = true
     var random: SeededGenerator
@@ -149,7 +150,7 @@ extension JobCluster.Gateway: Sendable {
     }
 }
 
-/// Counts the shards' requests, and answers `checkQuery` with the inconsistencies in their rows.
+/// Records the workers' requests, and answers `checkQuery` with the inconsistencies in their rows.
 struct CheckedMachine: StateMachine {
     static let checkQuery: [UInt8] = [0]
 
@@ -161,14 +162,22 @@ struct CheckedMachine: StateMachine {
         _ operation: ArraySlice<UInt8>, index: UInt64, time: UInt64,
         to state: inout MutableStateMachineView
     ) throws(StoreError) -> [UInt8] {
-        if StateMachineFactory.hasDrives(state.group) { cluster.requestCount += 1 }
+        if cluster.requests != nil, StateMachineFactory.hasDrives(state.group),
+            case .job(let command) = decoded(DriveCommand.self, operation)?.body
+        {
+            cluster.requests?.append("\(command)")
+        }
         return try inner.apply(operation, index: index, time: time, to: &state)
     }
 
     func answer(_ query: [UInt8], from state: ReadOnlyStateMachineView) throws(StoreError)
         -> [UInt8]
     {
-        if StateMachineFactory.hasDrives(state.group) { cluster.requestCount += 1 }
+        if cluster.requests != nil, StateMachineFactory.hasDrives(state.group),
+            case .jobs(let question) = decoded(ShardQuery.self, query)?.question
+        {
+            cluster.requests?.append("\(question)")
+        }
         guard query == Self.checkQuery else { return try inner.answer(query, from: state) }
         return Array(
             try ConsistencyChecker.problems(in: state, limits: limits).joined(separator: "; ").utf8)

@@ -24,10 +24,10 @@ extension JobSimulation {
             for drive in Self.drives { try await dropRemainingJobs(in: drive, gateway) }
         }
         simulator.run(for: .seconds(8))
-        let requestCount = cluster.requestCount
+        cluster.requests = []
         simulator.run(for: .seconds(20))
-        if cluster.flaw == nil, cluster.requestCount != requestCount {
-            cluster.flaw = "idle shards got \(cluster.requestCount - requestCount) requests"
+        if cluster.flaw == nil, let requests = cluster.requests, !requests.isEmpty {
+            cluster.flaw = "idle workers have sent \(requests.prefix(5))"
         }
         perform("the rows") { gateway in
             for shard in JobCluster.shards {
