@@ -40,7 +40,7 @@ final class JobCluster: @unchecked Sendable {
     private var hasStarted = [false, false, false]
     private var limits = Limits()
 
-    init(_ simulator: Simulator) {
+    init(_ simulator: Simulator, mayHaveShortQueues: Bool) {
         self.simulator = simulator
         network = VirtualNetwork(simulator: simulator)
         machines = (1...3).map { VirtualWorld.Machine(name: "n\($0)", simulator: simulator) }
@@ -50,7 +50,7 @@ final class JobCluster: @unchecked Sendable {
         limits.jobs.attemptCountMax = 3
         limits.jobs.backfillItemCount = 5
         limits.jobs.backfillJobCount = 2
-        if random.chance(0.5) { limits.jobs.countMax = 3 }
+        if mayHaveShortQueues, random.chance(0.5) { limits.jobs.countMax = 3 }
         for place in machines.indices {
             machines[place].whenDown = { [unowned self] in
                 gateways[place] = nil

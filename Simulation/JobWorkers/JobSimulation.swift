@@ -27,10 +27,10 @@ package final class JobSimulation: @unchecked Sendable {
     private var random: SeededGenerator
     private var numberLast: UInt64 = 0
 
-    package init(seed: UInt64, keepsTimeline: Bool = false) {
+    package init(seed: UInt64, keepsTimeline: Bool = false, mayHaveShortQueues: Bool = true) {
         simulator = Simulator(seed: seed, keepsTimeline: keepsTimeline)
         random = simulator.draws(for: "users")
-        cluster = JobCluster(simulator)
+        cluster = JobCluster(simulator, mayHaveShortQueues: mayHaveShortQueues)
     }
 
     package var counts: [String: Int] { cluster.counts }
@@ -51,6 +51,31 @@ package final class JobSimulation: @unchecked Sendable {
         heal()
         check()
         if simulator.escapeCount > 0 { return "something left for real threads or clocks" }
+        return cluster.flaw
+    }
+
+    /// Gives one drive many slow jobs, and the other many quick ones. Returns a flaw unless the quick
+    /// ones are done before a second round of slow ones could end.
+    package func runBesideSlowJobs() -> String? {
+        defer { simulator.end() }
+        cluster.hasFaults = false
+        simulator.run(for: .seconds(5))
+        perform("the setup") { try await self.setUp($0) }
+        announceControlChange()
+        perform("putting jobs") { gateway in
+            for (drive, payload) in zip(Self.drives, [SimulatedHandler.slow, nil]) {
+                for subject in 1...40 as ClosedRange<UInt64> {
+                    let put = PutJob(subject: subject, payload: payload, delay: 0)
+                    try await gateway.send(.put(put), .maintenance, to: drive)
+                }
+            }
+        }
+        simulator.run(for: .seconds(55))
+        perform("counting jobs") { [self] gateway in
+            let queues = try await queues(of: Self.drives[1], gateway)
+            let count = queues.reduce(0) { $0 + $1.count - $1.scheduleCount }
+            if count > 0 { cluster.flaw = "\(count) quick jobs still wait" }
+        }
         return cluster.flaw
     }
 

@@ -16,6 +16,8 @@ struct SimulatedHandler: JobHandler {
 
     /// The payload of a job that always fails.
     static let poison: [UInt8] = [1]
+    /// The payload of a job that takes half a minute.
+    static let slow: [UInt8] = [2]
 
     let kind: JobKind
     let cluster: JobCluster
@@ -32,6 +34,7 @@ struct SimulatedHandler: JobHandler {
         let result = try await result(of: job)
         await lane.sleep(
             cluster.random.duration(in: .zero...(.milliseconds(isFaulty(0.1) ? 5_000 : 200))))
+        if job.payload == Self.slow { await lane.sleep(.seconds(30)) }
         if job.payload == Self.poison || isFaulty(0.2) { throw Failure() }
         if isFaulty(0.1) { throw JobPaused("a service is down") }
         return result

@@ -9,6 +9,10 @@ import Testing
         #expect(run.counts["jobs checked"] ?? 0 > 0)
     }
 
+    @Test func `a drive's slow jobs don't hold up each job of another drive`() {
+        #expect(JobSimulation(seed: 1, mayHaveShortQueues: false).runBesideSlowJobs() == nil)
+    }
+
     @Test func `a seed repeats its run`() {
         let runs = [JobSimulation(seed: 5), JobSimulation(seed: 5)]
         for run in runs { _ = run.run() }

@@ -185,11 +185,12 @@ extension JobWorker {
     /// Queries the stale shards. Returns when to query those that remain.
     func refreshHeads(of kind: KindState) async -> Instant? {
         let name = kind.handler.kind
+        kind.slowDrives = kind.slowDrives.filter { $0.value > now }
         for shard in kind.staleShards.sorted()
         where !isStopped && discovery.nextQueries[name]?[shard] ?? now <= now {
             kind.staleShards.remove(shard)
             do {
-                kind.heads[shard] = try await head(of: name, in: shard)
+                kind.heads[shard] = try await head(of: kind, in: shard)
             } catch {
                 // Each attempt may take long, and the other shards' jobs wait meanwhile.
                 kind.heads[shard] = nil
@@ -199,16 +200,23 @@ extension JobWorker {
         return kind.staleShards.map { discovery.nextQueries[name]?[$0] ?? now }.min()
     }
 
-    private func head(of kind: JobKind, in shard: UInt64) async throws -> QueueHead? {
-        var question = JobQueuesQuery(kind: kind, countMax: 1)
+    private func head(of kind: KindState, in shard: UInt64) async throws -> QueueHead? {
+        let countMax = 1 + UInt32(min(kind.slowDrives.count, 64))
+        var question = JobQueuesQuery(kind: kind.handler.kind, countMax: countMax)
         while true {
             let page = try await query(.queues(question), shard)
-            if let found = page.drives.first {
+            let heads = page.drives.compactMap { found -> QueueHead? in
                 guard let queue = found.queues.first, let due = queue.due, due < .max else {
                     return nil
                 }
                 return QueueHead(drive: found.drive, due: due, changed: queue.changed)
             }
+            if heads.count > 1 {
+                let date = await groups.timeAgreed()
+                let quick = heads.first { $0.isDue(at: date) && kind.slowDrives[$0.drive] == nil }
+                if let quick { return quick }
+            }
+            if !page.drives.isEmpty { return heads.first }
             guard let cursor = page.cursor else { return nil }
             question.cursor = cursor
         }

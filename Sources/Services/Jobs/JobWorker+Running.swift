@@ -15,6 +15,7 @@ extension JobWorker {
     /// The bounds for the delay of a job that waits for an operator. In between, the delay is the
     /// job's age, so that many such jobs cause few commands.
     private static let hindranceTimes = Duration.seconds(60)...Duration.seconds(3_600)
+    private static let slowJobTime = Duration.seconds(10)
 
     func start(_ job: Job, _ kind: KindState) {
         let handler = kind.handler
@@ -62,10 +63,17 @@ extension JobWorker {
             outcome = work.isCancelled ? .abandoned : await fail(job, error)
         }
         if let place = place(of: job) { running.remove(at: place).renewal.disarm() }
+        noteDuration(now - began, of: job)
         state(of: job)?.runningCount -= 1
         state(of: job)?.staleShards.insert(discovery.slots.shard(of: job.drive.rawValue))
         observer(job, outcome, now - began)
         wake()
+    }
+
+    private func noteDuration(_ duration: Duration, of job: Job) {
+        guard duration >= Self.slowJobTime, let kind = state(of: job) else { return }
+        let drive = job.drive.rawValue
+        kind.slowDrives[drive] = max(kind.slowDrives[drive] ?? now, now + duration)
     }
 
     private func finish(_ job: Job, with result: JobResult) async throws {

@@ -13,6 +13,8 @@ package import World
 /// 3. One kind never takes all slots, so a slow kind can't block the others.
 /// 4. It enables its kinds in all drives, once every node knows jobs (`+Discovery`).
 /// 5. Workers don't coordinate. The leases of the drives decide between them.
+/// 6. After a slow job, other drives come first for as long as it has taken. Otherwise each of their
+///    jobs would wait for another slow one.
 package actor JobWorker {
     package struct Settings: Sendable {
         /// The number of jobs of one kind that run at the same time. All kinds together get one more.
@@ -55,6 +57,8 @@ package actor JobWorker {
         var heads: [UInt64: QueueHead] = [:]
         /// The shards that have to be queried again.
         var staleShards: Set<UInt64> = []
+        /// The drives of invariant 6, and until when each comes last.
+        var slowDrives: [UInt64: Instant] = [:]
 
         init(_ handler: any JobHandler) { self.handler = handler }
     }
@@ -64,6 +68,8 @@ package actor JobWorker {
         let due: UInt64
         /// The time that the shard had reached. It is ahead of the date after clocks were corrected.
         let changed: UInt64
+
+        func isDue(at date: UInt64) -> Bool { due <= max(date, changed) }
     }
 
     /// The changes that other threads have reported.
@@ -197,7 +203,9 @@ package actor JobWorker {
             let heads = kind.heads.sorted { ($0.value.due, $0.key) < ($1.value.due, $1.key) }
             guard !heads.isEmpty else { continue }
             let date = await groups.timeAgreed()
-            if let first = heads.first(where: { $0.value.due <= max(date, $0.value.changed) }) {
+            let due = heads.filter { $0.value.isDue(at: date) }
+            if let first = due.first(where: { kind.slowDrives[$0.value.drive] == nil }) ?? due.first
+            {
                 ready.append((kind, first.key, first.value))
             } else {
                 next = min(next, now + .nanoseconds(heads[0].value.due - date))
