@@ -39,7 +39,7 @@ typedef struct {
 
 typedef enum { HEADERS, BODY, CHUNK_SIZE, CHUNK, CHUNK_END, TRAILER, DONE } Phase;
 
-enum { BLOCK = 256 << 10, TEXT_MAX = 256 << 10, LINES_MAX = 8 << 10, PATIENCE_MS = 120000 };
+enum { BLOCK = 256 << 10, TEXT_MAX = 16 << 20, LINES_MAX = 8 << 10, PATIENCE_MS = 120000 };
 
 typedef struct {
     int socket, port, status, is_blocked, will_close;
