@@ -27,6 +27,13 @@ import World
 
     private func rest() { node.simulator.run(for: .seconds(2)) }
 
+    /// Makes changes that the index lacks when this returns, however long they take.
+    private func unseen(_ change: () throws -> Void) throws {
+        try node.run { [indexer] _ in await indexer.stop() }
+        try change()
+        try follow(gateways: [1])
+    }
+
     private func folder(_ name: String, in parent: ItemID? = nil) throws -> ItemID {
         try node.run { [anna] in
             try await $0.createFolder(name, in: parent ?? .root(of: anna.drive), for: anna).id
@@ -144,13 +151,18 @@ import World
         let trashed = try save("b.txt", "old", in: team)
         try share(team)
         rest()
-        try save("a.txt", "new", in: team)
-        try save("c.txt", "more", in: team)
+        try unseen {
+            try save("a.txt", "new", in: team)
+            try save("c.txt", "more", in: team)
+        }
         let shared = try search("old", as: bob)
-        #expect(shared.results.map(\.item.name) == ["b.txt"] && shared.pendingCount == 1)
+        #expect(shared.results.map(\.item.name) == ["b.txt"])
+        #expect(shared.pendingCount == 1)
         rest()
-        try save("c.txt", "even more", in: team)
-        try node.run { [anna] in try await $0.trash(trashed, for: anna) }
+        try unseen {
+            try save("c.txt", "even more", in: team)
+            try node.run { [anna] in try await $0.trash(trashed, for: anna) }
+        }
         let own = try search("old")
         #expect(own.results.isEmpty && own.pendingCount == 2)
         try node.run { [anna] in try await $0.restore(trashed, for: anna) }
