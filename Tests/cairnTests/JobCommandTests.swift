@@ -22,16 +22,17 @@ import Testing
             guard made.code == 0 else { return }
             _ = try shell.output(
                 "echo nothing > b.png && cairn put a.png /a.png && cairn put b.png /b.png")
-            let done = #"cairn_job_attempts_total{kind="thumbnail",outcome="done"} 2"#
-            for _ in 0..<600 where try !server.metricsAnswer(to: "GET /metrics").contains(done) {
+            let idle = #""kind":"thumbnail","running":0,"waiting":0,"dead":0"#
+            var (jobs, listing) = ("", "")
+            for _ in 0..<300 {
+                listing = try server.answer(
+                    to: "GET /api/v1/folders/root/contents", token: anna.token)
+                jobs = try server.cairn("admin", "jobs", "--json").output
+                if listing.contains("blur_hash"), jobs.contains(idle) { break }
                 usleep(200_000)
             }
-            let listing = try server.answer(
-                to: "GET /api/v1/folders/root/contents", token: anna.token)
             #expect(listing.ranges(of: "blur_hash").count == 1, "\(listing)")
-            let jobs = try server.cairn("admin", "jobs", "--json").output
-            #expect(
-                jobs.contains(#""kind":"thumbnail","running":0,"waiting":0,"dead":0"#), "\(jobs)")
+            #expect(jobs.contains(idle), "\(jobs)")
         }
     }
 }
