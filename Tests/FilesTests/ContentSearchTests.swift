@@ -27,13 +27,6 @@ import World
 
     private func rest() { node.simulator.run(for: .seconds(2)) }
 
-    /// Makes changes that the index lacks when this returns, however long they take.
-    private func unseen(_ change: () throws -> Void) throws {
-        try node.run { [indexer] _ in await indexer.stop() }
-        try change()
-        try follow(gateways: [1])
-    }
-
     private func folder(_ name: String, in parent: ItemID? = nil) throws -> ItemID {
         try node.run { [anna] in
             try await $0.createFolder(name, in: parent ?? .root(of: anna.drive), for: anna).id
@@ -150,19 +143,16 @@ import World
         try save("a.txt", "old", in: team)
         let trashed = try save("b.txt", "old", in: team)
         try share(team)
+        // Bob's own drive counts as pending until it has been used and indexed.
+        _ = try search("old", as: bob)
         rest()
-        try unseen {
-            try save("a.txt", "new", in: team)
-            try save("c.txt", "more", in: team)
-        }
+        try save("a.txt", "new", in: team)
+        try save("c.txt", "more", in: team)
         let shared = try search("old", as: bob)
-        #expect(shared.results.map(\.item.name) == ["b.txt"])
-        #expect(shared.pendingCount == 1)
+        #expect(shared.results.map(\.item.name) == ["b.txt"] && shared.pendingCount == 1)
         rest()
-        try unseen {
-            try save("c.txt", "even more", in: team)
-            try node.run { [anna] in try await $0.trash(trashed, for: anna) }
-        }
+        try save("c.txt", "even more", in: team)
+        try node.run { [anna] in try await $0.trash(trashed, for: anna) }
         let own = try search("old")
         #expect(own.results.isEmpty && own.pendingCount == 2)
         try node.run { [anna] in try await $0.restore(trashed, for: anna) }
