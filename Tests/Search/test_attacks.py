@@ -44,3 +44,30 @@ def test_a_hidden_file_displaces_no_hit(anna, ben):
         return not answer["pending"] and not answer["partial"] and answer["facets"]["type"][0]["count"]
 
     assert [eventually(lambda: count(word)) for word in ("takeover", "merger")] == [1000, 1000]
+
+
+@needs("pdftotext")
+def test_cached_pages_follow_the_rights_of_their_file(anna, ben):
+    team = anna.create_folder("Team")
+    for text in "secret", "public":
+        file = anna.put(team, "a.pdf", pdf(text), "application/pdf")
+    paths = [f"files/{file}/pages{rest}" for rest in ("", "/1", "/1/text")]
+
+    def check_refused(query=""):
+        for path in paths:
+            with pytest.raises(AssertionError, match=r", 40[34], "):
+                ben.api("GET", path + query)
+
+    for path in paths:
+        anna.api("GET", path + "?version=1")
+    share = anna.share(team, ben)
+    for path in paths:
+        ben.api("GET", path)
+    check_refused("?version=1")
+    anna.api("DELETE", f"files/{file}")
+    check_refused()
+    anna.api("POST", f"files/{file}/restore")
+    anna.api("DELETE", f"shares/{share['share_id']}")
+    check_refused()
+    drop = anna.api("POST", "shares/public", {"resource_id": team, "permission": "upload"})
+    check_refused(f"?link={drop['short_code']}")
