@@ -43,8 +43,11 @@ import Testing
     @Test func `downloads are safe, bounded and complete`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            // This test counts the renderers that requests hold.
-            _ = try server.cairn("admin", "settings", "set", "thumbnails.pregenerate", "false")
+            // This test counts the renderers and the memory that requests hold, and jobs use both.
+            for setting in ["thumbnails.pregenerate", "search.enabled"] {
+                try #require(
+                    try server.cairn("admin", "settings", "set", setting, "false").code == 0)
+            }
             let anna = try TestUser("anna", of: server)
             let fixture = Fixture(
                 server: server, anna: anna, client: try anna.client(),
