@@ -7,7 +7,8 @@ import Testing
 @Suite(.ownThread) struct StorageSlowTests {
     private func waitUntilSafe(_ cluster: RunningCluster) throws {
         var run = try cluster.cairn("admin", "storage", "status")
-        for _ in 0..<120 where run.code != 0 {
+        // A count of replicas may wait twice for 30 seconds for a node that has just restarted.
+        for _ in 0..<300 where run.code != 0 {
             usleep(500_000)
             run = try cluster.cairn("admin", "storage", "status")
         }
