@@ -60,10 +60,11 @@ package struct Target: Equatable, Sendable {
     /// All query parameters, in order.
     package func queryItems() throws(HTTPError) -> [(name: String, value: String)] {
         guard let query else { return [] }
-        return try query.split(separator: "&").map { (item) throws(HTTPError) in
-            let parts = item.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            let value = parts.count == 2 ? try decoded(parts[1], plusIsSpace: true) : ""
-            return (try decoded(parts[0], plusIsSpace: true), value)
+        // Splitting bytes is much faster than splitting characters, and signed URLs are long.
+        return try query.utf8.split(separator: UInt8(ascii: "&")).map { (item) throws(HTTPError) in
+            let end = item.firstIndex(of: UInt8(ascii: "=")) ?? item.endIndex
+            let value = try decoded(Substring(item[end...].dropFirst()), plusIsSpace: true)
+            return (try decoded(Substring(item[..<end]), plusIsSpace: true), value)
         }
     }
 
