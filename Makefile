@@ -13,6 +13,10 @@ WORK_PACKAGES = fio git libreoffice-writer-nogui rsync sqlite3 vim
 # The clients that judge WebDAV and S3. The short run in `make test` needs only the first list.
 CLIENT_PACKAGES = curl litmus nextcloud-desktop-cmd python3-venv rclone
 MORE_CLIENT_PACKAGES = cadaver davfs2 owncloud-client-cmd restic s3cmd
+# The programs that extract text. The short run in `make test` needs only the first list.
+SEARCH_PACKAGES = bubblewrap poppler-utils python3-venv
+MORE_SEARCH_PACKAGES = forensics-samples-files libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-writer-nogui \
+	libvips-tools tesseract-ocr
 # The examples in the documents use these.
 DOCS_PACKAGES = curl jq python3
 # The benchmark of syncing compares Cairn with these.
@@ -64,7 +68,7 @@ test: deps ## Build everything, check the generated code, run the tests, try the
 	@Tests/timed 'Swift tests and simulator' Tests/run $(TESTED) --skip '$(SLOW_SUITES)'
 	@Tests/timed 'mutation tool' Tests/Mutants/run
 	@Tests/timed 'installation of test tools' cluster/deps $(SWIFT_VERSION_MIN) \
-	    $(BROWSER_PACKAGES) $(SYNC_PACKAGES) $(CLIENT_PACKAGES) $(DOCS_PACKAGES)
+	    $(BROWSER_PACKAGES) $(SYNC_PACKAGES) $(CLIENT_PACKAGES) $(SEARCH_PACKAGES) $(DOCS_PACKAGES)
 	@CAIRN=$(TESTED)/cairn Tests/timed 'web page' Tests/Web/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'sync and mount' Tests/Sync/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'WebDAV and S3' Tests/Clients/run -m smoke
@@ -99,6 +103,7 @@ clients-test: cairn ## Run all tests of WebDAV and S3 with real clients (WORDS="
 	@Tests/Clients/run $(WORDS)
 
 search-test: cairn ## Run all tests of search, extraction and jobs with real nodes (WORDS="-k pdf" picks some)
+	@cluster/deps $(SWIFT_VERSION_MIN) $(SEARCH_PACKAGES) $(MORE_SEARCH_PACKAGES)
 	@Tests/Search/run $(WORDS)
 
 screenshots: cairn web-deps ## Take the screenshots in docs/images again
