@@ -134,7 +134,8 @@ def test_idle_watchers_cost_others_nothing(anna, folder, raised_watcher_limit):
     puts_per_second(anna, folder)
     alone = [puts_per_second(anna, folder), statistics.median(delays(anna, folder))]
     watchers = subprocess.Popen(
-        [sys.executable, __file__, *tokens], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        [sys.executable, __file__, *tokens], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
+        env=os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)})
     assert watchers.stdout.readline() == "open\n"
     beside = [puts_per_second(anna, folder), statistics.median(delays(anna, folder))]
     assert watchers.communicate("")[0] == f"{WATCHER_COUNT}\n"  # none was disconnected
