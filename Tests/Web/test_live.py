@@ -109,7 +109,8 @@ def delays(user, folder):
             await asyncio.wait_for(heard.wait(), 10)
             delays.append(1000 * (time.perf_counter() - start))
             await made
-            await asyncio.sleep(0.02)
+            # A watcher gets at most two messages in 200 ms, so faster changes would measure that limit.
+            await asyncio.sleep(0.2)
         return delays
 
     # Playwright has a loop of its own in this thread.
