@@ -74,6 +74,31 @@ def test_one_large_file_is_sent_and_fetched_while_its_node_dies(anna, new_balanc
     assert anna.stored() == {"tree/large.bin": hashes(source)["large.bin"]}
 
 
+@needs("litmus")
+def test_litmus_passes_after_a_run_whose_node_was_killed(anna, new_balancer, kill):
+    balancer = new_balancer(is_plain=True)
+    words = "litmus", f"{balancer.url}/dav/", anna.name, anna.app_password
+    balancer.after(20_000, kill)
+    anna.run(*words, check=False)
+    assert kill.dead
+    assert anna.run(*words).stdout.count(" 0 failed") == 5
+
+
+@needs("nextcloudcmd")
+def test_a_folder_that_cairn_sync_shares_with_an_app_survives_the_death_of_a_node(anna, gateway, kill):
+    native, other = backdate(make_tree(anna.home / "native", large=24 * MIB)), anna.home / "other"
+    sync_other, before = anna.syncer("nextcloudcmd", gateway.url, other), hashes(native)
+    anna.cairn("sync", native, "--remote", "/Team", "--once")
+    gateway.after(12 * MIB, kill)
+    if sync_other(check=False).returncode != 0 or hashes(other / "Team") != before:
+        outwait_backoff()
+    assert kill.dead
+    sync_other()
+    kill.revive()
+    anna.cairn("sync", native, "--once")
+    assert hashes(native) == anna.stored("Team") == hashes(other / "Team") == before
+
+
 @needs("restic")
 def test_restic_survives_the_death_of_its_node(anna, s3_gateway, kill):
     source, restic = make_tree(anna.home / "source", large=50 * MIB), anna.restic(s3_gateway.url)
