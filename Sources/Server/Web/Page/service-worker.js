@@ -45,6 +45,8 @@ addEventListener("fetch", (event) => {
 async function openPage(event) {
     try {
         const response = await fetch(event.request.url, {
+            // Without this header, the server answers an unknown address with JSON.
+            headers: { Accept: event.request.headers.get("Accept") },
             signal: AbortSignal.timeout(timeoutMilliseconds),
         });
         // Other addresses, such as /metrics, must not replace the cached page.
