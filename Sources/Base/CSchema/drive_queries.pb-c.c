@@ -331,6 +331,24 @@ void   cairn__drive_stat_answer__init
   static const Cairn__DriveStatAnswer init_value = CAIRN__DRIVE_STAT_ANSWER__INIT;
   *message = init_value;
 }
+void   cairn__file_usage_query__init
+                     (Cairn__FileUsageQuery         *message)
+{
+  static const Cairn__FileUsageQuery init_value = CAIRN__FILE_USAGE_QUERY__INIT;
+  *message = init_value;
+}
+void   cairn__file_usage_answer__init
+                     (Cairn__FileUsageAnswer         *message)
+{
+  static const Cairn__FileUsageAnswer init_value = CAIRN__FILE_USAGE_ANSWER__INIT;
+  *message = init_value;
+}
+void   cairn__file_usage__init
+                     (Cairn__FileUsage         *message)
+{
+  static const Cairn__FileUsage init_value = CAIRN__FILE_USAGE__INIT;
+  *message = init_value;
+}
 void   cairn__versions_query__init
                      (Cairn__VersionsQuery         *message)
 {
@@ -1412,7 +1430,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[41] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[42] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1704,6 +1722,18 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[41] 
   },
   {
     NULL, /* CODE_SIZE */
+    80,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, file_usage),
+    &cairn__file_usage_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     110,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1907,35 +1937,36 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[41] 
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[12 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[13 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
   { 30, 23 },
-  { 110, 24 },
-  { 130, 25 },
-  { 200, 26 },
-  { 300, 29 },
-  { 310, 31 },
-  { 320, 32 },
-  { 330, 34 },
-  { 410, 36 },
-  { 430, 37 },
-  { 0, 41 }
+  { 80, 24 },
+  { 110, 25 },
+  { 130, 26 },
+  { 200, 27 },
+  { 300, 30 },
+  { 310, 32 },
+  { 320, 33 },
+  { 330, 35 },
+  { 410, 37 },
+  { 430, 38 },
+  { 0, 42 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  41,
+  42,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  12,  cairn__drive_query__number_ranges,
+  13,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[35] =
+static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[36] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2191,6 +2222,18 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
   },
   {
     NULL, /* CODE_SIZE */
+    80,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQueryAnswer, answer_case),
+    offsetof(Cairn__DriveQueryAnswer, file_usage),
+    &cairn__file_usage_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     200,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2358,29 +2401,30 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[10 + 1] =
+static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[11 + 1] =
 {
   { 1, 0 },
   { 20, 15 },
   { 30, 20 },
-  { 200, 21 },
-  { 300, 24 },
-  { 310, 26 },
-  { 320, 27 },
-  { 331, 29 },
-  { 410, 30 },
-  { 430, 31 },
-  { 0, 35 }
+  { 80, 21 },
+  { 200, 22 },
+  { 300, 25 },
+  { 310, 27 },
+  { 320, 28 },
+  { 331, 30 },
+  { 410, 31 },
+  { 430, 32 },
+  { 0, 36 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQueryAnswer),
-  35,
+  36,
   cairn__drive_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  10,  cairn__drive_query_answer__number_ranges,
+  11,  cairn__drive_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4700,6 +4744,246 @@ const ProtobufCMessageDescriptor cairn__drive_stat_answer__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__drive_stat_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_stat_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__file_usage_query__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__FileUsageQuery, has_cursor),
+    offsetof(Cairn__FileUsageQuery, cursor),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileUsageQuery, byte_count_min),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__file_usage_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__file_usage_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FileUsageQuery),
+  2,
+  cairn__file_usage_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__file_usage_query__number_ranges,
+  (ProtobufCMessageInit) cairn__file_usage_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__file_usage_answer__field_descriptors[5] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__FileUsageAnswer, n_files),
+    offsetof(Cairn__FileUsageAnswer, files),
+    &cairn__file_usage__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileUsageAnswer, trashed_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileUsageAnswer, trashed_byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileUsageAnswer, is_cut),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__FileUsageAnswer, has_cursor),
+    offsetof(Cairn__FileUsageAnswer, cursor),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__file_usage_answer__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor cairn__file_usage_answer__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FileUsageAnswer),
+  5,
+  cairn__file_usage_answer__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__file_usage_answer__number_ranges,
+  (ProtobufCMessageInit) cairn__file_usage_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__file_usage__field_descriptors[8] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileUsage, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileUsage, version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileUsage, byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileUsage, byte_count_charged),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileUsage, old_version_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileUsage, old_byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__FileUsage, has_digest),
+    offsetof(Cairn__FileUsage, digest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__FileUsage, has_checksum),
+    offsetof(Cairn__FileUsage, checksum),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__file_usage__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 8 }
+};
+const ProtobufCMessageDescriptor cairn__file_usage__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FileUsage),
+  8,
+  cairn__file_usage__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__file_usage__number_ranges,
+  (ProtobufCMessageInit) cairn__file_usage__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__versions_query__field_descriptors[3] =

@@ -522,6 +522,7 @@ extension Transaction {
         case .indexItems(let query): .indexItems(try indexItems(query))
         case .searchScope(let query): .searchScope(try searchScope(query))
         case .checkHits(let query): .checkHits(try checkHits(query))
+        case .fileUsage(let query): .fileUsage(try fileUsage(query))
         case .stars(let query): .found(try stars(query))
         case .shared(let query): .shared(try shared(query))
         case .shares(let query): .shares(try shares(query))

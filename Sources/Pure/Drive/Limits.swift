@@ -204,6 +204,9 @@ package struct Limits: Sendable {
     /// Bytes by which metadata may exceed the quota, so that a full drive stays usable. A smaller
     /// quota is exceeded by at most its own size. Exceeding the limit fails with `quotaExceeded`.
     package var metadataGraceMax: UInt64 = 1 << 20
+    /// The number of rows after which a page of `FileUsageQuery` ends. The versions of its last
+    /// file may take as many again.
+    package var usageRowCountMax = 5_000
 
     // MARK: Trash and sweeping
 

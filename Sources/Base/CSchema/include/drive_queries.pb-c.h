@@ -72,6 +72,9 @@ typedef struct Cairn__FetchAnswer Cairn__FetchAnswer;
 typedef struct Cairn__FetchPart Cairn__FetchPart;
 typedef struct Cairn__DriveStatQuery Cairn__DriveStatQuery;
 typedef struct Cairn__DriveStatAnswer Cairn__DriveStatAnswer;
+typedef struct Cairn__FileUsageQuery Cairn__FileUsageQuery;
+typedef struct Cairn__FileUsageAnswer Cairn__FileUsageAnswer;
+typedef struct Cairn__FileUsage Cairn__FileUsage;
 typedef struct Cairn__VersionsQuery Cairn__VersionsQuery;
 typedef struct Cairn__VersionsAnswer Cairn__VersionsAnswer;
 typedef struct Cairn__Version Cairn__Version;
@@ -441,6 +444,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_INDEX_ITEMS = 431,
   CAIRN__DRIVE_QUERY__QUESTION_SEARCH_SCOPE = 432,
   CAIRN__DRIVE_QUERY__QUESTION_CHECK_HITS = 433,
+  CAIRN__DRIVE_QUERY__QUESTION_FILE_USAGE = 80,
   CAIRN__DRIVE_QUERY__QUESTION_STARS = 16,
   CAIRN__DRIVE_QUERY__QUESTION_SHARED = 17,
   CAIRN__DRIVE_QUERY__QUESTION_SHARES = 18,
@@ -500,6 +504,7 @@ struct  Cairn__DriveQuery
     Cairn__IndexItemsQuery *index_items;
     Cairn__SearchScopeQuery *search_scope;
     Cairn__CheckHitsQuery *check_hits;
+    Cairn__FileUsageQuery *file_usage;
     Cairn__StarsQuery *stars;
     Cairn__SharedQuery *shared;
     Cairn__SharesQuery *shares;
@@ -545,6 +550,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_INDEX_ITEMS = 431,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_SEARCH_SCOPE = 432,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_CHECK_HITS = 433,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_FILE_USAGE = 80,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_SHARED = 14,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_SHARES = 15,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_ACTIVITY = 20,
@@ -588,6 +594,7 @@ struct  Cairn__DriveQueryAnswer
     Cairn__IndexItemsAnswer *index_items;
     Cairn__SearchScopeAnswer *search_scope;
     Cairn__CheckHitsAnswer *check_hits;
+    Cairn__FileUsageAnswer *file_usage;
     Cairn__SharedAnswer *shared;
     Cairn__SharesAnswer *shares;
     Cairn__ActivityAnswer *activity;
@@ -1453,6 +1460,92 @@ struct  Cairn__DriveStatAnswer
 #define CAIRN__DRIVE_STAT_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_stat_answer__descriptor) \
     , NULL }
+
+
+/*
+ * Lists the quota that a drive's files take, folder by folder. Owner only.
+ */
+struct  Cairn__FileUsageQuery
+{
+  ProtobufCMessage base;
+  /*
+   * The cursor from the previous page. At most 2 KiB.
+   */
+  protobuf_c_boolean has_cursor;
+  ProtobufCBinaryData cursor;
+  /*
+   * Files whose versions are charged less than this are left out, unless they have old versions.
+   */
+  uint64_t byte_count_min;
+};
+#define CAIRN__FILE_USAGE_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__file_usage_query__descriptor) \
+    , 0, {0,NULL}, 0 }
+
+
+/*
+ * A page can be empty. The last page has no cursor.
+ */
+struct  Cairn__FileUsageAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * The files that aren't in the trash. At most 5000 items.
+   */
+  size_t n_files;
+  Cairn__FileUsage **files;
+  /*
+   * The number of the page's files that are in the trash, and the bytes that they are charged for.
+   */
+  uint64_t trashed_count;
+  uint64_t trashed_byte_count;
+  /*
+   * Set if a file had too many versions to read them all.
+   */
+  protobuf_c_boolean is_cut;
+  /*
+   * At most 2 KiB.
+   */
+  protobuf_c_boolean has_cursor;
+  ProtobufCBinaryData cursor;
+};
+#define CAIRN__FILE_USAGE_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__file_usage_answer__descriptor) \
+    , 0,NULL, 0, 0, 0, 0, {0,NULL} }
+
+
+struct  Cairn__FileUsage
+{
+  ProtobufCMessage base;
+  uint64_t item;
+  /*
+   * The number and the size of the current version.
+   */
+  uint64_t version;
+  uint64_t byte_count;
+  /*
+   * The bytes that all versions together are charged for.
+   */
+  uint64_t byte_count_charged;
+  /*
+   * The earlier versions that aren't kept forever, and the bytes that deleting all of them frees.
+   */
+  uint64_t old_version_count;
+  uint64_t old_byte_count;
+  /*
+   * Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_digest;
+  ProtobufCBinaryData digest;
+  /*
+   * Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_checksum;
+  ProtobufCBinaryData checksum;
+};
+#define CAIRN__FILE_USAGE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__file_usage__descriptor) \
+    , 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL} }
 
 
 /*
@@ -2878,6 +2971,15 @@ void   cairn__drive_stat_query__init
 /* Cairn__DriveStatAnswer methods */
 void   cairn__drive_stat_answer__init
                      (Cairn__DriveStatAnswer         *message);
+/* Cairn__FileUsageQuery methods */
+void   cairn__file_usage_query__init
+                     (Cairn__FileUsageQuery         *message);
+/* Cairn__FileUsageAnswer methods */
+void   cairn__file_usage_answer__init
+                     (Cairn__FileUsageAnswer         *message);
+/* Cairn__FileUsage methods */
+void   cairn__file_usage__init
+                     (Cairn__FileUsage         *message);
 /* Cairn__VersionsQuery methods */
 void   cairn__versions_query__init
                      (Cairn__VersionsQuery         *message);
@@ -3225,6 +3327,15 @@ typedef void (*Cairn__DriveStatQuery_Closure)
 typedef void (*Cairn__DriveStatAnswer_Closure)
                  (const Cairn__DriveStatAnswer *message,
                   void *closure_data);
+typedef void (*Cairn__FileUsageQuery_Closure)
+                 (const Cairn__FileUsageQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__FileUsageAnswer_Closure)
+                 (const Cairn__FileUsageAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__FileUsage_Closure)
+                 (const Cairn__FileUsage *message,
+                  void *closure_data);
 typedef void (*Cairn__VersionsQuery_Closure)
                  (const Cairn__VersionsQuery *message,
                   void *closure_data);
@@ -3469,6 +3580,9 @@ extern const ProtobufCMessageDescriptor cairn__fetch_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__fetch_part__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_stat_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_stat_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__file_usage_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__file_usage_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__file_usage__descriptor;
 extern const ProtobufCMessageDescriptor cairn__versions_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__versions_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__version__descriptor;

@@ -534,6 +534,7 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case indexItems(IndexItemsQuery)
     case searchScope(SearchScopeQuery)
     case checkHits(CheckHitsQuery)
+    case fileUsage(FileUsageQuery)
     case stars(StarsQuery)
     case shared(SharedQuery)
     case shares(SharesQuery)
@@ -624,6 +625,8 @@ package struct DriveQuery: Message {
             question = unsafe try .searchScope(SearchScopeQuery(Native(c.pointee.search_scope)))
         case 433:
             question = unsafe try .checkHits(CheckHitsQuery(Native(c.pointee.check_hits)))
+        case 80:
+            question = unsafe try .fileUsage(FileUsageQuery(Native(c.pointee.file_usage)))
         case 16:
             question = unsafe try .stars(StarsQuery(Native(c.pointee.stars)))
         case 17:
@@ -744,6 +747,10 @@ package struct DriveQuery: Message {
             unsafe c.pointee.question_case = .init(rawValue: 433)
             unsafe c.pointee.check_hits = try value.fill(arena).bound(
                 to: Cairn__CheckHitsQuery.self)
+        case .fileUsage(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 80)
+            unsafe c.pointee.file_usage = try value.fill(arena).bound(
+                to: Cairn__FileUsageQuery.self)
         case .stars(let value):
             unsafe c.pointee.question_case = .init(rawValue: 16)
             unsafe c.pointee.stars = try value.fill(arena).bound(to: Cairn__StarsQuery.self)
@@ -812,6 +819,7 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case indexItems(IndexItemsAnswer)
     case searchScope(SearchScopeAnswer)
     case checkHits(CheckHitsAnswer)
+    case fileUsage(FileUsageAnswer)
     case shared(SharedAnswer)
     case shares(SharesAnswer)
     case activity(ActivityAnswer)
@@ -885,6 +893,8 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .searchScope(SearchScopeAnswer(Native(c.pointee.search_scope)))
         case 433:
             answer = unsafe try .checkHits(CheckHitsAnswer(Native(c.pointee.check_hits)))
+        case 80:
+            answer = unsafe try .fileUsage(FileUsageAnswer(Native(c.pointee.file_usage)))
         case 14:
             answer = unsafe try .shared(SharedAnswer(Native(c.pointee.shared)))
         case 15:
@@ -994,6 +1004,10 @@ package struct DriveQueryAnswer: Message {
             unsafe c.pointee.answer_case = .init(rawValue: 433)
             unsafe c.pointee.check_hits = try value.fill(arena).bound(
                 to: Cairn__CheckHitsAnswer.self)
+        case .fileUsage(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 80)
+            unsafe c.pointee.file_usage = try value.fill(arena).bound(
+                to: Cairn__FileUsageAnswer.self)
         case .shared(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 14)
             unsafe c.pointee.shared = try value.fill(arena).bound(to: Cairn__SharedAnswer.self)
@@ -2639,6 +2653,162 @@ package struct DriveStatAnswer: Message {
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__drive_stat_answer__init, for: "DriveStatAnswer")
         unsafe c.pointee.drive = try drive.fill(arena).bound(to: Cairn__DriveRow.self)
+        return unsafe Native(c)
+    }
+}
+
+/// Lists the quota that a drive's files take, folder by folder. Owner only.
+package struct FileUsageQuery: Message {
+    /// The cursor from the previous page. At most 2 KiB.
+    package var cursor: [UInt8]?
+    /// Files whose versions are charged less than this are left out, unless they have old versions.
+    package var byteCountMin: UInt64
+
+    package init(cursor: [UInt8]? = nil, byteCountMin: UInt64) {
+        self.cursor = cursor
+        self.byteCountMin = byteCountMin
+    }
+
+    package static let layout = unsafe Layout(cairn__file_usage_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FileUsageQuery.self)
+        cursor =
+            unsafe try c.pointee.has_cursor != 0
+            ? readBytes(c.pointee.cursor, max: 2048, "FileUsageQuery.cursor") : nil
+        byteCountMin = unsafe c.pointee.byte_count_min
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__file_usage_query__init, for: "FileUsageQuery")
+        if let cursor {
+            unsafe c.pointee.has_cursor = 1
+            unsafe c.pointee.cursor = try arena.bytes(cursor, max: 2048, "FileUsageQuery.cursor")
+        }
+        unsafe c.pointee.byte_count_min = byteCountMin
+        return unsafe Native(c)
+    }
+}
+
+/// A page can be empty. The last page has no cursor.
+package struct FileUsageAnswer: Message {
+    /// The files that aren't in the trash. At most 5000 items.
+    package var files: [FileUsage]
+    /// The number of the page's files that are in the trash, and the bytes that they are charged for.
+    package var trashedCount: UInt64
+    package var trashedByteCount: UInt64
+    /// Set if a file had too many versions to read them all.
+    package var isCut: Bool
+    /// At most 2 KiB.
+    package var cursor: [UInt8]?
+
+    package init(
+        files: [FileUsage] = [], trashedCount: UInt64, trashedByteCount: UInt64, isCut: Bool,
+        cursor: [UInt8]? = nil
+    ) {
+        self.files = files
+        self.trashedCount = trashedCount
+        self.trashedByteCount = trashedByteCount
+        self.isCut = isCut
+        self.cursor = cursor
+    }
+
+    package static let layout = unsafe Layout(cairn__file_usage_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FileUsageAnswer.self)
+        files = unsafe try readList(
+            c.pointee.files, count: c.pointee.n_files, max: 5000, "FileUsageAnswer.files"
+        ) { item throws(SchemaError) in unsafe try FileUsage(Native(item)) }
+        trashedCount = unsafe c.pointee.trashed_count
+        trashedByteCount = unsafe c.pointee.trashed_byte_count
+        isCut = unsafe c.pointee.is_cut != 0
+        cursor =
+            unsafe try c.pointee.has_cursor != 0
+            ? readBytes(c.pointee.cursor, max: 2048, "FileUsageAnswer.cursor") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__file_usage_answer__init, for: "FileUsageAnswer")
+        unsafe (c.pointee.files, c.pointee.n_files) = try arena.list(
+            files, max: 5000, "FileUsageAnswer.files"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__FileUsage.self)
+        }
+        unsafe c.pointee.trashed_count = trashedCount
+        unsafe c.pointee.trashed_byte_count = trashedByteCount
+        unsafe c.pointee.is_cut = isCut ? 1 : 0
+        if let cursor {
+            unsafe c.pointee.has_cursor = 1
+            unsafe c.pointee.cursor = try arena.bytes(cursor, max: 2048, "FileUsageAnswer.cursor")
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct FileUsage: Message {
+    package var item: UInt64
+    /// The number and the size of the current version.
+    package var version: UInt64
+    package var byteCount: UInt64
+    /// The bytes that all versions together are charged for.
+    package var byteCountCharged: UInt64
+    /// The earlier versions that aren't kept forever, and the bytes that deleting all of them frees.
+    package var oldVersionCount: UInt64
+    package var oldByteCount: UInt64
+    /// Exactly 32 bytes.
+    package var digest: FixedBytes<32>?
+    /// Exactly 32 bytes.
+    package var checksum: FixedBytes<32>?
+
+    package init(
+        item: UInt64, version: UInt64, byteCount: UInt64, byteCountCharged: UInt64,
+        oldVersionCount: UInt64, oldByteCount: UInt64, digest: FixedBytes<32>? = nil,
+        checksum: FixedBytes<32>? = nil
+    ) {
+        self.item = item
+        self.version = version
+        self.byteCount = byteCount
+        self.byteCountCharged = byteCountCharged
+        self.oldVersionCount = oldVersionCount
+        self.oldByteCount = oldByteCount
+        self.digest = digest
+        self.checksum = checksum
+    }
+
+    package static let layout = unsafe Layout(cairn__file_usage__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FileUsage.self)
+        item = unsafe c.pointee.item
+        version = unsafe c.pointee.version
+        byteCount = unsafe c.pointee.byte_count
+        byteCountCharged = unsafe c.pointee.byte_count_charged
+        oldVersionCount = unsafe c.pointee.old_version_count
+        oldByteCount = unsafe c.pointee.old_byte_count
+        digest =
+            unsafe try c.pointee.has_digest != 0
+            ? readFixedBytes(c.pointee.digest, "FileUsage.digest") : nil
+        checksum =
+            unsafe try c.pointee.has_checksum != 0
+            ? readFixedBytes(c.pointee.checksum, "FileUsage.checksum") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__file_usage__init, for: "FileUsage")
+        unsafe c.pointee.item = item
+        unsafe c.pointee.version = version
+        unsafe c.pointee.byte_count = byteCount
+        unsafe c.pointee.byte_count_charged = byteCountCharged
+        unsafe c.pointee.old_version_count = oldVersionCount
+        unsafe c.pointee.old_byte_count = oldByteCount
+        if let digest {
+            unsafe c.pointee.has_digest = 1
+            unsafe c.pointee.digest = try arena.bytes(digest, "FileUsage.digest")
+        }
+        if let checksum {
+            unsafe c.pointee.has_checksum = 1
+            unsafe c.pointee.checksum = try arena.bytes(checksum, "FileUsage.checksum")
+        }
         return unsafe Native(c)
     }
 }

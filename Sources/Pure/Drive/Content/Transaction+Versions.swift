@@ -275,7 +275,7 @@ extension Transaction {
         if changed != entry { try replaceEntry(of: walk.number, walk.item, entry, with: changed) }
     }
 
-    private func keptVersions(of file: UInt64) throws(Failure) -> [UInt64] {
+    func keptVersions(of file: UInt64) throws(Failure) -> [UInt64] {
         var kept: [UInt64] = []
         try scan(keys.kept(of: file)) { (rest, _) throws(Failure) in
             var reader = KeyReader(rest)
