@@ -240,6 +240,7 @@ let package = Package(
         module(
             "RocksDB", in: "System", uses: ["Coding", "CRocksDB", "CRocksDBFailures", "KeyValue"]),
         module("OfficeText", in: "System", uses: ["CArchive", "CExpat"]),
+        module("Outbound", in: "System", uses: ["CCurl"]),
         module("SQLite", in: "System", uses: ["CSQLite"]),
         module("Telemetry", in: "System", uses: ["World"]),
         module("XML", in: "System", uses: ["CExpat", "CombiningMarks"]),

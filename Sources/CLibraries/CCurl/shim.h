@@ -1,5 +1,7 @@
 #pragma once
 #include <curl/curl.h>
+#include <netinet/in.h>
+#include <string.h>
 
 // Typed wrappers for `curl_easy_setopt` and `curl_easy_getinfo`, which are variadic and so can't be
 // called from Swift.
@@ -23,6 +25,23 @@ static inline CURLcode cairn_set_transfer(CURL *handle, CURLoption option, cairn
 }
 static inline CURLcode cairn_set_progress(CURL *handle, curl_xferinfo_callback call) {
     return curl_easy_setopt(handle, CURLOPT_XFERINFOFUNCTION, call);
+}
+static inline CURLcode cairn_set_socket_opener(CURL *handle, curl_opensocket_callback call) {
+    return curl_easy_setopt(handle, CURLOPT_OPENSOCKETFUNCTION, call);
+}
+// Copies the 4 or 16 bytes of an IP address, and returns their number; 0 for other addresses.
+static inline size_t cairn_address_bytes(const struct curl_sockaddr *to, unsigned char *bytes) {
+    const void *address = &to->addr;
+    if (to->family == AF_INET) {
+        memcpy(bytes, &((const struct sockaddr_in *)address)->sin_addr, 4);
+        return 4;
+    }
+    if (to->family != AF_INET6) return 0;
+    memcpy(bytes, &((const struct sockaddr_in6 *)address)->sin6_addr, 16);
+    return 16;
+}
+static inline curl_socket_t cairn_open_socket(const struct curl_sockaddr *to) {
+    return socket(to->family, to->socktype | SOCK_CLOEXEC, to->protocol);
 }
 static inline CURLMcode cairn_keep_connections(CURLM *multi, long count) {
     return curl_multi_setopt(multi, CURLMOPT_MAXCONNECTS, count);
