@@ -149,6 +149,23 @@ extension Model {
         return record(.accountTokenRevoked, revoke.account, account.row.name, revoke.token)
     }
 
+    mutating func set(_ set: SetPushSubscription) throws(Refusal) -> ControlAnswer {
+        if version < Setting.pushVersion { throw Refusal(.malformed) }
+        guard var tokens = accounts[set.account]?.tokens, tokens[set.session]?.kind == .session
+        else { throw Refusal(.noAccountToken) }
+        if [nil, tokens[set.session]?.push?.endpoint].contains(set.expectedEndpoint) {
+            tokens[set.session]?.push = nil
+            if let new = set.subscription {
+                let others = tokens.filter { ![nil, new.endpoint].contains($1.push?.endpoint) }
+                let kept = others.keys.sorted().suffix(ControlLimits.pushSubscriptionCountMax - 1)
+                for token in tokens.keys where !kept.contains(token) { tokens[token]?.push = nil }
+                tokens[set.session]?.push = new
+            }
+            accounts[set.account]?.tokens = tokens
+        }
+        return ControlAnswer(number: set.session)
+    }
+
     mutating func set(_ set: SetSecondFactor) throws(Refusal) -> ControlAnswer {
         var account = try livingAccount(set.account, set.revision)
         if let factor = set.secondFactor {

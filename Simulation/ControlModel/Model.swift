@@ -154,6 +154,7 @@ package struct Model {
         case .setSecondFactor(let set) where set.account == actor: return
         case .revokeSessions(let revoke) where revoke.account == actor: return
         case .revokeAccountToken(let revoke) where revoke.account == actor: return
+        case .setPushSubscription(let set): if set.account != actor { throw Refusal(.forbidden) }
         case .createAccountToken(let create):
             switch create.kind {
             case .program where create.account == actor: return
@@ -213,6 +214,7 @@ package struct Model {
         case .recordLogin(let command): try record(command)
         case .createAccountToken(let command): try create(command)
         case .revokeAccountToken(let command): try revoke(command)
+        case .setPushSubscription(let command): try set(command)
         case .createGroup(let command): try create(command)
         case .updateGroup(let command): try update(command)
         case .removeGroup(let command): try remove(command)

@@ -259,6 +259,12 @@ void   cairn__revoke_account_token__init
   static const Cairn__RevokeAccountToken init_value = CAIRN__REVOKE_ACCOUNT_TOKEN__INIT;
   *message = init_value;
 }
+void   cairn__set_push_subscription__init
+                     (Cairn__SetPushSubscription         *message)
+{
+  static const Cairn__SetPushSubscription init_value = CAIRN__SET_PUSH_SUBSCRIPTION__INIT;
+  *message = init_value;
+}
 void   cairn__set_second_factor__init
                      (Cairn__SetSecondFactor         *message)
 {
@@ -349,7 +355,7 @@ void   cairn__control_error__init
   static const Cairn__ControlError init_value = CAIRN__CONTROL_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[54] =
+static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[55] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -965,6 +971,18 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    70,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, set_push_subscription),
+    &cairn__set_push_subscription__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     100,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1000,22 +1018,23 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__control_command__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__control_command__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 60, 50 },
-  { 100, 51 },
-  { 0, 54 }
+  { 70, 51 },
+  { 100, 52 },
+  { 0, 55 }
 };
 const ProtobufCMessageDescriptor cairn__control_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlCommand),
-  54,
+  55,
   cairn__control_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__control_command__number_ranges,
+  4,  cairn__control_command__number_ranges,
   (ProtobufCMessageInit) cairn__control_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3347,6 +3366,74 @@ const ProtobufCMessageDescriptor cairn__revoke_account_token__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__revoke_account_token__number_ranges,
   (ProtobufCMessageInit) cairn__revoke_account_token__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__set_push_subscription__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SetPushSubscription, account),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SetPushSubscription, session),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SetPushSubscription, subscription),
+    &cairn__push_subscription__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SetPushSubscription, expected_endpoint),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__set_push_subscription__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__set_push_subscription__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__SetPushSubscription),
+  4,
+  cairn__set_push_subscription__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__set_push_subscription__number_ranges,
+  (ProtobufCMessageInit) cairn__set_push_subscription__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__set_second_factor__field_descriptors[4] =

@@ -133,6 +133,12 @@ void   cairn__account_token_row__init
   static const Cairn__AccountTokenRow init_value = CAIRN__ACCOUNT_TOKEN_ROW__INIT;
   *message = init_value;
 }
+void   cairn__push_subscription__init
+                     (Cairn__PushSubscription         *message)
+{
+  static const Cairn__PushSubscription init_value = CAIRN__PUSH_SUBSCRIPTION__INIT;
+  *message = init_value;
+}
 void   cairn__password_verifier__init
                      (Cairn__PasswordVerifier         *message)
 {
@@ -1820,7 +1826,7 @@ const ProtobufCMessageDescriptor cairn__account_row__descriptor =
   (ProtobufCMessageInit) cairn__account_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__account_token_row__field_descriptors[7] =
+static const ProtobufCFieldDescriptor cairn__account_token_row__field_descriptors[8] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1906,22 +1912,91 @@ static const ProtobufCFieldDescriptor cairn__account_token_row__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    70,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AccountTokenRow, push),
+    &cairn__push_subscription__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__account_token_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__account_token_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 70, 7 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor cairn__account_token_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__AccountTokenRow),
-  7,
+  8,
   cairn__account_token_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__account_token_row__number_ranges,
+  2,  cairn__account_token_row__number_ranges,
   (ProtobufCMessageInit) cairn__account_token_row__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__push_subscription__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PushSubscription, endpoint),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PushSubscription, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PushSubscription, secret),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__push_subscription__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__push_subscription__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__PushSubscription),
+  3,
+  cairn__push_subscription__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__push_subscription__number_ranges,
+  (ProtobufCMessageInit) cairn__push_subscription__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__password_verifier__field_descriptors[3] =

@@ -164,6 +164,7 @@ extension Transaction {
         case .recordLogin(let command): try recordLogin(command)
         case .createAccountToken(let command): try createAccountToken(command)
         case .revokeAccountToken(let command): try revokeAccountToken(command)
+        case .setPushSubscription(let command): try setPushSubscription(command)
         case .createGroup(let command): try createGroup(command)
         case .updateGroup(let command): try updateGroup(command)
         case .removeGroup(let command): try removeGroup(command)

@@ -67,6 +67,8 @@ package struct ControlLimits: Sendable {
     /// The maximum number of sessions and other tokens per account. At the limit, a new session
     /// replaces the oldest one, and other tokens fail with `tooManyAccountTokens`.
     package var accountTokenCountMax = 500
+    /// The maximum number of push subscriptions per account. A further one replaces the oldest.
+    package static let pushSubscriptionCountMax = 10
     /// The number of client networks with a successful login that an account remembers. As many
     /// with only failed logins are remembered. The least recently used network is evicted.
     package var loginNetworkCountMax = 16

@@ -58,6 +58,7 @@ typedef struct Cairn__ForgetAccount Cairn__ForgetAccount;
 typedef struct Cairn__SetPassword Cairn__SetPassword;
 typedef struct Cairn__CreateAccountToken Cairn__CreateAccountToken;
 typedef struct Cairn__RevokeAccountToken Cairn__RevokeAccountToken;
+typedef struct Cairn__SetPushSubscription Cairn__SetPushSubscription;
 typedef struct Cairn__SetSecondFactor Cairn__SetSecondFactor;
 typedef struct Cairn__UseSecondFactor Cairn__UseSecondFactor;
 typedef struct Cairn__UseRecoveryCode Cairn__UseRecoveryCode;
@@ -221,6 +222,7 @@ typedef enum {
   CAIRN__CONTROL_COMMAND__BODY_CREATE_ACCOUNT_TOKEN = 49,
   CAIRN__CONTROL_COMMAND__BODY_REVOKE_ACCOUNT_TOKEN = 50,
   CAIRN__CONTROL_COMMAND__BODY_CHANGE_ACCOUNT = 60,
+  CAIRN__CONTROL_COMMAND__BODY_SET_PUSH_SUBSCRIPTION = 70,
   CAIRN__CONTROL_COMMAND__BODY_CREATE_CLUSTER_KEY = 102
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CONTROL_COMMAND__BODY__CASE)
 } Cairn__ControlCommand__BodyCase;
@@ -298,6 +300,7 @@ struct  Cairn__ControlCommand
     Cairn__CreateAccountToken *create_account_token;
     Cairn__RevokeAccountToken *revoke_account_token;
     Cairn__ChangeAccount *change_account;
+    Cairn__SetPushSubscription *set_push_subscription;
     Cairn__CreateClusterKey *create_cluster_key;
   };
 };
@@ -1058,6 +1061,28 @@ struct  Cairn__RevokeAccountToken
     , 0, 0 }
 
 
+/*
+ * Sets or removes the push subscription of a session, from format version 5 on.
+ */
+struct  Cairn__SetPushSubscription
+{
+  ProtobufCMessage base;
+  uint64_t account;
+  uint64_t session;
+  /*
+   * If absent, the session's subscription is removed.
+   */
+  Cairn__PushSubscription *subscription;
+  /*
+   * The command has no effect unless the session's subscription has this endpoint. At most 2 KiB.
+   */
+  char *expected_endpoint;
+};
+#define CAIRN__SET_PUSH_SUBSCRIPTION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__set_push_subscription__descriptor) \
+    , 0, 0, NULL, NULL }
+
+
 struct  Cairn__SetSecondFactor
 {
   ProtobufCMessage base;
@@ -1498,6 +1523,9 @@ void   cairn__create_account_token__init
 /* Cairn__RevokeAccountToken methods */
 void   cairn__revoke_account_token__init
                      (Cairn__RevokeAccountToken         *message);
+/* Cairn__SetPushSubscription methods */
+void   cairn__set_push_subscription__init
+                     (Cairn__SetPushSubscription         *message);
 /* Cairn__SetSecondFactor methods */
 void   cairn__set_second_factor__init
                      (Cairn__SetSecondFactor         *message);
@@ -1671,6 +1699,9 @@ typedef void (*Cairn__CreateAccountToken_Closure)
 typedef void (*Cairn__RevokeAccountToken_Closure)
                  (const Cairn__RevokeAccountToken *message,
                   void *closure_data);
+typedef void (*Cairn__SetPushSubscription_Closure)
+                 (const Cairn__SetPushSubscription *message,
+                  void *closure_data);
 typedef void (*Cairn__SetSecondFactor_Closure)
                  (const Cairn__SetSecondFactor *message,
                   void *closure_data);
@@ -1765,6 +1796,7 @@ extern const ProtobufCMessageDescriptor cairn__forget_account__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_password__descriptor;
 extern const ProtobufCMessageDescriptor cairn__create_account_token__descriptor;
 extern const ProtobufCMessageDescriptor cairn__revoke_account_token__descriptor;
+extern const ProtobufCMessageDescriptor cairn__set_push_subscription__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_second_factor__descriptor;
 extern const ProtobufCMessageDescriptor cairn__use_second_factor__descriptor;
 extern const ProtobufCMessageDescriptor cairn__use_recovery_code__descriptor;

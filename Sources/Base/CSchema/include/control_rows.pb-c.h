@@ -36,6 +36,7 @@ typedef struct Cairn__PlacementRow Cairn__PlacementRow;
 typedef struct Cairn__PlacementChangeRow Cairn__PlacementChangeRow;
 typedef struct Cairn__AccountRow Cairn__AccountRow;
 typedef struct Cairn__AccountTokenRow Cairn__AccountTokenRow;
+typedef struct Cairn__PushSubscription Cairn__PushSubscription;
 typedef struct Cairn__PasswordVerifier Cairn__PasswordVerifier;
 typedef struct Cairn__SecondFactor Cairn__SecondFactor;
 typedef struct Cairn__CredentialsRow Cairn__CredentialsRow;
@@ -724,10 +725,38 @@ struct  Cairn__AccountTokenRow
    * The address from which the token was requested. At most 64 bytes.
    */
   char *origin;
+  /*
+   * Where the browser of a session gets push messages, from format version 5 on.
+   */
+  Cairn__PushSubscription *push;
 };
 #define CAIRN__ACCOUNT_TOKEN_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__account_token_row__descriptor) \
-    , CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_SESSION, {0,NULL}, NULL, 0, 0, 0, 0, NULL }
+    , CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_SESSION, {0,NULL}, NULL, 0, 0, 0, 0, NULL, NULL }
+
+
+/*
+ * A browser's subscription to web push (RFC 8030), with the keys of RFC 8291.
+ */
+struct  Cairn__PushSubscription
+{
+  ProtobufCMessage base;
+  /*
+   * At most 2 KiB.
+   */
+  char *endpoint;
+  /*
+   * The browser's public key, an uncompressed point on P-256. At most 65 bytes.
+   */
+  ProtobufCBinaryData key;
+  /*
+   * The authentication secret. At most 16 bytes.
+   */
+  ProtobufCBinaryData secret;
+};
+#define CAIRN__PUSH_SUBSCRIPTION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__push_subscription__descriptor) \
+    , NULL, {0,NULL}, {0,NULL} }
 
 
 /*
@@ -1018,6 +1047,9 @@ void   cairn__account_row__init
 /* Cairn__AccountTokenRow methods */
 void   cairn__account_token_row__init
                      (Cairn__AccountTokenRow         *message);
+/* Cairn__PushSubscription methods */
+void   cairn__push_subscription__init
+                     (Cairn__PushSubscription         *message);
 /* Cairn__PasswordVerifier methods */
 void   cairn__password_verifier__init
                      (Cairn__PasswordVerifier         *message);
@@ -1113,6 +1145,9 @@ typedef void (*Cairn__AccountRow_Closure)
 typedef void (*Cairn__AccountTokenRow_Closure)
                  (const Cairn__AccountTokenRow *message,
                   void *closure_data);
+typedef void (*Cairn__PushSubscription_Closure)
+                 (const Cairn__PushSubscription *message,
+                  void *closure_data);
 typedef void (*Cairn__PasswordVerifier_Closure)
                  (const Cairn__PasswordVerifier *message,
                   void *closure_data);
@@ -1177,6 +1212,7 @@ extern const ProtobufCMessageDescriptor cairn__placement_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__placement_change_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__account_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__account_token_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__push_subscription__descriptor;
 extern const ProtobufCMessageDescriptor cairn__password_verifier__descriptor;
 extern const ProtobufCMessageDescriptor cairn__second_factor__descriptor;
 extern const ProtobufCMessageDescriptor cairn__credentials_row__descriptor;

@@ -143,6 +143,7 @@ package enum ControlCommandBody: Equatable, Sendable {
     case createAccountToken(CreateAccountToken)
     case revokeAccountToken(RevokeAccountToken)
     case changeAccount(ChangeAccount)
+    case setPushSubscription(SetPushSubscription)
     case createClusterKey(CreateClusterKey)
 }
 
@@ -286,6 +287,9 @@ package struct ControlCommand: Message {
                 RevokeAccountToken(Native(c.pointee.revoke_account_token)))
         case 60:
             body = unsafe try .changeAccount(ChangeAccount(Native(c.pointee.change_account)))
+        case 70:
+            body = unsafe try .setPushSubscription(
+                SetPushSubscription(Native(c.pointee.set_push_subscription)))
         case 102:
             body = unsafe try .createClusterKey(
                 CreateClusterKey(Native(c.pointee.create_cluster_key)))
@@ -479,6 +483,10 @@ package struct ControlCommand: Message {
             unsafe c.pointee.body_case = .init(rawValue: 60)
             unsafe c.pointee.change_account = try value.fill(arena).bound(
                 to: Cairn__ChangeAccount.self)
+        case .setPushSubscription(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 70)
+            unsafe c.pointee.set_push_subscription = try value.fill(arena).bound(
+                to: Cairn__SetPushSubscription.self)
         case .createClusterKey(let value):
             unsafe c.pointee.body_case = .init(rawValue: 102)
             unsafe c.pointee.create_cluster_key = try value.fill(arena).bound(
@@ -1996,6 +2004,58 @@ package struct RevokeAccountToken: Message {
         let c = unsafe try arena.make(cairn__revoke_account_token__init, for: "RevokeAccountToken")
         unsafe c.pointee.account = account
         unsafe c.pointee.token = token
+        return unsafe Native(c)
+    }
+}
+
+/// Sets or removes the push subscription of a session, from format version 5 on.
+package struct SetPushSubscription: Message {
+    package var account: UInt64
+    package var session: UInt64
+    /// If absent, the session's subscription is removed.
+    package var subscription: PushSubscription?
+    /// The command has no effect unless the session's subscription has this endpoint. At most 2 KiB.
+    package var expectedEndpoint: String?
+
+    package init(
+        account: UInt64, session: UInt64, subscription: PushSubscription? = nil,
+        expectedEndpoint: String? = nil
+    ) {
+        self.account = account
+        self.session = session
+        self.subscription = subscription
+        self.expectedEndpoint = expectedEndpoint
+    }
+
+    package static let layout = unsafe Layout(cairn__set_push_subscription__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SetPushSubscription.self)
+        account = unsafe c.pointee.account
+        session = unsafe c.pointee.session
+        subscription =
+            unsafe try c.pointee.subscription != nil
+            ? PushSubscription(Native(c.pointee.subscription)) : nil
+        expectedEndpoint =
+            unsafe try c.pointee.expected_endpoint != nil
+            ? readText(
+                c.pointee.expected_endpoint, max: 2048, "SetPushSubscription.expected_endpoint")
+            : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(
+            cairn__set_push_subscription__init, for: "SetPushSubscription")
+        unsafe c.pointee.account = account
+        unsafe c.pointee.session = session
+        if let subscription {
+            unsafe c.pointee.subscription = try subscription.fill(arena).bound(
+                to: Cairn__PushSubscription.self)
+        }
+        if let expectedEndpoint {
+            unsafe c.pointee.expected_endpoint = try arena.text(
+                expectedEndpoint, max: 2048, "SetPushSubscription.expected_endpoint")
+        }
         return unsafe Native(c)
     }
 }

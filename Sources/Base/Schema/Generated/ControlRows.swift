@@ -1053,10 +1053,13 @@ package struct AccountTokenRow: Message {
     package var isReadOnly: Bool
     /// The address from which the token was requested. At most 64 bytes.
     package var origin: String?
+    /// Where the browser of a session gets push messages, from format version 5 on.
+    package var push: PushSubscription?
 
     package init(
         kind: AccountTokenKind, hash: FixedBytes<32>, name: String, created: UInt64,
-        expires: UInt64? = nil, isReadOnly: Bool, origin: String? = nil
+        expires: UInt64? = nil, isReadOnly: Bool, origin: String? = nil,
+        push: PushSubscription? = nil
     ) {
         self.kind = kind
         self.hash = hash
@@ -1065,6 +1068,7 @@ package struct AccountTokenRow: Message {
         self.expires = expires
         self.isReadOnly = isReadOnly
         self.origin = origin
+        self.push = push
     }
 
     package static let layout = unsafe Layout(cairn__account_token_row__init)
@@ -1080,6 +1084,7 @@ package struct AccountTokenRow: Message {
         origin =
             unsafe try c.pointee.origin != nil
             ? readText(c.pointee.origin, max: 64, "AccountTokenRow.origin") : nil
+        push = unsafe try c.pointee.push != nil ? PushSubscription(Native(c.pointee.push)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1096,6 +1101,42 @@ package struct AccountTokenRow: Message {
         if let origin {
             unsafe c.pointee.origin = try arena.text(origin, max: 64, "AccountTokenRow.origin")
         }
+        if let push {
+            unsafe c.pointee.push = try push.fill(arena).bound(to: Cairn__PushSubscription.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// A browser's subscription to web push (RFC 8030), with the keys of RFC 8291.
+package struct PushSubscription: Message {
+    /// At most 2 KiB.
+    package var endpoint: String
+    /// The browser's public key, an uncompressed point on P-256. At most 65 bytes.
+    package var key: [UInt8]
+    /// The authentication secret. At most 16 bytes.
+    package var secret: [UInt8]
+
+    package init(endpoint: String, key: [UInt8], secret: [UInt8]) {
+        self.endpoint = endpoint
+        self.key = key
+        self.secret = secret
+    }
+
+    package static let layout = unsafe Layout(cairn__push_subscription__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__PushSubscription.self)
+        endpoint = unsafe try readText(c.pointee.endpoint, max: 2048, "PushSubscription.endpoint")
+        key = unsafe try readBytes(c.pointee.key, max: 65, "PushSubscription.key")
+        secret = unsafe try readBytes(c.pointee.secret, max: 16, "PushSubscription.secret")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__push_subscription__init, for: "PushSubscription")
+        unsafe c.pointee.endpoint = try arena.text(endpoint, max: 2048, "PushSubscription.endpoint")
+        unsafe c.pointee.key = try arena.bytes(key, max: 65, "PushSubscription.key")
+        unsafe c.pointee.secret = try arena.bytes(secret, max: 16, "PushSubscription.secret")
         return unsafe Native(c)
     }
 }

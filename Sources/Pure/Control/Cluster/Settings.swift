@@ -25,6 +25,8 @@ package struct Setting: Sendable {
     package static let shardsVersion: UInt32 = 3
     /// The format version from which the text of files can be searched.
     package static let searchVersion: UInt32 = 5
+    /// The format version from which sessions can subscribe to web push.
+    package static let pushVersion: UInt32 = 5
 
     init(
         _ name: String, _ kind: Kind, since version: UInt32 = 0, formerDefault: UInt64? = nil,
@@ -76,7 +78,7 @@ package struct Setting: Sendable {
     package static let all = [
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
         auditTime, clusterTitle, trustedProxies, clusterURL, garbageCollectionInterval,
-        linksAllowed, nodeLostTime, repairRate,
+        linksAllowed, nodeLostTime, pushAllowsPrivate, pushEnabled, repairRate,
         repairRateBusy, requestsOfAccount, requestsOfAddress, scrubTime, searchEnabled,
         searchLanguage, automaticShards,
         replicaCount, replicaCountPerNode, shardSettleTime, concurrentMovesMax,
@@ -122,6 +124,12 @@ package struct Setting: Sendable {
     package static let nodeLostTime = Setting(
         "node.lost-timeout", .duration(60 * second...30 * day, default: 15 * 60 * second),
         "How long a node may be down before its replicas and chunks are rebuilt elsewhere.")
+    package static let pushAllowsPrivate = Setting(
+        "push.allow-private", .flag(default: false), since: pushVersion,
+        "Whether push messages may go to private addresses, and through a proxy.")
+    package static let pushEnabled = Setting(
+        "push.enabled", .flag(default: true), since: pushVersion,
+        "Whether users can get desktop notifications through their browser's push service.")
     package static let repairRate = Setting(
         "repair.bytes-per-second", .byteCount(1 << 20...1 << 40, default: 64 << 20),
         "The maximum repair rate of each node.")

@@ -22,6 +22,9 @@ extension Transaction {
         case .setSecondFactor(let set) where set.account == actor: return
         case .revokeSessions(let revoke) where revoke.account == actor: return
         case .revokeAccountToken(let revoke) where revoke.account == actor: return
+        case .setPushSubscription(let set):
+            // Even an administrator must not redirect another account's notifications.
+            guard set.account == actor else { throw refusal(.forbidden, actor) }
         case .createAccountToken(let create):
             // No account may create a session token directly: that takes a login, which only a
             // gateway can check.
