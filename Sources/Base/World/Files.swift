@@ -19,6 +19,15 @@ package protocol FileSystem: AnyObject, Sendable {
     func byteCountFree() throws(FileError) -> Int
 }
 
+extension FileSystem {
+    /// The folder is durable only after `syncFolder` on its parent.
+    package func makeFolderIfMissing(_ path: String) throws(FileError) {
+        do { try makeFolder(path) } catch {
+            guard error.kind == .exists else { throw error }
+        }
+    }
+}
+
 package struct OpenMode: Sendable, Hashable {
     package enum CreationPolicy: Sendable, Hashable {
         case mustExist

@@ -169,6 +169,7 @@ package final class TextIndexStore {
         if !exists {
             try remove(drive)
             try files.makeFolderIfMissing(folder)
+            try files.syncFolder(folder.lastIndex(of: "/").map { String(folder[..<$0]) } ?? ".")
         }
         if open.count >= openCountMax { open.removeFirst().index.shrinkLog() }
         let vfs = IndexVFS(files: files, folder: folder, clock: clock)
@@ -205,15 +206,6 @@ extension FileSystem {
             guard error.kind == .notFound else { throw error }
             return false
         }
-    }
-
-    fileprivate func makeFolderIfMissing(_ path: String) throws(FileError) {
-        do {
-            try makeFolder(path)
-        } catch {
-            guard error.kind == .exists else { throw error }
-        }
-        try syncFolder(path.lastIndex(of: "/").map { String(path[..<$0]) } ?? ".")
     }
 
     /// Returns whether the file was there.

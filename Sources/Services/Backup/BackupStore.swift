@@ -82,9 +82,7 @@ package struct FolderBackupStore: BackupStore {
         var path = ""
         for part in name.split(separator: "/").dropLast() {
             path += path.isEmpty ? String(part) : "/\(part)"
-            do throws(FileError) { try files.makeFolder(path) } catch {
-                guard error.kind == .exists else { throw error }
-            }
+            try files.makeFolderIfMissing(path)
         }
     }
 

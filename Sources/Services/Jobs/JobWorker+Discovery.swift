@@ -35,7 +35,6 @@ extension JobWorker {
         }
     }
 
-    static let formatVersion: UInt32 = 5
     private static let checkedDriveCountMax = 100_000
 
     /// Does a bounded amount of work, and returns when there is more.
@@ -87,7 +86,7 @@ extension JobWorker {
     private func readControlGroup() async throws {
         discovery.isControlStale = false
         do {
-            try await authenticator.requireFormatVersion(Self.formatVersion)
+            try await authenticator.requireFormatVersion(FormatVersion.jobs)
             let values = try await authenticator.settings()
             let answer = try await groups.query(
                 control: .slots(SlotsQuery()), by: 0, until: deadline)

@@ -24,9 +24,9 @@ package struct Setting: Sendable {
     /// The format version from which shards follow the nodes.
     package static let shardsVersion: UInt32 = 3
     /// The format version from which the text of files can be searched.
-    package static let searchVersion: UInt32 = 5
+    package static let searchVersion = FormatVersion.jobs
     /// The format version from which sessions can subscribe to web push.
-    package static let pushVersion: UInt32 = 5
+    package static let pushVersion = FormatVersion.jobs
 
     init(
         _ name: String, _ kind: Kind, since version: UInt32 = 0, formerDefault: UInt64? = nil,

@@ -101,7 +101,7 @@ package struct BackupExport {
             return counts.failures.append(
                 "\(name): there was no \(path) at that time; try an earlier one")
         } catch { return counts.failures.append("\(name): \(path): \(error)") }
-        try makeFolder(name)
+        try files.makeFolderIfMissing(name)
         var items = [(start, names.isEmpty ? name : "\(name)/\(start.name)")]
         while let (info, path) = items.popLast() {
             do {
@@ -109,19 +109,13 @@ package struct BackupExport {
                     try export(info, to: path, drive, applier)
                     continue
                 }
-                try makeFolder(path)
+                try files.makeFolderIfMissing(path)
                 items += try drive.children(of: info.entry.item, applier).reversed().map {
                     ($0, "\(path)/\($0.name)")
                 }
             } catch let error as FileError where error.kind == .full {
                 throw error
             } catch { counts.failures.append("\(path): \(error)") }
-        }
-    }
-
-    private func makeFolder(_ path: String) throws(FileError) {
-        do throws(FileError) { try files.makeFolder(path) } catch {
-            guard error.kind == .exists else { throw error }
         }
     }
 

@@ -1,6 +1,7 @@
 package import Raft
 package import Replication
 internal import Schema
+internal import World
 
 /// One stage of the work on a log entry, as an OpenTelemetry span.
 ///
@@ -69,10 +70,7 @@ package struct Span: Equatable, Sendable {
 
 /// A round of SplitMix64: each output bit depends on all input bits.
 private func mixed(_ number: UInt64) -> UInt64 {
-    var word = number &+ 0x9E37_79B9_7F4A_7C15
-    word = (word ^ (word >> 30)) &* 0xBF58_476D_1CE4_E5B9
-    word = (word ^ (word >> 27)) &* 0x94D0_49BB_1331_11EB
-    return word ^ (word >> 31)
+    scrambled(number &+ 0x9E37_79B9_7F4A_7C15)
 }
 
 extension Span {

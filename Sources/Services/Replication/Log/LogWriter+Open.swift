@@ -18,9 +18,7 @@ extension LogWriter {
     {
         let folder = Node.journalFolder
         if setup.isNew {
-            do throws(FileError) { try world.files.makeFolder(folder) } catch {
-                guard error.kind == .exists else { throw error }
-            }
+            try world.files.makeFolderIfMissing(folder)
             try world.files.syncFolder(".")
         }
         let journal: Journal

@@ -25,9 +25,7 @@ struct SnapshotFolder: Sendable {
     }
 
     func make() throws(FileError) {
-        do throws(FileError) { try files.makeFolder(path) } catch {
-            guard error.kind == .exists else { throw error }
-        }
+        try files.makeFolderIfMissing(path)
         try files.syncFolder(".")
     }
 

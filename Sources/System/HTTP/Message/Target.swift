@@ -48,23 +48,25 @@ package struct Target: Equatable, Sendable {
     /// The value of the first query parameter with that name. It is empty if the parameter has no
     /// `=`.
     package func queryItem(_ name: String) throws(HTTPError) -> String? {
-        guard let query else { return nil }
-        for item in query.split(separator: "&") {
-            let parts = item.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            guard try decoded(parts[0], plusIsSpace: true) == name else { continue }
-            return parts.count == 2 ? try decoded(parts[1], plusIsSpace: true) : ""
+        for item in encodedQueryItems where try decoded(item.name, plusIsSpace: true) == name {
+            return try decoded(item.value, plusIsSpace: true)
         }
         return nil
     }
 
     /// All query parameters, in order.
     package func queryItems() throws(HTTPError) -> [(name: String, value: String)] {
+        try encodedQueryItems.map { (item) throws(HTTPError) in
+            (try decoded(item.name, plusIsSpace: true), try decoded(item.value, plusIsSpace: true))
+        }
+    }
+
+    private var encodedQueryItems: [(name: Substring, value: Substring)] {
         guard let query else { return [] }
         // Splitting bytes is much faster than splitting characters, and signed URLs are long.
-        return try query.utf8.split(separator: UInt8(ascii: "&")).map { (item) throws(HTTPError) in
+        return query.utf8.split(separator: UInt8(ascii: "&")).map { item in
             let end = item.firstIndex(of: UInt8(ascii: "=")) ?? item.endIndex
-            let value = try decoded(Substring(item[end...].dropFirst()), plusIsSpace: true)
-            return (try decoded(Substring(item[..<end]), plusIsSpace: true), value)
+            return (Substring(item[..<end]), Substring(item[end...].dropFirst()))
         }
     }
 

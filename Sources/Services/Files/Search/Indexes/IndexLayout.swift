@@ -1,5 +1,6 @@
 internal import Identity
 internal import Synchronization
+internal import World
 
 /// Says which gateways have the search index of a drive.
 ///
@@ -39,14 +40,7 @@ package struct IndexLayout: Sendable, Equatable {
     }
 
     private func ranking(for drive: DriveID) -> [UInt64] {
-        gateways.map { (Self.mixed(Self.mixed($0) ^ drive.rawValue), $0) }.sorted(by: >).map(\.1)
-    }
-
-    /// The finalizer of SplitMix64. All nodes must compute the same value.
-    private static func mixed(_ number: UInt64) -> UInt64 {
-        let first = (number ^ number >> 30) &* 0xBF58_476D_1CE4_E5B9
-        let second = (first ^ first >> 27) &* 0x94D0_49BB_1331_11EB
-        return second ^ second >> 31
+        gateways.map { (scrambled(scrambled($0) ^ drive.rawValue), $0) }.sorted(by: >).map(\.1)
     }
 }
 

@@ -1,0 +1,5 @@
+/// The format versions from which all nodes know a feature's rows, commands and settings.
+package enum FormatVersion {
+    /// Background jobs, and the features that need them, such as search by content.
+    package static let jobs: UInt32 = 5
+}
