@@ -34,9 +34,16 @@ import Testing
         return String(decoding: page.data ?? [], as: UTF8.self)
     }
 
-    private func arrivals(after: UInt64 = 0) throws -> TextArrivalsAnswer? {
-        let answer = try shard.ask(.textArrivals(TextArrivalsQuery(after: after)))
-        return if case .textArrivals(let found) = answer { found } else { nil }
+    /// Reads the log of arrivals as an index does that has seen the whole feed.
+    private func arrivals(after: UInt64 = 0) throws -> (
+        items: [UInt64], last: UInt64, hasMore: Bool
+    )? {
+        guard case .indexChanges(var page) = try shard.ask(.indexChanges(IndexChangesQuery()))
+        else { return nil }
+        page.position.text = after
+        let answer = try shard.ask(.indexChanges(IndexChangesQuery(position: page.position)))
+        guard case .indexChanges(let found) = answer else { return nil }
+        return (found.entries.map(\.item), found.position.text, found.hasMore)
     }
 
     private mutating func delete(_ item: UInt64) throws {
@@ -117,7 +124,7 @@ import Testing
         _ = try shard.done(set("recognized"))
         _ = try shard.done(set("again"))
         #expect(try text(of: file) == "recognized")
-        #expect(try arrivals(after: cursor)?.items.map(\.item) == [file])
+        #expect(try arrivals(after: cursor)?.items == [file])
         #expect(try arrivals()?.items.count == 1)
         #expect(try shard.problems() == [])
     }
@@ -134,7 +141,7 @@ import Testing
         var (cursor, seen) = (0 as UInt64, [] as [[UInt64]])
         for _ in 0..<4 {
             let page = try #require(try arrivals(after: cursor))
-            seen.append(page.items.map(\.item))
+            seen.append(page.items)
             #expect(page.hasMore == (seen.count < 3))
             cursor = page.last
         }

@@ -211,6 +211,12 @@ void   cairn__set_text__init
   static const Cairn__SetText init_value = CAIRN__SET_TEXT__INIT;
   *message = init_value;
 }
+void   cairn__discard_text__init
+                     (Cairn__DiscardText         *message)
+{
+  static const Cairn__DiscardText init_value = CAIRN__DISCARD_TEXT__INIT;
+  *message = init_value;
+}
 void   cairn__set_star__init
                      (Cairn__SetStar         *message)
 {
@@ -1957,7 +1963,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[46] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[47] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2345,6 +2351,18 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    85,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, discard_text),
+    &cairn__discard_text__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     130,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2512,31 +2530,32 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[12 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[13 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
   { 40, 30 },
   { 60, 31 },
-  { 130, 32 },
-  { 150, 33 },
-  { 160, 35 },
-  { 300, 36 },
-  { 310, 37 },
-  { 320, 40 },
-  { 330, 41 },
-  { 410, 45 },
-  { 0, 46 }
+  { 85, 32 },
+  { 130, 33 },
+  { 150, 34 },
+  { 160, 36 },
+  { 300, 37 },
+  { 310, 38 },
+  { 320, 41 },
+  { 330, 42 },
+  { 410, 46 },
+  { 0, 47 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  46,
+  47,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  12,  cairn__drive_operation__number_ranges,
+  13,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3549,6 +3568,50 @@ const ProtobufCMessageDescriptor cairn__set_text__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__set_text__number_ranges,
   (ProtobufCMessageInit) cairn__set_text__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__discard_text__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DiscardText, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DiscardText, extracted),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__discard_text__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__discard_text__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__DiscardText),
+  2,
+  cairn__discard_text__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__discard_text__number_ranges,
+  (ProtobufCMessageInit) cairn__discard_text__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__set_star__field_descriptors[2] =

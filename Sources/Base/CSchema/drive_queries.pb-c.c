@@ -373,18 +373,6 @@ void   cairn__manifest_query__init
   static const Cairn__ManifestQuery init_value = CAIRN__MANIFEST_QUERY__INIT;
   *message = init_value;
 }
-void   cairn__text_arrivals_query__init
-                     (Cairn__TextArrivalsQuery         *message)
-{
-  static const Cairn__TextArrivalsQuery init_value = CAIRN__TEXT_ARRIVALS_QUERY__INIT;
-  *message = init_value;
-}
-void   cairn__text_arrivals_answer__init
-                     (Cairn__TextArrivalsAnswer         *message)
-{
-  static const Cairn__TextArrivalsAnswer init_value = CAIRN__TEXT_ARRIVALS_ANSWER__INIT;
-  *message = init_value;
-}
 void   cairn__manifest_answer__init
                      (Cairn__ManifestAnswer         *message)
 {
@@ -1430,7 +1418,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[42] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[41] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1878,18 +1866,6 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[42] 
   },
   {
     NULL, /* CODE_SIZE */
-    410,
-    PROTOBUF_C_LABEL_OPTIONAL,
-    PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(Cairn__DriveQuery, question_case),
-    offsetof(Cairn__DriveQuery, text_arrivals),
-    &cairn__text_arrivals_query__descriptor,
-    NULL,
-    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    NULL, /* CODE_SIZE */
     430,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1937,7 +1913,7 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[42] 
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[13 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[12 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
@@ -1950,23 +1926,22 @@ static const ProtobufCIntRange cairn__drive_query__number_ranges[13 + 1] =
   { 310, 32 },
   { 320, 33 },
   { 330, 35 },
-  { 410, 37 },
-  { 430, 38 },
-  { 0, 42 }
+  { 430, 37 },
+  { 0, 41 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  42,
+  41,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  13,  cairn__drive_query__number_ranges,
+  12,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[36] =
+static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[35] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2342,18 +2317,6 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
   },
   {
     NULL, /* CODE_SIZE */
-    410,
-    PROTOBUF_C_LABEL_OPTIONAL,
-    PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(Cairn__DriveQueryAnswer, answer_case),
-    offsetof(Cairn__DriveQueryAnswer, text_arrivals),
-    &cairn__text_arrivals_answer__descriptor,
-    NULL,
-    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    NULL, /* CODE_SIZE */
     430,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2401,7 +2364,7 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[11 + 1] =
+static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[10 + 1] =
 {
   { 1, 0 },
   { 20, 15 },
@@ -2412,19 +2375,18 @@ static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[11 + 1] 
   { 310, 27 },
   { 320, 28 },
   { 331, 30 },
-  { 410, 31 },
-  { 430, 32 },
-  { 0, 36 }
+  { 430, 31 },
+  { 0, 35 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQueryAnswer),
-  36,
+  35,
   cairn__drive_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  11,  cairn__drive_query_answer__number_ranges,
+  10,  cairn__drive_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -5234,94 +5196,6 @@ const ProtobufCMessageDescriptor cairn__manifest_query__descriptor =
   NULL, /* CODE_SIZE */
   3,  cairn__manifest_query__number_ranges,
   (ProtobufCMessageInit) cairn__manifest_query__init,
-  NULL,NULL,NULL    /* reserved[123] */
-};
-static const ProtobufCFieldDescriptor cairn__text_arrivals_query__field_descriptors[1] =
-{
-  {
-    NULL, /* CODE_SIZE */
-    1,
-    PROTOBUF_C_LABEL_REQUIRED,
-    PROTOBUF_C_TYPE_FIXED64,
-    0,   /* quantifier_offset */
-    offsetof(Cairn__TextArrivalsQuery, after),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-};
-static const ProtobufCIntRange cairn__text_arrivals_query__number_ranges[1 + 1] =
-{
-  { 1, 0 },
-  { 0, 1 }
-};
-const ProtobufCMessageDescriptor cairn__text_arrivals_query__descriptor =
-{
-  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__TextArrivalsQuery),
-  1,
-  cairn__text_arrivals_query__field_descriptors,
-  NULL, /* CODE_SIZE */
-  1,  cairn__text_arrivals_query__number_ranges,
-  (ProtobufCMessageInit) cairn__text_arrivals_query__init,
-  NULL,NULL,NULL    /* reserved[123] */
-};
-static const ProtobufCFieldDescriptor cairn__text_arrivals_answer__field_descriptors[3] =
-{
-  {
-    NULL, /* CODE_SIZE */
-    1,
-    PROTOBUF_C_LABEL_REPEATED,
-    PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(Cairn__TextArrivalsAnswer, n_items),
-    offsetof(Cairn__TextArrivalsAnswer, items),
-    &cairn__item_number__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    NULL, /* CODE_SIZE */
-    2,
-    PROTOBUF_C_LABEL_REQUIRED,
-    PROTOBUF_C_TYPE_FIXED64,
-    0,   /* quantifier_offset */
-    offsetof(Cairn__TextArrivalsAnswer, last),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    NULL, /* CODE_SIZE */
-    3,
-    PROTOBUF_C_LABEL_REQUIRED,
-    PROTOBUF_C_TYPE_BOOL,
-    0,   /* quantifier_offset */
-    offsetof(Cairn__TextArrivalsAnswer, has_more),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-};
-static const ProtobufCIntRange cairn__text_arrivals_answer__number_ranges[1 + 1] =
-{
-  { 1, 0 },
-  { 0, 3 }
-};
-const ProtobufCMessageDescriptor cairn__text_arrivals_answer__descriptor =
-{
-  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__TextArrivalsAnswer),
-  3,
-  cairn__text_arrivals_answer__field_descriptors,
-  NULL, /* CODE_SIZE */
-  1,  cairn__text_arrivals_answer__number_ranges,
-  (ProtobufCMessageInit) cairn__text_arrivals_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[13] =

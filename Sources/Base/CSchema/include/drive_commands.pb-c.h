@@ -51,6 +51,7 @@ typedef struct Cairn__PlaceItem Cairn__PlaceItem;
 typedef struct Cairn__SetDetails Cairn__SetDetails;
 typedef struct Cairn__SetBlurHash Cairn__SetBlurHash;
 typedef struct Cairn__SetText Cairn__SetText;
+typedef struct Cairn__DiscardText Cairn__DiscardText;
 typedef struct Cairn__SetStar Cairn__SetStar;
 typedef struct Cairn__BeginUpload Cairn__BeginUpload;
 typedef struct Cairn__AddChunks Cairn__AddChunks;
@@ -786,6 +787,7 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_SET_BLUR_HASH = 32,
   CAIRN__DRIVE_OPERATION__ACTION_REQUEST_ACCESS = 33,
   CAIRN__DRIVE_OPERATION__ACTION_SET_TEXT = 410,
+  CAIRN__DRIVE_OPERATION__ACTION_DISCARD_TEXT = 85,
   CAIRN__DRIVE_OPERATION__ACTION_WRITE = 40,
   CAIRN__DRIVE_OPERATION__ACTION_RESERVE_SPACE = 130
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DRIVE_OPERATION__ACTION__CASE)
@@ -848,6 +850,7 @@ struct  Cairn__DriveOperation
     Cairn__SetBlurHash *set_blur_hash;
     Cairn__RequestAccess *request_access;
     Cairn__SetText *set_text;
+    Cairn__DiscardText *discard_text;
     Cairn__WriteFile *write;
     Cairn__ReserveSpace *reserve_space;
   };
@@ -1224,6 +1227,24 @@ struct  Cairn__SetText
 #define CAIRN__SET_TEXT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__set_text__descriptor) \
     , NULL, NULL, 0, {0,NULL}, 0, {0,NULL} }
+
+
+/*
+ * Removes a text whose chunk is lost, so that it is extracted again. Only the drive's owner may be
+ * the actor.
+ */
+struct  Cairn__DiscardText
+{
+  ProtobufCMessage base;
+  uint64_t item;
+  /*
+   * Nothing happens unless the file's current version has the text that was stored at this time.
+   */
+  uint64_t extracted;
+};
+#define CAIRN__DISCARD_TEXT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__discard_text__descriptor) \
+    , 0, 0 }
 
 
 /*
@@ -2434,6 +2455,9 @@ void   cairn__set_blur_hash__init
 /* Cairn__SetText methods */
 void   cairn__set_text__init
                      (Cairn__SetText         *message);
+/* Cairn__DiscardText methods */
+void   cairn__discard_text__init
+                     (Cairn__DiscardText         *message);
 /* Cairn__SetStar methods */
 void   cairn__set_star__init
                      (Cairn__SetStar         *message);
@@ -2682,6 +2706,9 @@ typedef void (*Cairn__SetBlurHash_Closure)
 typedef void (*Cairn__SetText_Closure)
                  (const Cairn__SetText *message,
                   void *closure_data);
+typedef void (*Cairn__DiscardText_Closure)
+                 (const Cairn__DiscardText *message,
+                  void *closure_data);
 typedef void (*Cairn__SetStar_Closure)
                  (const Cairn__SetStar *message,
                   void *closure_data);
@@ -2870,6 +2897,7 @@ extern const ProtobufCMessageDescriptor cairn__place_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_details__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_blur_hash__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_text__descriptor;
+extern const ProtobufCMessageDescriptor cairn__discard_text__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_star__descriptor;
 extern const ProtobufCMessageDescriptor cairn__begin_upload__descriptor;
 extern const ProtobufCMessageDescriptor cairn__add_chunks__descriptor;

@@ -79,8 +79,6 @@ typedef struct Cairn__VersionsQuery Cairn__VersionsQuery;
 typedef struct Cairn__VersionsAnswer Cairn__VersionsAnswer;
 typedef struct Cairn__Version Cairn__Version;
 typedef struct Cairn__ManifestQuery Cairn__ManifestQuery;
-typedef struct Cairn__TextArrivalsQuery Cairn__TextArrivalsQuery;
-typedef struct Cairn__TextArrivalsAnswer Cairn__TextArrivalsAnswer;
 typedef struct Cairn__ManifestAnswer Cairn__ManifestAnswer;
 typedef struct Cairn__UploadQuery Cairn__UploadQuery;
 typedef struct Cairn__UploadAnswer Cairn__UploadAnswer;
@@ -428,7 +426,6 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_CHANGES = 6,
   CAIRN__DRIVE_QUERY__QUESTION_DRIVE_STAT = 7,
   CAIRN__DRIVE_QUERY__QUESTION_VERSIONS = 8,
-  CAIRN__DRIVE_QUERY__QUESTION_TEXT_ARRIVALS = 410,
   CAIRN__DRIVE_QUERY__QUESTION_MANIFEST = 9,
   CAIRN__DRIVE_QUERY__QUESTION_UPLOAD = 10,
   CAIRN__DRIVE_QUERY__QUESTION_MULTIPARTS = 320,
@@ -485,7 +482,6 @@ struct  Cairn__DriveQuery
     Cairn__ChangesQuery *changes;
     Cairn__DriveStatQuery *drive_stat;
     Cairn__VersionsQuery *versions;
-    Cairn__TextArrivalsQuery *text_arrivals;
     Cairn__ManifestQuery *manifest;
     Cairn__UploadQuery *upload;
     Cairn__MultipartsQuery *multiparts;
@@ -535,7 +531,6 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_CHANGES = 4,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_DRIVE_STAT = 5,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_VERSIONS = 6,
-  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_TEXT_ARRIVALS = 410,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_MANIFEST = 7,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_UPLOAD = 8,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_MULTIPARTS = 320,
@@ -579,7 +574,6 @@ struct  Cairn__DriveQueryAnswer
     Cairn__ChangesAnswer *changes;
     Cairn__DriveStatAnswer *drive_stat;
     Cairn__VersionsAnswer *versions;
-    Cairn__TextArrivalsAnswer *text_arrivals;
     Cairn__ManifestAnswer *manifest;
     Cairn__UploadAnswer *upload;
     Cairn__MultipartsAnswer *multiparts;
@@ -1632,41 +1626,6 @@ struct  Cairn__ManifestQuery
 #define CAIRN__MANIFEST_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__manifest_query__descriptor) \
     , 0, 0, 0, 0, 0, 0, NULL, 0, 0 }
-
-
-/*
- * Lists the files whose current versions have received their text, in the order of arrival.
- */
-struct  Cairn__TextArrivalsQuery
-{
-  ProtobufCMessage base;
-  /*
-   * The `last` of the previous answer, or 0.
-   */
-  uint64_t after;
-};
-#define CAIRN__TEXT_ARRIVALS_QUERY__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__text_arrivals_query__descriptor) \
-    , 0 }
-
-
-struct  Cairn__TextArrivalsAnswer
-{
-  ProtobufCMessage base;
-  /*
-   * At most 1000 items.
-   */
-  size_t n_items;
-  Cairn__ItemNumber **items;
-  /*
-   * The position up to which the answer covers the arrivals.
-   */
-  uint64_t last;
-  protobuf_c_boolean has_more;
-};
-#define CAIRN__TEXT_ARRIVALS_ANSWER__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__text_arrivals_answer__descriptor) \
-    , 0,NULL, 0, 0 }
 
 
 struct  Cairn__ManifestAnswer
@@ -2992,12 +2951,6 @@ void   cairn__version__init
 /* Cairn__ManifestQuery methods */
 void   cairn__manifest_query__init
                      (Cairn__ManifestQuery         *message);
-/* Cairn__TextArrivalsQuery methods */
-void   cairn__text_arrivals_query__init
-                     (Cairn__TextArrivalsQuery         *message);
-/* Cairn__TextArrivalsAnswer methods */
-void   cairn__text_arrivals_answer__init
-                     (Cairn__TextArrivalsAnswer         *message);
 /* Cairn__ManifestAnswer methods */
 void   cairn__manifest_answer__init
                      (Cairn__ManifestAnswer         *message);
@@ -3348,12 +3301,6 @@ typedef void (*Cairn__Version_Closure)
 typedef void (*Cairn__ManifestQuery_Closure)
                  (const Cairn__ManifestQuery *message,
                   void *closure_data);
-typedef void (*Cairn__TextArrivalsQuery_Closure)
-                 (const Cairn__TextArrivalsQuery *message,
-                  void *closure_data);
-typedef void (*Cairn__TextArrivalsAnswer_Closure)
-                 (const Cairn__TextArrivalsAnswer *message,
-                  void *closure_data);
 typedef void (*Cairn__ManifestAnswer_Closure)
                  (const Cairn__ManifestAnswer *message,
                   void *closure_data);
@@ -3587,8 +3534,6 @@ extern const ProtobufCMessageDescriptor cairn__versions_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__versions_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__version__descriptor;
 extern const ProtobufCMessageDescriptor cairn__manifest_query__descriptor;
-extern const ProtobufCMessageDescriptor cairn__text_arrivals_query__descriptor;
-extern const ProtobufCMessageDescriptor cairn__text_arrivals_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__manifest_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__upload_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__upload_answer__descriptor;

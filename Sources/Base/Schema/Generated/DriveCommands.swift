@@ -1113,6 +1113,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case setBlurHash(SetBlurHash)
     case requestAccess(RequestAccess)
     case setText(SetText)
+    case discardText(DiscardText)
     case write(WriteFile)
     case reserveSpace(ReserveSpace)
 }
@@ -1227,6 +1228,8 @@ package struct DriveOperation: Message {
             action = unsafe try .requestAccess(RequestAccess(Native(c.pointee.request_access)))
         case 410:
             action = unsafe try .setText(SetText(Native(c.pointee.set_text)))
+        case 85:
+            action = unsafe try .discardText(DiscardText(Native(c.pointee.discard_text)))
         case 40:
             action = unsafe try .write(WriteFile(Native(c.pointee.write)))
         case 130:
@@ -1388,6 +1391,9 @@ package struct DriveOperation: Message {
         case .setText(let value):
             unsafe c.pointee.action_case = .init(rawValue: 410)
             unsafe c.pointee.set_text = try value.fill(arena).bound(to: Cairn__SetText.self)
+        case .discardText(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 85)
+            unsafe c.pointee.discard_text = try value.fill(arena).bound(to: Cairn__DiscardText.self)
         case .write(let value):
             unsafe c.pointee.action_case = .init(rawValue: 40)
             unsafe c.pointee.write = try value.fill(arena).bound(to: Cairn__WriteFile.self)
@@ -2097,6 +2103,34 @@ package struct SetText: Message {
             unsafe c.pointee.has_chunks = 1
             unsafe c.pointee.chunks = try arena.bytes(chunks, max: 288, "SetText.chunks")
         }
+        return unsafe Native(c)
+    }
+}
+
+/// Removes a text whose chunk is lost, so that it is extracted again. Only the drive's owner may be
+/// the actor.
+package struct DiscardText: Message {
+    package var item: UInt64
+    /// Nothing happens unless the file's current version has the text that was stored at this time.
+    package var extracted: UInt64
+
+    package init(item: UInt64, extracted: UInt64) {
+        self.item = item
+        self.extracted = extracted
+    }
+
+    package static let layout = unsafe Layout(cairn__discard_text__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__DiscardText.self)
+        item = unsafe c.pointee.item
+        extracted = unsafe c.pointee.extracted
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__discard_text__init, for: "DiscardText")
+        unsafe c.pointee.item = item
+        unsafe c.pointee.extracted = extracted
         return unsafe Native(c)
     }
 }

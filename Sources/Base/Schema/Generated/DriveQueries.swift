@@ -517,7 +517,6 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case changes(ChangesQuery)
     case driveStat(DriveStatQuery)
     case versions(VersionsQuery)
-    case textArrivals(TextArrivalsQuery)
     case manifest(ManifestQuery)
     case upload(UploadQuery)
     case multiparts(MultipartsQuery)
@@ -593,8 +592,6 @@ package struct DriveQuery: Message {
             question = unsafe try .driveStat(DriveStatQuery(Native(c.pointee.drive_stat)))
         case 8:
             question = unsafe try .versions(VersionsQuery(Native(c.pointee.versions)))
-        case 410:
-            question = unsafe try .textArrivals(TextArrivalsQuery(Native(c.pointee.text_arrivals)))
         case 9:
             question = unsafe try .manifest(ManifestQuery(Native(c.pointee.manifest)))
         case 10:
@@ -693,10 +690,6 @@ package struct DriveQuery: Message {
         case .versions(let value):
             unsafe c.pointee.question_case = .init(rawValue: 8)
             unsafe c.pointee.versions = try value.fill(arena).bound(to: Cairn__VersionsQuery.self)
-        case .textArrivals(let value):
-            unsafe c.pointee.question_case = .init(rawValue: 410)
-            unsafe c.pointee.text_arrivals = try value.fill(arena).bound(
-                to: Cairn__TextArrivalsQuery.self)
         case .manifest(let value):
             unsafe c.pointee.question_case = .init(rawValue: 9)
             unsafe c.pointee.manifest = try value.fill(arena).bound(to: Cairn__ManifestQuery.self)
@@ -804,7 +797,6 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case changes(ChangesAnswer)
     case driveStat(DriveStatAnswer)
     case versions(VersionsAnswer)
-    case textArrivals(TextArrivalsAnswer)
     case manifest(ManifestAnswer)
     case upload(UploadAnswer)
     case multiparts(MultipartsAnswer)
@@ -863,8 +855,6 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .driveStat(DriveStatAnswer(Native(c.pointee.drive_stat)))
         case 6:
             answer = unsafe try .versions(VersionsAnswer(Native(c.pointee.versions)))
-        case 410:
-            answer = unsafe try .textArrivals(TextArrivalsAnswer(Native(c.pointee.text_arrivals)))
         case 7:
             answer = unsafe try .manifest(ManifestAnswer(Native(c.pointee.manifest)))
         case 8:
@@ -953,10 +943,6 @@ package struct DriveQueryAnswer: Message {
         case .versions(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 6)
             unsafe c.pointee.versions = try value.fill(arena).bound(to: Cairn__VersionsAnswer.self)
-        case .textArrivals(let value):
-            unsafe c.pointee.answer_case = .init(rawValue: 410)
-            unsafe c.pointee.text_arrivals = try value.fill(arena).bound(
-                to: Cairn__TextArrivalsAnswer.self)
         case .manifest(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 7)
             unsafe c.pointee.manifest = try value.fill(arena).bound(to: Cairn__ManifestAnswer.self)
@@ -2967,66 +2953,6 @@ package struct ManifestQuery: Message {
             unsafe c.pointee.has_prefers_text = 1
             unsafe c.pointee.prefers_text = prefersText ? 1 : 0
         }
-        return unsafe Native(c)
-    }
-}
-
-/// Lists the files whose current versions have received their text, in the order of arrival.
-package struct TextArrivalsQuery: Message {
-    /// The `last` of the previous answer, or 0.
-    package var after: UInt64
-
-    package init(after: UInt64) {
-        self.after = after
-    }
-
-    package static let layout = unsafe Layout(cairn__text_arrivals_query__init)
-
-    package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__TextArrivalsQuery.self)
-        after = unsafe c.pointee.after
-    }
-
-    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__text_arrivals_query__init, for: "TextArrivalsQuery")
-        unsafe c.pointee.after = after
-        return unsafe Native(c)
-    }
-}
-
-package struct TextArrivalsAnswer: Message {
-    /// At most 1000 items.
-    package var items: [ItemNumber]
-    /// The position up to which the answer covers the arrivals.
-    package var last: UInt64
-    package var hasMore: Bool
-
-    package init(items: [ItemNumber] = [], last: UInt64, hasMore: Bool) {
-        self.items = items
-        self.last = last
-        self.hasMore = hasMore
-    }
-
-    package static let layout = unsafe Layout(cairn__text_arrivals_answer__init)
-
-    package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__TextArrivalsAnswer.self)
-        items = unsafe try readList(
-            c.pointee.items, count: c.pointee.n_items, max: 1000, "TextArrivalsAnswer.items"
-        ) { item throws(SchemaError) in unsafe try ItemNumber(Native(item)) }
-        last = unsafe c.pointee.last
-        hasMore = unsafe c.pointee.has_more != 0
-    }
-
-    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__text_arrivals_answer__init, for: "TextArrivalsAnswer")
-        unsafe (c.pointee.items, c.pointee.n_items) = try arena.list(
-            items, max: 1000, "TextArrivalsAnswer.items"
-        ) { item throws(SchemaError) in
-            unsafe try item.fill(arena).bound(to: Cairn__ItemNumber.self)
-        }
-        unsafe c.pointee.last = last
-        unsafe c.pointee.has_more = hasMore ? 1 : 0
         return unsafe Native(c)
     }
 }

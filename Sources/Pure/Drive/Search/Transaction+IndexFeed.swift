@@ -17,7 +17,7 @@ extension Transaction {
         try requireFollowable(start)
         let arrivals = try textArrivals(after: start.text)
         var position = start.feed
-        var numbers = Set(arrivals.items.map(\.item))
+        var numbers = Set(arrivals.items)
         for _ in 0..<limits.pageCountMax where position.sequence < head.sequence {
             let change = try storedChange(position.sequence + 1)
             position = FeedPosition(sequence: position.sequence + 1, time: change.time)

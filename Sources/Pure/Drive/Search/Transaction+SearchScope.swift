@@ -92,7 +92,7 @@ extension Transaction {
             if !isInside || change.kind == .content { scope.marks[change.item] = false }
         }
         if sequence + 1 < drive.changeNext { scope.isExact = false }
-        let arrived = try textArrivals(after: position.text).items.map(\.item)
+        let arrived = try textArrivals(after: position.text).items
         for number in try arrived + filesAwaitingText() where !scope.isPending && hasPageBudget {
             scope.isPending = try isIn(scope, number)
         }

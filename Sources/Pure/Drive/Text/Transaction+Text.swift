@@ -37,6 +37,23 @@ extension Transaction {
         return result(walk.number, walk.item.name, entry)
     }
 
+    /// Afterwards the file needs its jobs again, like a new one.
+    func discardText(_ discard: DiscardText) throws(Failure) -> DriveResult {
+        guard isOwner else { throw refusal(.noDrive) }
+        let walk = try visible(discard.item)
+        var entry = try entry(of: walk)
+        guard let number = entry.version, entry.text?.extracted == discard.extracted else {
+            return result(walk.number, walk.item.name, entry)
+        }
+        var version = try storedVersion(number, of: walk.number)
+        try dropText(of: version)
+        version.text = nil
+        try put(version, at: keys.version(walk.number, number))
+        try replaceText(of: &entry, with: nil)
+        try putEntry(entry, walk.item)
+        return result(walk.number, walk.item.name, entry)
+    }
+
     private func makeManifest(of set: SetText, for version: VersionRow) throws(Failure) -> UInt64? {
         let data = set.data ?? []
         guard let chunks = ChunkList(set.chunks ?? []), data.isEmpty || chunks.count == 0 else {
@@ -102,13 +119,12 @@ extension Transaction {
         }
     }
 
-    func textArrivals(_ query: TextArrivalsQuery) throws(Failure) -> TextArrivalsAnswer {
-        guard isOwner else { throw refusal(.noDrive) }
-        return try textArrivals(after: query.after)
-    }
-
-    func textArrivals(after start: UInt64) throws(Failure) -> TextArrivalsAnswer {
-        var answer = TextArrivalsAnswer(last: start, hasMore: false)
+    /// A page of the files whose current versions have received their text, in the order of arrival.
+    /// The page covers the log up to the position `last`.
+    func textArrivals(after start: UInt64) throws(Failure) -> (
+        items: [UInt64], last: UInt64, hasMore: Bool
+    ) {
+        var answer = (items: [UInt64](), last: start, hasMore: false)
         guard let last = drive.textLast, last > start else { return answer }
         let prefix = keys.table(.textArrival)
         try scan(prefix, after: [UInt8](fixed: start + 1)[...]) { (rest, _) throws(Failure) in
@@ -118,7 +134,7 @@ extension Transaction {
             }
             answer.hasMore = answer.items.count >= limits.pageCountMax
             guard !answer.hasMore else { return false }
-            answer.items.append(ItemNumber(item: item))
+            answer.items.append(item)
             answer.last = position
             return true
         }

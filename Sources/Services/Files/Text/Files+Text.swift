@@ -20,13 +20,6 @@ package struct FileText: Sendable {
     package let hasPages: Bool
 }
 
-/// The files whose current versions have received their extracted text since a cursor.
-package struct TextArrivals: Sendable {
-    package let items: [ItemID]
-    package let cursor: UInt64
-    package let hasMore: Bool
-}
-
 extension FileContent {
     package var textSource: TextSource? { TextSource(name: name, mediaType: mediaType) }
 }
@@ -69,19 +62,6 @@ extension Files {
         return String(decoding: PlainText.prefix(text, Limits.textByteCountMax), as: UTF8.self)
     }
 
-    /// Lists a drive's text arrivals for its owner. The first cursor is 0, and no cursor expires.
-    package func textArrivals(in drive: DriveID, after cursor: UInt64, for caller: Caller)
-        async throws -> TextArrivals
-    {
-        let question = DriveQueryQuestion.textArrivals(TextArrivalsQuery(after: cursor))
-        guard case .textArrivals(let found) = try await query(question, in: drive, caller) else {
-            throw ServiceError.unexpectedAnswer
-        }
-        return TextArrivals(
-            items: found.items.map { ItemID(drive: drive, number: $0.item) }, cursor: found.last,
-            hasMore: found.hasMore)
-    }
-
     /// Returns the operation that gives a version its text, cut to the limit. A long text is stored
     /// as a chunk first, and `checked` is then the time that the transaction needs.
     package func prepareText(_ text: String, _ summary: TextSummary, of content: FileContent)
@@ -103,7 +83,7 @@ extension Files {
         let chunk = ChunkBuffer(hash, in: AlignedBuffer(capacity: capacity))
         _ = unsafe chunk.append(bytes.span.bytes)
         try await storage.store(chunk, until: clock.now() + settings.chunkTime)
-        set.chunks = hash.array + (0..<4).map { UInt8(truncatingIfNeeded: bytes.count >> (8 * $0)) }
+        set.chunks = ChunkList.encoded([(hash, bytes.count)])
         return (.setText(set), checked)
     }
 
