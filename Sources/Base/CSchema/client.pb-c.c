@@ -295,12 +295,6 @@ void   cairn__node_report__init
   static const Cairn__NodeReport init_value = CAIRN__NODE_REPORT__INIT;
   *message = init_value;
 }
-void   cairn__job_worker_report__init
-                     (Cairn__JobWorkerReport         *message)
-{
-  static const Cairn__JobWorkerReport init_value = CAIRN__JOB_WORKER_REPORT__INIT;
-  *message = init_value;
-}
 void   cairn__shard_load__init
                      (Cairn__ShardLoad         *message)
 {
@@ -3177,62 +3171,6 @@ const ProtobufCMessageDescriptor cairn__node_report__descriptor =
   NULL, /* CODE_SIZE */
   2,  cairn__node_report__number_ranges,
   (ProtobufCMessageInit) cairn__node_report__init,
-  NULL,NULL,NULL    /* reserved[123] */
-};
-static const ProtobufCFieldDescriptor cairn__job_worker_report__field_descriptors[3] =
-{
-  {
-    NULL, /* CODE_SIZE */
-    1,
-    PROTOBUF_C_LABEL_REQUIRED,
-    PROTOBUF_C_TYPE_ENUM,
-    0,   /* quantifier_offset */
-    offsetof(Cairn__JobWorkerReport, kind),
-    &cairn__job_kind__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    NULL, /* CODE_SIZE */
-    2,
-    PROTOBUF_C_LABEL_REQUIRED,
-    PROTOBUF_C_TYPE_UINT32,
-    0,   /* quantifier_offset */
-    offsetof(Cairn__JobWorkerReport, running_count),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    NULL, /* CODE_SIZE */
-    3,
-    PROTOBUF_C_LABEL_OPTIONAL,
-    PROTOBUF_C_TYPE_STRING,
-    0,   /* quantifier_offset */
-    offsetof(Cairn__JobWorkerReport, obstacle),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-};
-static const ProtobufCIntRange cairn__job_worker_report__number_ranges[1 + 1] =
-{
-  { 1, 0 },
-  { 0, 3 }
-};
-const ProtobufCMessageDescriptor cairn__job_worker_report__descriptor =
-{
-  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__JobWorkerReport),
-  3,
-  cairn__job_worker_report__field_descriptors,
-  NULL, /* CODE_SIZE */
-  1,  cairn__job_worker_report__number_ranges,
-  (ProtobufCMessageInit) cairn__job_worker_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__shard_load__field_descriptors[4] =

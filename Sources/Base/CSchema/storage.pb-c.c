@@ -139,6 +139,18 @@ void   cairn__node_problems__init
   static const Cairn__NodeProblems init_value = CAIRN__NODE_PROBLEMS__INIT;
   *message = init_value;
 }
+void   cairn__search_lag__init
+                     (Cairn__SearchLag         *message)
+{
+  static const Cairn__SearchLag init_value = CAIRN__SEARCH_LAG__INIT;
+  *message = init_value;
+}
+void   cairn__job_worker_report__init
+                     (Cairn__JobWorkerReport         *message)
+{
+  static const Cairn__JobWorkerReport init_value = CAIRN__JOB_WORKER_REPORT__INIT;
+  *message = init_value;
+}
 void   cairn__led_group__init
                      (Cairn__LedGroup         *message)
 {
@@ -1561,7 +1573,7 @@ const ProtobufCMessageDescriptor cairn__list_problems__descriptor =
   (ProtobufCMessageInit) cairn__list_problems__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__node_problems__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__node_problems__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1611,22 +1623,147 @@ static const ProtobufCFieldDescriptor cairn__node_problems__field_descriptors[4]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    80,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__NodeProblems, n_jobs),
+    offsetof(Cairn__NodeProblems, jobs),
+    &cairn__job_worker_report__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    81,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__NodeProblems, search_lag),
+    &cairn__search_lag__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__node_problems__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__node_problems__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 80, 4 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__node_problems__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__NodeProblems),
-  4,
+  6,
   cairn__node_problems__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__node_problems__number_ranges,
+  2,  cairn__node_problems__number_ranges,
   (ProtobufCMessageInit) cairn__node_problems__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__search_lag__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SearchLag, drive_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SearchLag, milliseconds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__search_lag__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__search_lag__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__SearchLag),
+  2,
+  cairn__search_lag__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__search_lag__number_ranges,
+  (ProtobufCMessageInit) cairn__search_lag__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__job_worker_report__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__JobWorkerReport, kind),
+    &cairn__job_kind__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__JobWorkerReport, running_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__JobWorkerReport, obstacle),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__job_worker_report__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__job_worker_report__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__JobWorkerReport),
+  3,
+  cairn__job_worker_report__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__job_worker_report__number_ranges,
+  (ProtobufCMessageInit) cairn__job_worker_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__led_group__field_descriptors[1] =

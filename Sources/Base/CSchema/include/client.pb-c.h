@@ -17,7 +17,6 @@ PROTOBUF_C__BEGIN_DECLS
 #include "backup.pb-c.h"
 #include "consensus.pb-c.h"
 #include "control_rows.pb-c.h"
-#include "drive_rows.pb-c.h"
 #include "failure.pb-c.h"
 #include "storage.pb-c.h"
 
@@ -69,7 +68,6 @@ typedef struct Cairn__KnownNode Cairn__KnownNode;
 typedef struct Cairn__NodeStatus Cairn__NodeStatus;
 typedef struct Cairn__HealthProblem Cairn__HealthProblem;
 typedef struct Cairn__NodeReport Cairn__NodeReport;
-typedef struct Cairn__JobWorkerReport Cairn__JobWorkerReport;
 typedef struct Cairn__ShardLoad Cairn__ShardLoad;
 typedef struct Cairn__NodeGroupStatus Cairn__NodeGroupStatus;
 typedef struct Cairn__GroupMemberStatus Cairn__GroupMemberStatus;
@@ -1067,24 +1065,6 @@ struct  Cairn__NodeReport
 
 
 /*
- * What one node does with one kind of job.
- */
-struct  Cairn__JobWorkerReport
-{
-  ProtobufCMessage base;
-  Cairn__JobKind kind;
-  uint32_t running_count;
-  /*
-   * Why the node runs no jobs of this kind, or only some. At most 512 bytes.
-   */
-  char *obstacle;
-};
-#define CAIRN__JOB_WORKER_REPORT__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__job_worker_report__descriptor) \
-    , CAIRN__JOB_KIND__JOB_KIND_SCAN, 0, NULL }
-
-
-/*
  * The requests that one gateway has sent to a shard, per second.
  */
 struct  Cairn__ShardLoad
@@ -1304,9 +1284,6 @@ void   cairn__health_problem__init
 /* Cairn__NodeReport methods */
 void   cairn__node_report__init
                      (Cairn__NodeReport         *message);
-/* Cairn__JobWorkerReport methods */
-void   cairn__job_worker_report__init
-                     (Cairn__JobWorkerReport         *message);
 /* Cairn__ShardLoad methods */
 void   cairn__shard_load__init
                      (Cairn__ShardLoad         *message);
@@ -1462,9 +1439,6 @@ typedef void (*Cairn__HealthProblem_Closure)
 typedef void (*Cairn__NodeReport_Closure)
                  (const Cairn__NodeReport *message,
                   void *closure_data);
-typedef void (*Cairn__JobWorkerReport_Closure)
-                 (const Cairn__JobWorkerReport *message,
-                  void *closure_data);
 typedef void (*Cairn__ShardLoad_Closure)
                  (const Cairn__ShardLoad *message,
                   void *closure_data);
@@ -1530,7 +1504,6 @@ extern const ProtobufCMessageDescriptor cairn__known_node__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_status__descriptor;
 extern const ProtobufCMessageDescriptor cairn__health_problem__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_report__descriptor;
-extern const ProtobufCMessageDescriptor cairn__job_worker_report__descriptor;
 extern const ProtobufCMessageDescriptor cairn__shard_load__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_group_status__descriptor;
 extern const ProtobufCMessageDescriptor cairn__group_member_status__descriptor;

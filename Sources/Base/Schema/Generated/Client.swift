@@ -1863,42 +1863,6 @@ package struct NodeReport: Message {
     }
 }
 
-/// What one node does with one kind of job.
-package struct JobWorkerReport: Message {
-    package var kind: JobKind
-    package var runningCount: UInt32
-    /// Why the node runs no jobs of this kind, or only some. At most 512 bytes.
-    package var obstacle: String?
-
-    package init(kind: JobKind, runningCount: UInt32, obstacle: String? = nil) {
-        self.kind = kind
-        self.runningCount = runningCount
-        self.obstacle = obstacle
-    }
-
-    package static let layout = unsafe Layout(cairn__job_worker_report__init)
-
-    package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__JobWorkerReport.self)
-        kind = unsafe try readValue(c.pointee.kind.rawValue, "JobWorkerReport.kind")
-        runningCount = unsafe c.pointee.running_count
-        obstacle =
-            unsafe try c.pointee.obstacle != nil
-            ? readText(c.pointee.obstacle, max: 512, "JobWorkerReport.obstacle") : nil
-    }
-
-    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__job_worker_report__init, for: "JobWorkerReport")
-        unsafe c.pointee.kind = Cairn__JobKind(rawValue: kind.rawValue)
-        unsafe c.pointee.running_count = runningCount
-        if let obstacle {
-            unsafe c.pointee.obstacle = try arena.text(
-                obstacle, max: 512, "JobWorkerReport.obstacle")
-        }
-        return unsafe Native(c)
-    }
-}
-
 /// The requests that one gateway has sent to a shard, per second.
 package struct ShardLoad: Message {
     package var shard: UInt64

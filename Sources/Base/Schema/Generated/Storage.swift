@@ -926,15 +926,21 @@ package struct NodeProblems: Message {
     /// The Raft groups that the node leads; the list may be truncated. At most 64 items.
     package var ledGroups: [LedGroup]
     package var ledGroupCount: UInt32?
+    /// At most 32 items.
+    package var jobs: [JobWorkerReport]
+    /// Absent unless the node is a gateway.
+    package var searchLag: SearchLag?
 
     package init(
         sentences: [String] = [], storage: StorageReport? = nil, ledGroups: [LedGroup] = [],
-        ledGroupCount: UInt32? = nil
+        ledGroupCount: UInt32? = nil, jobs: [JobWorkerReport] = [], searchLag: SearchLag? = nil
     ) {
         self.sentences = sentences
         self.storage = storage
         self.ledGroups = ledGroups
         self.ledGroupCount = ledGroupCount
+        self.jobs = jobs
+        self.searchLag = searchLag
     }
 
     package static let layout = unsafe Layout(cairn__node_problems__init)
@@ -952,6 +958,11 @@ package struct NodeProblems: Message {
             c.pointee.led_groups, count: c.pointee.n_led_groups, max: 64, "NodeProblems.led_groups"
         ) { item throws(SchemaError) in unsafe try LedGroup(Native(item)) }
         ledGroupCount = unsafe c.pointee.has_led_group_count != 0 ? c.pointee.led_group_count : nil
+        jobs = unsafe try readList(
+            c.pointee.jobs, count: c.pointee.n_jobs, max: 32, "NodeProblems.jobs"
+        ) { item throws(SchemaError) in unsafe try JobWorkerReport(Native(item)) }
+        searchLag =
+            unsafe try c.pointee.search_lag != nil ? SearchLag(Native(c.pointee.search_lag)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -971,6 +982,76 @@ package struct NodeProblems: Message {
         if let ledGroupCount {
             unsafe c.pointee.has_led_group_count = 1
             unsafe c.pointee.led_group_count = ledGroupCount
+        }
+        unsafe (c.pointee.jobs, c.pointee.n_jobs) = try arena.list(
+            jobs, max: 32, "NodeProblems.jobs"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__JobWorkerReport.self)
+        }
+        if let searchLag {
+            unsafe c.pointee.search_lag = try searchLag.fill(arena).bound(to: Cairn__SearchLag.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The number of drives with changes that a node hasn't indexed yet, and the longest wait among them.
+package struct SearchLag: Message {
+    package var driveCount: UInt64
+    package var milliseconds: UInt64
+
+    package init(driveCount: UInt64, milliseconds: UInt64) {
+        self.driveCount = driveCount
+        self.milliseconds = milliseconds
+    }
+
+    package static let layout = unsafe Layout(cairn__search_lag__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SearchLag.self)
+        driveCount = unsafe c.pointee.drive_count
+        milliseconds = unsafe c.pointee.milliseconds
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__search_lag__init, for: "SearchLag")
+        unsafe c.pointee.drive_count = driveCount
+        unsafe c.pointee.milliseconds = milliseconds
+        return unsafe Native(c)
+    }
+}
+
+/// What one node does with one kind of job.
+package struct JobWorkerReport: Message {
+    package var kind: JobKind
+    package var runningCount: UInt32
+    /// Why the node runs no jobs of this kind, or only some. At most 512 bytes.
+    package var obstacle: String?
+
+    package init(kind: JobKind, runningCount: UInt32, obstacle: String? = nil) {
+        self.kind = kind
+        self.runningCount = runningCount
+        self.obstacle = obstacle
+    }
+
+    package static let layout = unsafe Layout(cairn__job_worker_report__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__JobWorkerReport.self)
+        kind = unsafe try readValue(c.pointee.kind.rawValue, "JobWorkerReport.kind")
+        runningCount = unsafe c.pointee.running_count
+        obstacle =
+            unsafe try c.pointee.obstacle != nil
+            ? readText(c.pointee.obstacle, max: 512, "JobWorkerReport.obstacle") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__job_worker_report__init, for: "JobWorkerReport")
+        unsafe c.pointee.kind = Cairn__JobKind(rawValue: kind.rawValue)
+        unsafe c.pointee.running_count = runningCount
+        if let obstacle {
+            unsafe c.pointee.obstacle = try arena.text(
+                obstacle, max: 512, "JobWorkerReport.obstacle")
         }
         return unsafe Native(c)
     }
