@@ -345,6 +345,8 @@ package struct Model {
         case .recordSync(let sync): return try record(sync)
         case .removeDevice(let remove): return try self.remove(remove)
         case .requestAccess: return DriveResult()
+        // `NoticeJobTests` covers this operation.
+        case .changeNotices: throw Refusal(code: .malformed)
         case .seeNotices:
             if actor.user != owner { throw Refusal(code: .noDrive) }
             return DriveResult()

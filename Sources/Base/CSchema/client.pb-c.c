@@ -43,6 +43,30 @@ void   cairn__client_request__init
   static const Cairn__ClientRequest init_value = CAIRN__CLIENT_REQUEST__INIT;
   *message = init_value;
 }
+void   cairn__client_mail__init
+                     (Cairn__ClientMail         *message)
+{
+  static const Cairn__ClientMail init_value = CAIRN__CLIENT_MAIL__INIT;
+  *message = init_value;
+}
+void   cairn__seal_mail_credentials__init
+                     (Cairn__SealMailCredentials         *message)
+{
+  static const Cairn__SealMailCredentials init_value = CAIRN__SEAL_MAIL_CREDENTIALS__INIT;
+  *message = init_value;
+}
+void   cairn__send_test_mail__init
+                     (Cairn__SendTestMail         *message)
+{
+  static const Cairn__SendTestMail init_value = CAIRN__SEND_TEST_MAIL__INIT;
+  *message = init_value;
+}
+void   cairn__send_login_link__init
+                     (Cairn__SendLoginLink         *message)
+{
+  static const Cairn__SendLoginLink init_value = CAIRN__SEND_LOGIN_LINK__INIT;
+  *message = init_value;
+}
 void   cairn__client_mark__init
                      (Cairn__ClientMark         *message)
 {
@@ -569,7 +593,7 @@ const ProtobufCMessageDescriptor cairn__client_requests__descriptor =
   (ProtobufCMessageInit) cairn__client_requests__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[21] =
+static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[22] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -813,6 +837,18 @@ static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[2
   },
   {
     NULL, /* CODE_SIZE */
+    65,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ClientRequest, body_case),
+    offsetof(Cairn__ClientRequest, mail),
+    &cairn__client_mail__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     430,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -824,24 +860,201 @@ static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[2
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__client_request__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__client_request__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 20, 9 },
   { 40, 19 },
-  { 430, 20 },
-  { 0, 21 }
+  { 65, 20 },
+  { 430, 21 },
+  { 0, 22 }
 };
 const ProtobufCMessageDescriptor cairn__client_request__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClientRequest),
-  21,
+  22,
   cairn__client_request__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__client_request__number_ranges,
+  5,  cairn__client_request__number_ranges,
   (ProtobufCMessageInit) cairn__client_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__client_mail__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ClientMail, step_case),
+    offsetof(Cairn__ClientMail, seal),
+    &cairn__seal_mail_credentials__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ClientMail, step_case),
+    offsetof(Cairn__ClientMail, test),
+    &cairn__send_test_mail__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ClientMail, step_case),
+    offsetof(Cairn__ClientMail, login_link),
+    &cairn__send_login_link__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__client_mail__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__client_mail__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ClientMail),
+  3,
+  cairn__client_mail__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__client_mail__number_ranges,
+  (ProtobufCMessageInit) cairn__client_mail__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__seal_mail_credentials__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SealMailCredentials, server),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SealMailCredentials, credentials),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__seal_mail_credentials__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__seal_mail_credentials__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__SealMailCredentials),
+  2,
+  cairn__seal_mail_credentials__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__seal_mail_credentials__number_ranges,
+  (ProtobufCMessageInit) cairn__seal_mail_credentials__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__send_test_mail__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SendTestMail, address),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__send_test_mail__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__send_test_mail__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__SendTestMail),
+  1,
+  cairn__send_test_mail__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__send_test_mail__number_ranges,
+  (ProtobufCMessageInit) cairn__send_test_mail__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__send_login_link__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SendLoginLink, account),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SendLoginLink, password),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__send_login_link__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__send_login_link__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__SendLoginLink),
+  2,
+  cairn__send_login_link__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__send_login_link__number_ranges,
+  (ProtobufCMessageInit) cairn__send_login_link__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__client_mark__field_descriptors[2] =

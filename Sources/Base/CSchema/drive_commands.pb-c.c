@@ -475,6 +475,24 @@ void   cairn__see_notices__init
   static const Cairn__SeeNotices init_value = CAIRN__SEE_NOTICES__INIT;
   *message = init_value;
 }
+void   cairn__change_notices__init
+                     (Cairn__ChangeNotices         *message)
+{
+  static const Cairn__ChangeNotices init_value = CAIRN__CHANGE_NOTICES__INIT;
+  *message = init_value;
+}
+void   cairn__mute_notices__init
+                     (Cairn__MuteNotices         *message)
+{
+  static const Cairn__MuteNotices init_value = CAIRN__MUTE_NOTICES__INIT;
+  *message = init_value;
+}
+void   cairn__finish_digest__init
+                     (Cairn__FinishDigest         *message)
+{
+  static const Cairn__FinishDigest init_value = CAIRN__FINISH_DIGEST__INIT;
+  *message = init_value;
+}
 void   cairn__drive_answer__init
                      (Cairn__DriveAnswer         *message)
 {
@@ -1963,7 +1981,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[47] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[48] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2351,6 +2369,18 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    65,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, change_notices),
+    &cairn__change_notices__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     85,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2530,32 +2560,33 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[13 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[14 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
   { 40, 30 },
   { 60, 31 },
-  { 85, 32 },
-  { 130, 33 },
-  { 150, 34 },
-  { 160, 36 },
-  { 300, 37 },
-  { 310, 38 },
-  { 320, 41 },
-  { 330, 42 },
-  { 410, 46 },
-  { 0, 47 }
+  { 65, 32 },
+  { 85, 33 },
+  { 130, 34 },
+  { 150, 35 },
+  { 160, 37 },
+  { 300, 38 },
+  { 310, 39 },
+  { 320, 42 },
+  { 330, 43 },
+  { 410, 47 },
+  { 0, 48 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  47,
+  48,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  13,  cairn__drive_operation__number_ranges,
+  14,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -6133,6 +6164,150 @@ const ProtobufCMessageDescriptor cairn__see_notices__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__see_notices__number_ranges,
   (ProtobufCMessageInit) cairn__see_notices__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__change_notices__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ChangeNotices, step_case),
+    offsetof(Cairn__ChangeNotices, add),
+    &cairn__notice_row__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ChangeNotices, step_case),
+    offsetof(Cairn__ChangeNotices, mute),
+    &cairn__mute_notices__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ChangeNotices, step_case),
+    offsetof(Cairn__ChangeNotices, finish_digest),
+    &cairn__finish_digest__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__change_notices__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__change_notices__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ChangeNotices),
+  3,
+  cairn__change_notices__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__change_notices__number_ranges,
+  (ProtobufCMessageInit) cairn__change_notices__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__mute_notices__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__MuteNotices, has_mail),
+    offsetof(Cairn__MuteNotices, mail),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__MuteNotices, has_push),
+    offsetof(Cairn__MuteNotices, push),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__mute_notices__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__mute_notices__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__MuteNotices),
+  2,
+  cairn__mute_notices__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__mute_notices__number_ranges,
+  (ProtobufCMessageInit) cairn__mute_notices__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__finish_digest__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FinishDigest, last),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FinishDigest, is_sent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__finish_digest__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__finish_digest__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FinishDigest),
+  2,
+  cairn__finish_digest__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__finish_digest__number_ranges,
+  (ProtobufCMessageInit) cairn__finish_digest__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__drive_answer__field_descriptors[7] =

@@ -7587,7 +7587,7 @@ const ProtobufCMessageDescriptor cairn__notices_query__descriptor =
   (ProtobufCMessageInit) cairn__notices_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__notices_answer__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__notices_answer__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -7625,21 +7625,58 @@ static const ProtobufCFieldDescriptor cairn__notices_answer__field_descriptors[3
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    65,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__NoticesAnswer, muted),
+    &cairn__muted_notices__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    66,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__NoticesAnswer, has_mailed),
+    offsetof(Cairn__NoticesAnswer, mailed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    67,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__NoticesAnswer, has_digest_time),
+    offsetof(Cairn__NoticesAnswer, digest_time),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__notices_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__notices_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 65, 3 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__notices_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__NoticesAnswer),
-  3,
+  6,
   cairn__notices_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__notices_answer__number_ranges,
+  2,  cairn__notices_answer__number_ranges,
   (ProtobufCMessageInit) cairn__notices_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

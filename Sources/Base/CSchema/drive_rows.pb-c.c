@@ -253,13 +253,19 @@ void   cairn__drive_audit_row__init
   static const Cairn__DriveAuditRow init_value = CAIRN__DRIVE_AUDIT_ROW__INIT;
   *message = init_value;
 }
+void   cairn__muted_notices__init
+                     (Cairn__MutedNotices         *message)
+{
+  static const Cairn__MutedNotices init_value = CAIRN__MUTED_NOTICES__INIT;
+  *message = init_value;
+}
 void   cairn__notice_row__init
                      (Cairn__NoticeRow         *message)
 {
   static const Cairn__NoticeRow init_value = CAIRN__NOTICE_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[33] =
+static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[36] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -551,6 +557,42 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[33] =
   },
   {
     NULL, /* CODE_SIZE */
+    65,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveRow, muted_notices),
+    &cairn__muted_notices__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    66,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__DriveRow, has_notice_mailed),
+    offsetof(Cairn__DriveRow, notice_mailed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    67,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRow, has_digest_time),
+    offsetof(Cairn__DriveRow, digest_time),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     120,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
@@ -658,27 +700,28 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[33] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_row__number_ranges[8 + 1] =
+static const ProtobufCIntRange cairn__drive_row__number_ranges[9 + 1] =
 {
   { 1, 0 },
   { 20, 14 },
-  { 120, 24 },
-  { 130, 25 },
-  { 200, 28 },
-  { 310, 29 },
-  { 400, 31 },
-  { 410, 32 },
-  { 0, 33 }
+  { 65, 24 },
+  { 120, 27 },
+  { 130, 28 },
+  { 200, 31 },
+  { 310, 32 },
+  { 400, 34 },
+  { 410, 35 },
+  { 0, 36 }
 };
 const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRow),
-  33,
+  36,
   cairn__drive_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  8,  cairn__drive_row__number_ranges,
+  9,  cairn__drive_row__number_ranges,
   (ProtobufCMessageInit) cairn__drive_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4335,7 +4378,51 @@ const ProtobufCMessageDescriptor cairn__drive_audit_row__descriptor =
   (ProtobufCMessageInit) cairn__drive_audit_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__notice_row__field_descriptors[7] =
+static const ProtobufCFieldDescriptor cairn__muted_notices__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__MutedNotices, mail),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__MutedNotices, push),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__muted_notices__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__muted_notices__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__MutedNotices),
+  2,
+  cairn__muted_notices__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__muted_notices__number_ranges,
+  (ProtobufCMessageInit) cairn__muted_notices__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__notice_row__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4421,21 +4508,58 @@ static const ProtobufCFieldDescriptor cairn__notice_row__field_descriptors[7] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    65,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Cairn__NoticeRow, has_event),
+    offsetof(Cairn__NoticeRow, event),
+    &cairn__security_event__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    66,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__NoticeRow, detail),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    67,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__NoticeRow, has_has_own_mail),
+    offsetof(Cairn__NoticeRow, has_own_mail),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__notice_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__notice_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 65, 7 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__notice_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__NoticeRow),
-  7,
+  10,
   cairn__notice_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__notice_row__number_ranges,
+  2,  cairn__notice_row__number_ranges,
   (ProtobufCMessageInit) cairn__notice_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4642,7 +4766,32 @@ const ProtobufCEnumDescriptor cairn__drive_audit_kind__descriptor =
   cairn__drive_audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__notice_kind__enum_values_by_number[5] =
+static const ProtobufCEnumValue cairn__notice_kind__enum_values_by_number[8] =
+{
+  { NULL, NULL, 1 }, /* CODE_SIZE */
+  { NULL, NULL, 2 }, /* CODE_SIZE */
+  { NULL, NULL, 3 }, /* CODE_SIZE */
+  { NULL, NULL, 4 }, /* CODE_SIZE */
+  { NULL, NULL, 5 }, /* CODE_SIZE */
+  { NULL, NULL, 6 }, /* CODE_SIZE */
+  { NULL, NULL, 7 }, /* CODE_SIZE */
+  { NULL, NULL, 8 }, /* CODE_SIZE */
+};
+static const ProtobufCIntRange cairn__notice_kind__value_ranges[] = {
+{1, 0},{0, 8}
+};
+const ProtobufCEnumDescriptor cairn__notice_kind__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  8,
+  cairn__notice_kind__enum_values_by_number,
+  0, NULL, /* CODE_SIZE */
+  1,
+  cairn__notice_kind__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCEnumValue cairn__security_event__enum_values_by_number[5] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4650,17 +4799,17 @@ static const ProtobufCEnumValue cairn__notice_kind__enum_values_by_number[5] =
   { NULL, NULL, 4 }, /* CODE_SIZE */
   { NULL, NULL, 5 }, /* CODE_SIZE */
 };
-static const ProtobufCIntRange cairn__notice_kind__value_ranges[] = {
+static const ProtobufCIntRange cairn__security_event__value_ranges[] = {
 {1, 0},{0, 5}
 };
-const ProtobufCEnumDescriptor cairn__notice_kind__descriptor =
+const ProtobufCEnumDescriptor cairn__security_event__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   5,
-  cairn__notice_kind__enum_values_by_number,
+  cairn__security_event__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
   1,
-  cairn__notice_kind__value_ranges,
+  cairn__security_event__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -464,6 +464,7 @@ extension Transaction {
         case .removeDevice(let remove): try self.remove(remove)
         case .requestAccess(let request): try requestAccess(request)
         case .seeNotices(let see): try seeNotices(see)
+        case .changeNotices(let notices): try change(notices)
         }
     }
 

@@ -198,6 +198,7 @@ package final class NodeServer: Sendable {
     }
 
     package var jobs: JobReports { native.jobs }
+    package var mail: MailAccess { native.mail }
 
     /// The HTTP address of each gateway in the cluster.
     package func gateways() async -> [String] {

@@ -235,6 +235,9 @@ extension API.Notification {
         case .conflict: "\(item) was saved as a conflicted copy"
         case .quota: "Your storage is 90% full"
         case .accessRequested: "\(user) requests access to \(item)"
+        case .infected: "A virus was found in \(item)"
+        case .security: "Your account's credentials were changed"
+        case .linkUpload: "Files were uploaded to \(item) through a link"
         }
     }
 }

@@ -26,6 +26,10 @@ typedef struct Cairn__ClientHelloReply Cairn__ClientHelloReply;
 typedef struct Cairn__ClientAccepted Cairn__ClientAccepted;
 typedef struct Cairn__ClientRequests Cairn__ClientRequests;
 typedef struct Cairn__ClientRequest Cairn__ClientRequest;
+typedef struct Cairn__ClientMail Cairn__ClientMail;
+typedef struct Cairn__SealMailCredentials Cairn__SealMailCredentials;
+typedef struct Cairn__SendTestMail Cairn__SendTestMail;
+typedef struct Cairn__SendLoginLink Cairn__SendLoginLink;
 typedef struct Cairn__ClientMark Cairn__ClientMark;
 typedef struct Cairn__ClientExport Cairn__ClientExport;
 typedef struct Cairn__ClientExportLog Cairn__ClientExportLog;
@@ -211,7 +215,8 @@ typedef enum {
   CAIRN__CLIENT_REQUEST__BODY_READ_CHUNKS = 28,
   CAIRN__CLIENT_REQUEST__BODY_VERIFY_CHUNKS = 29,
   CAIRN__CLIENT_REQUEST__BODY_SKIP_ENTRY = 40,
-  CAIRN__CLIENT_REQUEST__BODY_SEARCH_INDEXES = 430
+  CAIRN__CLIENT_REQUEST__BODY_SEARCH_INDEXES = 430,
+  CAIRN__CLIENT_REQUEST__BODY_MAIL = 65
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CLIENT_REQUEST__BODY__CASE)
 } Cairn__ClientRequest__BodyCase;
 
@@ -244,11 +249,92 @@ struct  Cairn__ClientRequest
     Cairn__ClientScrubChunks *verify_chunks;
     Cairn__ClientSkipEntry *skip_entry;
     Cairn__ClientSearchIndexes *search_indexes;
+    Cairn__ClientMail *mail;
   };
 };
 #define CAIRN__CLIENT_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__client_request__descriptor) \
     , 0, CAIRN__CLIENT_REQUEST__BODY__NOT_SET, {0} }
+
+
+typedef enum {
+  CAIRN__CLIENT_MAIL__STEP__NOT_SET = 0,
+  CAIRN__CLIENT_MAIL__STEP_SEAL = 1,
+  CAIRN__CLIENT_MAIL__STEP_TEST = 2,
+  CAIRN__CLIENT_MAIL__STEP_LOGIN_LINK = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CLIENT_MAIL__STEP__CASE)
+} Cairn__ClientMail__StepCase;
+
+/*
+ * Asks a node for something that takes the cluster's key or its mail server. Answered with a
+ * ClientDone that holds a text.
+ */
+struct  Cairn__ClientMail
+{
+  ProtobufCMessage base;
+  Cairn__ClientMail__StepCase step_case;
+  union {
+    Cairn__SealMailCredentials *seal;
+    Cairn__SendTestMail *test;
+    Cairn__SendLoginLink *login_link;
+  };
+};
+#define CAIRN__CLIENT_MAIL__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__client_mail__descriptor) \
+    , CAIRN__CLIENT_MAIL__STEP__NOT_SET, {0} }
+
+
+/*
+ * The answer is the value for the setting `mail.credentials`, which works only with this server.
+ */
+struct  Cairn__SealMailCredentials
+{
+  ProtobufCMessage base;
+  /*
+   * At most 255 bytes.
+   */
+  char *server;
+  /*
+   * The user name, a colon and the password. At most 400 bytes.
+   */
+  char *credentials;
+};
+#define CAIRN__SEAL_MAIL_CREDENTIALS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__seal_mail_credentials__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * The answer is the mail server's last reply.
+ */
+struct  Cairn__SendTestMail
+{
+  ProtobufCMessage base;
+  /*
+   * At most 254 bytes.
+   */
+  char *address;
+};
+#define CAIRN__SEND_TEST_MAIL__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__send_test_mail__descriptor) \
+    , NULL }
+
+
+/*
+ * The answer is the address to which the link will be sent, or empty if no mail will be sent.
+ */
+struct  Cairn__SendLoginLink
+{
+  ProtobufCMessage base;
+  uint64_t account;
+  /*
+   * The account's temporary password. At most 255 bytes.
+   */
+  char *password;
+};
+#define CAIRN__SEND_LOGIN_LINK__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__send_login_link__descriptor) \
+    , 0, NULL }
 
 
 /*
@@ -1158,6 +1244,18 @@ void   cairn__client_requests__init
 /* Cairn__ClientRequest methods */
 void   cairn__client_request__init
                      (Cairn__ClientRequest         *message);
+/* Cairn__ClientMail methods */
+void   cairn__client_mail__init
+                     (Cairn__ClientMail         *message);
+/* Cairn__SealMailCredentials methods */
+void   cairn__seal_mail_credentials__init
+                     (Cairn__SealMailCredentials         *message);
+/* Cairn__SendTestMail methods */
+void   cairn__send_test_mail__init
+                     (Cairn__SendTestMail         *message);
+/* Cairn__SendLoginLink methods */
+void   cairn__send_login_link__init
+                     (Cairn__SendLoginLink         *message);
 /* Cairn__ClientMark methods */
 void   cairn__client_mark__init
                      (Cairn__ClientMark         *message);
@@ -1313,6 +1411,18 @@ typedef void (*Cairn__ClientRequests_Closure)
 typedef void (*Cairn__ClientRequest_Closure)
                  (const Cairn__ClientRequest *message,
                   void *closure_data);
+typedef void (*Cairn__ClientMail_Closure)
+                 (const Cairn__ClientMail *message,
+                  void *closure_data);
+typedef void (*Cairn__SealMailCredentials_Closure)
+                 (const Cairn__SealMailCredentials *message,
+                  void *closure_data);
+typedef void (*Cairn__SendTestMail_Closure)
+                 (const Cairn__SendTestMail *message,
+                  void *closure_data);
+typedef void (*Cairn__SendLoginLink_Closure)
+                 (const Cairn__SendLoginLink *message,
+                  void *closure_data);
 typedef void (*Cairn__ClientMark_Closure)
                  (const Cairn__ClientMark *message,
                   void *closure_data);
@@ -1462,6 +1572,10 @@ extern const ProtobufCMessageDescriptor cairn__client_hello_reply__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_accepted__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_requests__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_request__descriptor;
+extern const ProtobufCMessageDescriptor cairn__client_mail__descriptor;
+extern const ProtobufCMessageDescriptor cairn__seal_mail_credentials__descriptor;
+extern const ProtobufCMessageDescriptor cairn__send_test_mail__descriptor;
+extern const ProtobufCMessageDescriptor cairn__send_login_link__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_mark__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_export__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_export_log__descriptor;

@@ -95,6 +95,9 @@ typedef struct Cairn__RecordSync Cairn__RecordSync;
 typedef struct Cairn__RemoveDevice Cairn__RemoveDevice;
 typedef struct Cairn__RequestAccess Cairn__RequestAccess;
 typedef struct Cairn__SeeNotices Cairn__SeeNotices;
+typedef struct Cairn__ChangeNotices Cairn__ChangeNotices;
+typedef struct Cairn__MuteNotices Cairn__MuteNotices;
+typedef struct Cairn__FinishDigest Cairn__FinishDigest;
 typedef struct Cairn__DriveAnswer Cairn__DriveAnswer;
 typedef struct Cairn__DriveResult Cairn__DriveResult;
 typedef struct Cairn__SyncedItemInfo Cairn__SyncedItemInfo;
@@ -783,6 +786,7 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_REMOVE_DEVICE = 26,
   CAIRN__DRIVE_OPERATION__ACTION_RECORD_SYNC = 160,
   CAIRN__DRIVE_OPERATION__ACTION_SEE_NOTICES = 30,
+  CAIRN__DRIVE_OPERATION__ACTION_CHANGE_NOTICES = 65,
   CAIRN__DRIVE_OPERATION__ACTION_RECEIVE_CHUNK = 31,
   CAIRN__DRIVE_OPERATION__ACTION_SET_BLUR_HASH = 32,
   CAIRN__DRIVE_OPERATION__ACTION_REQUEST_ACCESS = 33,
@@ -846,6 +850,7 @@ struct  Cairn__DriveOperation
     Cairn__RemoveDevice *remove_device;
     Cairn__RecordSync *record_sync;
     Cairn__SeeNotices *see_notices;
+    Cairn__ChangeNotices *change_notices;
     Cairn__ReceiveChunk *receive_chunk;
     Cairn__SetBlurHash *set_blur_hash;
     Cairn__RequestAccess *request_access;
@@ -2138,6 +2143,68 @@ struct  Cairn__SeeNotices
     , 0, 0, 0 }
 
 
+typedef enum {
+  CAIRN__CHANGE_NOTICES__STEP__NOT_SET = 0,
+  CAIRN__CHANGE_NOTICES__STEP_ADD = 1,
+  CAIRN__CHANGE_NOTICES__STEP_MUTE = 2,
+  CAIRN__CHANGE_NOTICES__STEP_FINISH_DIGEST = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CHANGE_NOTICES__STEP__CASE)
+} Cairn__ChangeNotices__StepCase;
+
+/*
+ * Changes the owner's notifications, from format version 5 on. Owner only.
+ */
+struct  Cairn__ChangeNotices
+{
+  ProtobufCMessage base;
+  Cairn__ChangeNotices__StepCase step_case;
+  union {
+    /*
+     * Adds a notification whose cause is outside the drive. The drive sets its time.
+     */
+    Cairn__NoticeRow *add;
+    Cairn__MuteNotices *mute;
+    Cairn__FinishDigest *finish_digest;
+  };
+};
+#define CAIRN__CHANGE_NOTICES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__change_notices__descriptor) \
+    , CAIRN__CHANGE_NOTICES__STEP__NOT_SET, {0} }
+
+
+/*
+ * Replaces the sets of muted kinds that are present. See `MutedNotices`.
+ */
+struct  Cairn__MuteNotices
+{
+  ProtobufCMessage base;
+  protobuf_c_boolean has_mail;
+  uint64_t mail;
+  protobuf_c_boolean has_push;
+  uint64_t push;
+};
+#define CAIRN__MUTE_NOTICES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__mute_notices__descriptor) \
+    , 0, 0, 0, 0 }
+
+
+/*
+ * Records that no notification up to `last` needs a digest any more.
+ */
+struct  Cairn__FinishDigest
+{
+  ProtobufCMessage base;
+  uint64_t last;
+  /*
+   * False if nothing was left to send.
+   */
+  protobuf_c_boolean is_sent;
+};
+#define CAIRN__FINISH_DIGEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__finish_digest__descriptor) \
+    , 0, 0 }
+
+
 struct  Cairn__DriveAnswer
 {
   ProtobufCMessage base;
@@ -2587,6 +2654,15 @@ void   cairn__request_access__init
 /* Cairn__SeeNotices methods */
 void   cairn__see_notices__init
                      (Cairn__SeeNotices         *message);
+/* Cairn__ChangeNotices methods */
+void   cairn__change_notices__init
+                     (Cairn__ChangeNotices         *message);
+/* Cairn__MuteNotices methods */
+void   cairn__mute_notices__init
+                     (Cairn__MuteNotices         *message);
+/* Cairn__FinishDigest methods */
+void   cairn__finish_digest__init
+                     (Cairn__FinishDigest         *message);
 /* Cairn__DriveAnswer methods */
 void   cairn__drive_answer__init
                      (Cairn__DriveAnswer         *message);
@@ -2838,6 +2914,15 @@ typedef void (*Cairn__RequestAccess_Closure)
 typedef void (*Cairn__SeeNotices_Closure)
                  (const Cairn__SeeNotices *message,
                   void *closure_data);
+typedef void (*Cairn__ChangeNotices_Closure)
+                 (const Cairn__ChangeNotices *message,
+                  void *closure_data);
+typedef void (*Cairn__MuteNotices_Closure)
+                 (const Cairn__MuteNotices *message,
+                  void *closure_data);
+typedef void (*Cairn__FinishDigest_Closure)
+                 (const Cairn__FinishDigest *message,
+                  void *closure_data);
 typedef void (*Cairn__DriveAnswer_Closure)
                  (const Cairn__DriveAnswer *message,
                   void *closure_data);
@@ -2941,6 +3026,9 @@ extern const ProtobufCMessageDescriptor cairn__record_sync__descriptor;
 extern const ProtobufCMessageDescriptor cairn__remove_device__descriptor;
 extern const ProtobufCMessageDescriptor cairn__request_access__descriptor;
 extern const ProtobufCMessageDescriptor cairn__see_notices__descriptor;
+extern const ProtobufCMessageDescriptor cairn__change_notices__descriptor;
+extern const ProtobufCMessageDescriptor cairn__mute_notices__descriptor;
+extern const ProtobufCMessageDescriptor cairn__finish_digest__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_result__descriptor;
 extern const ProtobufCMessageDescriptor cairn__synced_item_info__descriptor;

@@ -2506,10 +2506,18 @@ struct  Cairn__NoticesAnswer
    */
   uint64_t seen;
   uint64_t last;
+  /*
+   * These fields are those of `DriveRow`.
+   */
+  Cairn__MutedNotices *muted;
+  protobuf_c_boolean has_mailed;
+  uint64_t mailed;
+  protobuf_c_boolean has_digest_time;
+  uint64_t digest_time;
 };
 #define CAIRN__NOTICES_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__notices_answer__descriptor) \
-    , 0,NULL, 0, 0 }
+    , 0,NULL, 0, 0, NULL, 0, 0, 0, 0 }
 
 
 struct  Cairn__Notice

@@ -56,6 +56,7 @@ typedef struct Cairn__SlotRow Cairn__SlotRow;
 typedef struct Cairn__SlotPosition Cairn__SlotPosition;
 typedef struct Cairn__SlotPair Cairn__SlotPair;
 typedef struct Cairn__DriveAuditRow Cairn__DriveAuditRow;
+typedef struct Cairn__MutedNotices Cairn__MutedNotices;
 typedef struct Cairn__NoticeRow Cairn__NoticeRow;
 
 
@@ -213,9 +214,36 @@ typedef enum _Cairn__NoticeKind {
   /*
    * `user` requests access to `item`.
    */
-  CAIRN__NOTICE_KIND__NOTICE_KIND_ACCESS_REQUESTED = 5
+  CAIRN__NOTICE_KIND__NOTICE_KIND_ACCESS_REQUESTED = 5,
+  /*
+   * The remaining kinds exist from format version 5 on.
+   * The virus scanner has found `detail` in `item`.
+   */
+  CAIRN__NOTICE_KIND__NOTICE_KIND_INFECTED = 6,
+  /*
+   * The owner's credentials have changed, as `event` says.
+   */
+  CAIRN__NOTICE_KIND__NOTICE_KIND_SECURITY = 7,
+  /*
+   * A guest has uploaded files through a link, into the folder `item`.
+   */
+  CAIRN__NOTICE_KIND__NOTICE_KIND_LINK_UPLOAD = 8
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__NOTICE_KIND)
 } Cairn__NoticeKind;
+typedef enum _Cairn__SecurityEvent {
+  CAIRN__SECURITY_EVENT__SECURITY_EVENT_PASSWORD_CHANGED = 1,
+  /*
+   * An administrator has replaced the password with a temporary one.
+   */
+  CAIRN__SECURITY_EVENT__SECURITY_EVENT_PASSWORD_RESET = 2,
+  CAIRN__SECURITY_EVENT__SECURITY_EVENT_TWO_FACTOR_ENABLED = 3,
+  CAIRN__SECURITY_EVENT__SECURITY_EVENT_TWO_FACTOR_DISABLED = 4,
+  /*
+   * An API token, app password or access key was created. The notification has its name.
+   */
+  CAIRN__SECURITY_EVENT__SECURITY_EVENT_TOKEN_CREATED = 5
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__SECURITY_EVENT)
+} Cairn__SecurityEvent;
 
 /* --- messages --- */
 
@@ -312,6 +340,17 @@ struct  Cairn__DriveRow
   protobuf_c_boolean has_notice_seen;
   uint64_t notice_seen;
   /*
+   * The kinds of notifications that the owner doesn't want to be sent.
+   */
+  Cairn__MutedNotices *muted_notices;
+  /*
+   * The last notification that a digest mail has covered, and the time of the last such mail.
+   */
+  protobuf_c_boolean has_notice_mailed;
+  uint64_t notice_mailed;
+  protobuf_c_boolean has_digest_time;
+  uint64_t digest_time;
+  /*
    * The sequences of the next and the oldest audit row about downloads through share links.
    */
   protobuf_c_boolean has_download_next;
@@ -364,7 +403,7 @@ struct  Cairn__DriveRow
 };
 #define CAIRN__DRIVE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0,NULL }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0,NULL }
 
 
 /*
@@ -1639,6 +1678,20 @@ struct  Cairn__DriveAuditRow
 
 
 /*
+ * Two sets of notification kinds. Bit N stands for the `NoticeKind` with the number N.
+ */
+struct  Cairn__MutedNotices
+{
+  ProtobufCMessage base;
+  uint64_t mail;
+  uint64_t push;
+};
+#define CAIRN__MUTED_NOTICES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__muted_notices__descriptor) \
+    , 0, 0 }
+
+
+/*
  * A notification for the owner of a drive.
  */
 struct  Cairn__NoticeRow
@@ -1652,7 +1705,7 @@ struct  Cairn__NoticeRow
   protobuf_c_boolean has_user;
   uint64_t user;
   /*
-   * For a share: the drive that has the item.
+   * The drive that has the item, if it is another one.
    */
   protobuf_c_boolean has_drive;
   uint64_t drive;
@@ -1664,10 +1717,21 @@ struct  Cairn__NoticeRow
   char *name;
   protobuf_c_boolean has_comment;
   uint64_t comment;
+  protobuf_c_boolean has_event;
+  Cairn__SecurityEvent event;
+  /*
+   * The name of the virus, or the address from which credentials were changed. At most 255 bytes.
+   */
+  char *detail;
+  /*
+   * The notification has got a mail of its own, so digests leave it out.
+   */
+  protobuf_c_boolean has_has_own_mail;
+  protobuf_c_boolean has_own_mail;
 };
 #define CAIRN__NOTICE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__notice_row__descriptor) \
-    , CAIRN__NOTICE_KIND__NOTICE_KIND_SHARED, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0 }
+    , CAIRN__NOTICE_KIND__NOTICE_KIND_SHARED, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, CAIRN__SECURITY_EVENT__SECURITY_EVENT_PASSWORD_CHANGED, NULL, 0, 0 }
 
 
 /* Cairn__DriveRow methods */
@@ -1793,6 +1857,9 @@ void   cairn__slot_pair__init
 /* Cairn__DriveAuditRow methods */
 void   cairn__drive_audit_row__init
                      (Cairn__DriveAuditRow         *message);
+/* Cairn__MutedNotices methods */
+void   cairn__muted_notices__init
+                     (Cairn__MutedNotices         *message);
 /* Cairn__NoticeRow methods */
 void   cairn__notice_row__init
                      (Cairn__NoticeRow         *message);
@@ -1921,6 +1988,9 @@ typedef void (*Cairn__SlotPair_Closure)
 typedef void (*Cairn__DriveAuditRow_Closure)
                  (const Cairn__DriveAuditRow *message,
                   void *closure_data);
+typedef void (*Cairn__MutedNotices_Closure)
+                 (const Cairn__MutedNotices *message,
+                  void *closure_data);
 typedef void (*Cairn__NoticeRow_Closure)
                  (const Cairn__NoticeRow *message,
                   void *closure_data);
@@ -1940,6 +2010,7 @@ extern const ProtobufCEnumDescriptor    cairn__access_role__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__slot_state__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__drive_audit_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__notice_kind__descriptor;
+extern const ProtobufCEnumDescriptor    cairn__security_event__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__job_queue__descriptor;
 extern const ProtobufCMessageDescriptor cairn__job_row__descriptor;
@@ -1981,6 +2052,7 @@ extern const ProtobufCMessageDescriptor cairn__slot_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__slot_position__descriptor;
 extern const ProtobufCMessageDescriptor cairn__slot_pair__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_audit_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__muted_notices__descriptor;
 extern const ProtobufCMessageDescriptor cairn__notice_row__descriptor;
 
 PROTOBUF_C__END_DECLS

@@ -213,6 +213,7 @@ package enum ClientRequestBody: Equatable, Sendable {
     case verifyChunks(ClientScrubChunks)
     case skipEntry(ClientSkipEntry)
     case searchIndexes(ClientSearchIndexes)
+    case mail(ClientMail)
 }
 
 package struct ClientRequest: Message {
@@ -272,6 +273,8 @@ package struct ClientRequest: Message {
             body = unsafe try .skipEntry(ClientSkipEntry(Native(c.pointee.skip_entry)))
         case 430:
             body = unsafe try .searchIndexes(ClientSearchIndexes(Native(c.pointee.search_indexes)))
+        case 65:
+            body = unsafe try .mail(ClientMail(Native(c.pointee.mail)))
         default: throw .missing(field: "ClientRequest.body")
         }
     }
@@ -347,7 +350,138 @@ package struct ClientRequest: Message {
             unsafe c.pointee.body_case = .init(rawValue: 430)
             unsafe c.pointee.search_indexes = try value.fill(arena).bound(
                 to: Cairn__ClientSearchIndexes.self)
+        case .mail(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 65)
+            unsafe c.pointee.mail = try value.fill(arena).bound(to: Cairn__ClientMail.self)
         }
+        return unsafe Native(c)
+    }
+}
+
+package enum ClientMailStep: Equatable, Sendable {
+    case seal(SealMailCredentials)
+    case test(SendTestMail)
+    case loginLink(SendLoginLink)
+}
+
+/// Asks a node for something that takes the cluster's key or its mail server. Answered with a
+/// ClientDone that holds a text.
+package struct ClientMail: Message {
+    package var step: ClientMailStep
+
+    package init(step: ClientMailStep) {
+        self.step = step
+    }
+
+    package static let layout = unsafe Layout(cairn__client_mail__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ClientMail.self)
+        switch unsafe c.pointee.step_case.rawValue {
+        case 1:
+            step = unsafe try .seal(SealMailCredentials(Native(c.pointee.seal)))
+        case 2:
+            step = unsafe try .test(SendTestMail(Native(c.pointee.test)))
+        case 3:
+            step = unsafe try .loginLink(SendLoginLink(Native(c.pointee.login_link)))
+        default: throw .missing(field: "ClientMail.step")
+        }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__client_mail__init, for: "ClientMail")
+        switch step {
+        case .seal(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 1)
+            unsafe c.pointee.seal = try value.fill(arena).bound(to: Cairn__SealMailCredentials.self)
+        case .test(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 2)
+            unsafe c.pointee.test = try value.fill(arena).bound(to: Cairn__SendTestMail.self)
+        case .loginLink(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 3)
+            unsafe c.pointee.login_link = try value.fill(arena).bound(to: Cairn__SendLoginLink.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The answer is the value for the setting `mail.credentials`, which works only with this server.
+package struct SealMailCredentials: Message {
+    /// At most 255 bytes.
+    package var server: String
+    /// The user name, a colon and the password. At most 400 bytes.
+    package var credentials: String
+
+    package init(server: String, credentials: String) {
+        self.server = server
+        self.credentials = credentials
+    }
+
+    package static let layout = unsafe Layout(cairn__seal_mail_credentials__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SealMailCredentials.self)
+        server = unsafe try readText(c.pointee.server, max: 255, "SealMailCredentials.server")
+        credentials = unsafe try readText(
+            c.pointee.credentials, max: 400, "SealMailCredentials.credentials")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(
+            cairn__seal_mail_credentials__init, for: "SealMailCredentials")
+        unsafe c.pointee.server = try arena.text(server, max: 255, "SealMailCredentials.server")
+        unsafe c.pointee.credentials = try arena.text(
+            credentials, max: 400, "SealMailCredentials.credentials")
+        return unsafe Native(c)
+    }
+}
+
+/// The answer is the mail server's last reply.
+package struct SendTestMail: Message {
+    /// At most 254 bytes.
+    package var address: String
+
+    package init(address: String) {
+        self.address = address
+    }
+
+    package static let layout = unsafe Layout(cairn__send_test_mail__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SendTestMail.self)
+        address = unsafe try readText(c.pointee.address, max: 254, "SendTestMail.address")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__send_test_mail__init, for: "SendTestMail")
+        unsafe c.pointee.address = try arena.text(address, max: 254, "SendTestMail.address")
+        return unsafe Native(c)
+    }
+}
+
+/// The answer is the address to which the link will be sent, or empty if no mail will be sent.
+package struct SendLoginLink: Message {
+    package var account: UInt64
+    /// The account's temporary password. At most 255 bytes.
+    package var password: String
+
+    package init(account: UInt64, password: String) {
+        self.account = account
+        self.password = password
+    }
+
+    package static let layout = unsafe Layout(cairn__send_login_link__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SendLoginLink.self)
+        account = unsafe c.pointee.account
+        password = unsafe try readText(c.pointee.password, max: 255, "SendLoginLink.password")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__send_login_link__init, for: "SendLoginLink")
+        unsafe c.pointee.account = account
+        unsafe c.pointee.password = try arena.text(password, max: 255, "SendLoginLink.password")
         return unsafe Native(c)
     }
 }

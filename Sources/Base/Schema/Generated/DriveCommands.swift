@@ -1109,6 +1109,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case removeDevice(RemoveDevice)
     case recordSync(RecordSync)
     case seeNotices(SeeNotices)
+    case changeNotices(ChangeNotices)
     case receiveChunk(ReceiveChunk)
     case setBlurHash(SetBlurHash)
     case requestAccess(RequestAccess)
@@ -1220,6 +1221,8 @@ package struct DriveOperation: Message {
             action = unsafe try .recordSync(RecordSync(Native(c.pointee.record_sync)))
         case 30:
             action = unsafe try .seeNotices(SeeNotices(Native(c.pointee.see_notices)))
+        case 65:
+            action = unsafe try .changeNotices(ChangeNotices(Native(c.pointee.change_notices)))
         case 31:
             action = unsafe try .receiveChunk(ReceiveChunk(Native(c.pointee.receive_chunk)))
         case 32:
@@ -1376,6 +1379,10 @@ package struct DriveOperation: Message {
         case .seeNotices(let value):
             unsafe c.pointee.action_case = .init(rawValue: 30)
             unsafe c.pointee.see_notices = try value.fill(arena).bound(to: Cairn__SeeNotices.self)
+        case .changeNotices(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 65)
+            unsafe c.pointee.change_notices = try value.fill(arena).bound(
+                to: Cairn__ChangeNotices.self)
         case .receiveChunk(let value):
             unsafe c.pointee.action_case = .init(rawValue: 31)
             unsafe c.pointee.receive_chunk = try value.fill(arena).bound(
@@ -3796,6 +3803,113 @@ package struct SeeNotices: Message {
             unsafe c.pointee.has_time = 1
             unsafe c.pointee.time = time
         }
+        return unsafe Native(c)
+    }
+}
+
+package enum ChangeNoticesStep: Equatable, Sendable {
+    /// Adds a notification whose cause is outside the drive. The drive sets its time.
+    case add(NoticeRow)
+    case mute(MuteNotices)
+    case finishDigest(FinishDigest)
+}
+
+/// Changes the owner's notifications, from format version 5 on. Owner only.
+package struct ChangeNotices: Message {
+    package var step: ChangeNoticesStep
+
+    package init(step: ChangeNoticesStep) {
+        self.step = step
+    }
+
+    package static let layout = unsafe Layout(cairn__change_notices__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ChangeNotices.self)
+        switch unsafe c.pointee.step_case.rawValue {
+        case 1:
+            step = unsafe try .add(NoticeRow(Native(c.pointee.add)))
+        case 2:
+            step = unsafe try .mute(MuteNotices(Native(c.pointee.mute)))
+        case 3:
+            step = unsafe try .finishDigest(FinishDigest(Native(c.pointee.finish_digest)))
+        default: throw .missing(field: "ChangeNotices.step")
+        }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__change_notices__init, for: "ChangeNotices")
+        switch step {
+        case .add(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 1)
+            unsafe c.pointee.add = try value.fill(arena).bound(to: Cairn__NoticeRow.self)
+        case .mute(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 2)
+            unsafe c.pointee.mute = try value.fill(arena).bound(to: Cairn__MuteNotices.self)
+        case .finishDigest(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 3)
+            unsafe c.pointee.finish_digest = try value.fill(arena).bound(
+                to: Cairn__FinishDigest.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Replaces the sets of muted kinds that are present. See `MutedNotices`.
+package struct MuteNotices: Message {
+    package var mail: UInt64?
+    package var push: UInt64?
+
+    package init(mail: UInt64? = nil, push: UInt64? = nil) {
+        self.mail = mail
+        self.push = push
+    }
+
+    package static let layout = unsafe Layout(cairn__mute_notices__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__MuteNotices.self)
+        mail = unsafe c.pointee.has_mail != 0 ? c.pointee.mail : nil
+        push = unsafe c.pointee.has_push != 0 ? c.pointee.push : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__mute_notices__init, for: "MuteNotices")
+        if let mail {
+            unsafe c.pointee.has_mail = 1
+            unsafe c.pointee.mail = mail
+        }
+        if let push {
+            unsafe c.pointee.has_push = 1
+            unsafe c.pointee.push = push
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Records that no notification up to `last` needs a digest any more.
+package struct FinishDigest: Message {
+    package var last: UInt64
+    /// False if nothing was left to send.
+    package var isSent: Bool
+
+    package init(last: UInt64, isSent: Bool) {
+        self.last = last
+        self.isSent = isSent
+    }
+
+    package static let layout = unsafe Layout(cairn__finish_digest__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FinishDigest.self)
+        last = unsafe c.pointee.last
+        isSent = unsafe c.pointee.is_sent != 0
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__finish_digest__init, for: "FinishDigest")
+        unsafe c.pointee.last = last
+        unsafe c.pointee.is_sent = isSent ? 1 : 0
         return unsafe Native(c)
     }
 }

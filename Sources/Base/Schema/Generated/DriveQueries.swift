@@ -4613,11 +4613,21 @@ package struct NoticesAnswer: Message {
     /// The last notification that the owner has seen, and the latest notification.
     package var seen: UInt64
     package var last: UInt64
+    /// These fields are those of `DriveRow`.
+    package var muted: MutedNotices?
+    package var mailed: UInt64?
+    package var digestTime: UInt64?
 
-    package init(notices: [Notice] = [], seen: UInt64, last: UInt64) {
+    package init(
+        notices: [Notice] = [], seen: UInt64, last: UInt64, muted: MutedNotices? = nil,
+        mailed: UInt64? = nil, digestTime: UInt64? = nil
+    ) {
         self.notices = notices
         self.seen = seen
         self.last = last
+        self.muted = muted
+        self.mailed = mailed
+        self.digestTime = digestTime
     }
 
     package static let layout = unsafe Layout(cairn__notices_answer__init)
@@ -4629,6 +4639,9 @@ package struct NoticesAnswer: Message {
         ) { item throws(SchemaError) in unsafe try Notice(Native(item)) }
         seen = unsafe c.pointee.seen
         last = unsafe c.pointee.last
+        muted = unsafe try c.pointee.muted != nil ? MutedNotices(Native(c.pointee.muted)) : nil
+        mailed = unsafe c.pointee.has_mailed != 0 ? c.pointee.mailed : nil
+        digestTime = unsafe c.pointee.has_digest_time != 0 ? c.pointee.digest_time : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -4638,6 +4651,17 @@ package struct NoticesAnswer: Message {
         ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__Notice.self) }
         unsafe c.pointee.seen = seen
         unsafe c.pointee.last = last
+        if let muted {
+            unsafe c.pointee.muted = try muted.fill(arena).bound(to: Cairn__MutedNotices.self)
+        }
+        if let mailed {
+            unsafe c.pointee.has_mailed = 1
+            unsafe c.pointee.mailed = mailed
+        }
+        if let digestTime {
+            unsafe c.pointee.has_digest_time = 1
+            unsafe c.pointee.digest_time = digestTime
+        }
         return unsafe Native(c)
     }
 }

@@ -110,6 +110,23 @@ package enum NoticeKind: UInt32, CaseIterable, Sendable {
     case quota = 4
     /// `user` requests access to `item`.
     case accessRequested = 5
+    /// The remaining kinds exist from format version 5 on.
+    /// The virus scanner has found `detail` in `item`.
+    case infected = 6
+    /// The owner's credentials have changed, as `event` says.
+    case security = 7
+    /// A guest has uploaded files through a link, into the folder `item`.
+    case linkUpload = 8
+}
+
+package enum SecurityEvent: UInt32, CaseIterable, Sendable {
+    case passwordChanged = 1
+    /// An administrator has replaced the password with a temporary one.
+    case passwordReset = 2
+    case twoFactorEnabled = 3
+    case twoFactorDisabled = 4
+    /// An API token, app password or access key was created. The notification has its name.
+    case tokenCreated = 5
 }
 
 /// A drive as a whole.
@@ -154,6 +171,11 @@ package struct DriveRow: Message {
     package var noticeNext: UInt64?
     package var noticeFirst: UInt64?
     package var noticeSeen: UInt64?
+    /// The kinds of notifications that the owner doesn't want to be sent.
+    package var mutedNotices: MutedNotices?
+    /// The last notification that a digest mail has covered, and the time of the last such mail.
+    package var noticeMailed: UInt64?
+    package var digestTime: UInt64?
     /// The sequences of the next and the oldest audit row about downloads through share links.
     package var downloadNext: UInt64?
     package var downloadFirst: UInt64?
@@ -185,7 +207,8 @@ package struct DriveRow: Message {
         sweepDue: UInt64? = nil, textLast: UInt64? = nil, grantCount: UInt64? = nil,
         deliveryCount: UInt64? = nil, sharedCount: UInt64? = nil, auditNext: UInt64? = nil,
         auditFirst: UInt64? = nil, noticeNext: UInt64? = nil, noticeFirst: UInt64? = nil,
-        noticeSeen: UInt64? = nil, downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil,
+        noticeSeen: UInt64? = nil, mutedNotices: MutedNotices? = nil, noticeMailed: UInt64? = nil,
+        digestTime: UInt64? = nil, downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil,
         requestCount: UInt64? = nil, changeRaised: UInt64? = nil, deleted: UInt64? = nil,
         fees: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
         abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil,
@@ -213,6 +236,9 @@ package struct DriveRow: Message {
         self.noticeNext = noticeNext
         self.noticeFirst = noticeFirst
         self.noticeSeen = noticeSeen
+        self.mutedNotices = mutedNotices
+        self.noticeMailed = noticeMailed
+        self.digestTime = digestTime
         self.downloadNext = downloadNext
         self.downloadFirst = downloadFirst
         self.requestCount = requestCount
@@ -252,6 +278,11 @@ package struct DriveRow: Message {
         noticeNext = unsafe c.pointee.has_notice_next != 0 ? c.pointee.notice_next : nil
         noticeFirst = unsafe c.pointee.has_notice_first != 0 ? c.pointee.notice_first : nil
         noticeSeen = unsafe c.pointee.has_notice_seen != 0 ? c.pointee.notice_seen : nil
+        mutedNotices =
+            unsafe try c.pointee.muted_notices != nil
+            ? MutedNotices(Native(c.pointee.muted_notices)) : nil
+        noticeMailed = unsafe c.pointee.has_notice_mailed != 0 ? c.pointee.notice_mailed : nil
+        digestTime = unsafe c.pointee.has_digest_time != 0 ? c.pointee.digest_time : nil
         downloadNext = unsafe c.pointee.has_download_next != 0 ? c.pointee.download_next : nil
         downloadFirst = unsafe c.pointee.has_download_first != 0 ? c.pointee.download_first : nil
         requestCount = unsafe c.pointee.has_request_count != 0 ? c.pointee.request_count : nil
@@ -332,6 +363,18 @@ package struct DriveRow: Message {
         if let noticeSeen {
             unsafe c.pointee.has_notice_seen = 1
             unsafe c.pointee.notice_seen = noticeSeen
+        }
+        if let mutedNotices {
+            unsafe c.pointee.muted_notices = try mutedNotices.fill(arena).bound(
+                to: Cairn__MutedNotices.self)
+        }
+        if let noticeMailed {
+            unsafe c.pointee.has_notice_mailed = 1
+            unsafe c.pointee.notice_mailed = noticeMailed
+        }
+        if let digestTime {
+            unsafe c.pointee.has_digest_time = 1
+            unsafe c.pointee.digest_time = digestTime
         }
         if let downloadNext {
             unsafe c.pointee.has_download_next = 1
@@ -2763,22 +2806,54 @@ package struct DriveAuditRow: Message {
     }
 }
 
+/// Two sets of notification kinds. Bit N stands for the `NoticeKind` with the number N.
+package struct MutedNotices: Message {
+    package var mail: UInt64
+    package var push: UInt64
+
+    package init(mail: UInt64, push: UInt64) {
+        self.mail = mail
+        self.push = push
+    }
+
+    package static let layout = unsafe Layout(cairn__muted_notices__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__MutedNotices.self)
+        mail = unsafe c.pointee.mail
+        push = unsafe c.pointee.push
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__muted_notices__init, for: "MutedNotices")
+        unsafe c.pointee.mail = mail
+        unsafe c.pointee.push = push
+        return unsafe Native(c)
+    }
+}
+
 /// A notification for the owner of a drive.
 package struct NoticeRow: Message {
     package var kind: NoticeKind
     package var time: UInt64
     /// The user who caused the notification, if any.
     package var user: UInt64?
-    /// For a share: the drive that has the item.
+    /// The drive that has the item, if it is another one.
     package var drive: UInt64?
     package var item: UInt64?
     /// At most 255 bytes.
     package var name: String?
     package var comment: UInt64?
+    package var event: SecurityEvent?
+    /// The name of the virus, or the address from which credentials were changed. At most 255 bytes.
+    package var detail: String?
+    /// The notification has got a mail of its own, so digests leave it out.
+    package var hasOwnMail: Bool?
 
     package init(
         kind: NoticeKind, time: UInt64, user: UInt64? = nil, drive: UInt64? = nil,
-        item: UInt64? = nil, name: String? = nil, comment: UInt64? = nil
+        item: UInt64? = nil, name: String? = nil, comment: UInt64? = nil,
+        event: SecurityEvent? = nil, detail: String? = nil, hasOwnMail: Bool? = nil
     ) {
         self.kind = kind
         self.time = time
@@ -2787,6 +2862,9 @@ package struct NoticeRow: Message {
         self.item = item
         self.name = name
         self.comment = comment
+        self.event = event
+        self.detail = detail
+        self.hasOwnMail = hasOwnMail
     }
 
     package static let layout = unsafe Layout(cairn__notice_row__init)
@@ -2802,6 +2880,13 @@ package struct NoticeRow: Message {
             unsafe try c.pointee.name != nil
             ? readText(c.pointee.name, max: 255, "NoticeRow.name") : nil
         comment = unsafe c.pointee.has_comment != 0 ? c.pointee.comment : nil
+        event =
+            unsafe try c.pointee.has_event != 0
+            ? readValue(c.pointee.event.rawValue, "NoticeRow.event") : nil
+        detail =
+            unsafe try c.pointee.detail != nil
+            ? readText(c.pointee.detail, max: 255, "NoticeRow.detail") : nil
+        hasOwnMail = unsafe c.pointee.has_has_own_mail != 0 ? c.pointee.has_own_mail != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2826,6 +2911,17 @@ package struct NoticeRow: Message {
         if let comment {
             unsafe c.pointee.has_comment = 1
             unsafe c.pointee.comment = comment
+        }
+        if let event {
+            unsafe c.pointee.has_event = 1
+            unsafe c.pointee.event = Cairn__SecurityEvent(rawValue: event.rawValue)
+        }
+        if let detail {
+            unsafe c.pointee.detail = try arena.text(detail, max: 255, "NoticeRow.detail")
+        }
+        if let hasOwnMail {
+            unsafe c.pointee.has_has_own_mail = 1
+            unsafe c.pointee.has_own_mail = hasOwnMail ? 1 : 0
         }
         return unsafe Native(c)
     }

@@ -103,6 +103,8 @@ extension API {
         package enum Kind: String, APIEnumeration {
             case shared, commented, conflict, quota
             case accessRequested = "access_requested"
+            case infected, security
+            case linkUpload = "link_upload"
         }
 
         package var id = ""

@@ -61,10 +61,12 @@ extension Transaction {
     /// The jobs of a disabled kind are dropped when they are due.
     func setEnabled(_ isEnabled: Bool, _ kind: JobKind) throws(Failure) {
         guard queue(of: kind).isEnabled != isEnabled else { return }
+        let sendsNotices = kind == .mail || kind == .push
         changeQueue(kind) {
             $0.isEnabled = isEnabled
-            $0.backfill = isEnabled ? 0 : nil
+            $0.backfill = isEnabled && !sendsNotices ? 0 : nil
         }
+        if isEnabled, sendsNotices { try catchUpOnNotices(kind) }
         try backfill(kind)
         try requeue(kind)
     }

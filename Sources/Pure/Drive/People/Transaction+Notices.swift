@@ -12,7 +12,7 @@ extension Transaction {
     func notify(_ notice: NoticeRow) throws(Failure) {
         let sequence = drive.noticeNext ?? 1
         drive.noticeNext = sequence + 1
-        try put(notice, at: keys.notice(sequence))
+        try put(scheduleDelivery(of: notice, sequence), at: keys.notice(sequence))
         let first = drive.noticeFirst ?? 1
         guard sequence + 1 - first > limits.noticeCountMax else { return }
         try remove(keys.notice(first))
@@ -34,9 +34,7 @@ extension Transaction {
     /// Asks the owner for access (invariant 3).
     func requestAccess(_ request: RequestAccess) throws(Failure) -> DriveResult {
         guard actor.user != 0, !isOwner else { return DriveResult() }
-        let last = (drive.noticeNext ?? 1) - 1
-        let start = max(drive.noticeSeen ?? 0, last - min(last, Self.searchedNoticeCount))
-        let unseen = try notices(after: start, countMax: Int(Self.searchedNoticeCount)).filter {
+        let unseen = try latestNotices(after: drive.noticeSeen ?? 0).filter {
             $0.row.kind == .accessRequested && $0.row.user == actor.user
         }
         guard unseen.count < Self.requestCountMax,
@@ -48,6 +46,22 @@ extension Transaction {
             NoticeRow(
                 kind: .accessRequested, time: time, user: actor.user, item: request.item,
                 name: item.name))
+        return DriveResult()
+    }
+
+    func change(_ change: ChangeNotices) throws(Failure) -> DriveResult {
+        guard isOwner else { throw refusal(.noDrive) }
+        switch change.step {
+        case .add(var notice):
+            (notice.time, notice.hasOwnMail) = (time, nil)
+            try notify(notice)
+        case .mute(let mute):
+            let muted = MutedNotices(
+                mail: mute.mail ?? drive.mutedNotices?.mail ?? 0,
+                push: mute.push ?? drive.mutedNotices?.push ?? 0)
+            drive.mutedNotices = muted == MutedNotices(mail: 0, push: 0) ? nil : muted
+        case .finishDigest(let finish): try finishDigest(finish)
+        }
         return DriveResult()
     }
 
@@ -69,7 +83,16 @@ extension Transaction {
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
         return NoticesAnswer(
             notices: try notices(after: query.after, countMax: countMax),
-            seen: drive.noticeSeen ?? 0, last: (drive.noticeNext ?? 1) - 1)
+            seen: drive.noticeSeen ?? 0, last: (drive.noticeNext ?? 1) - 1,
+            muted: drive.mutedNotices, mailed: drive.noticeMailed, digestTime: drive.digestTime)
+    }
+
+    /// The notifications after `known` among the last `searchedNoticeCount`.
+    func latestNotices(after known: UInt64, before end: UInt64? = nil) throws(Failure) -> [Notice] {
+        let last = (end ?? drive.noticeNext ?? 1) - 1
+        let start = max(
+            known, last - min(last, Self.searchedNoticeCount), (drive.noticeFirst ?? 1) - 1)
+        return try notices(after: start, countMax: Int(last - min(last, start)))
     }
 
     private func notices(after known: UInt64, countMax: Int) throws(Failure) -> [Notice] {

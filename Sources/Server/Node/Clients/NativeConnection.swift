@@ -185,6 +185,11 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 Task { [self] in answer(request.ticket, await storage.answer(asked)) }
                 continue
             }
+            if case .mail(let asked) = request.body {
+                let mail = service.mail
+                Task { [self] in answer(request.ticket, await mail.answer(asked)) }
+                continue
+            }
             if case .verifyChunks = request.body, let storage = service.storage {
                 Task { [self] in
                     await storage.verify()
@@ -277,7 +282,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 }
                 return .success(.read(read))
             case .open, .status, .report, .locate, .readChunks, .verifyChunks, .transfer, .mark,
-                .export, .page, .log, .searchIndexes:
+                .export, .page, .log, .mail, .searchIndexes:
                 return .success(body)
             case .recoveryReports, .recover, .skipEntry:
                 return .failure(

@@ -38,6 +38,7 @@ package final class NativeService: Sendable {
     let record: NodeRecord
     let metrics: NodeMetrics
     let jobs = JobReports()
+    let mail = MailAccess()
     private let software: String
     let isReady: @Sendable () -> Bool
     let look: @Sendable () async -> NodeMetricsSnapshot

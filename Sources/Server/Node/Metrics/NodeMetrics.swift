@@ -160,6 +160,7 @@ package final class NodeMetrics: ReplicaMetricsSink {
             case .readChunks: "read_chunks"
             case .verifyChunks: "verify_chunks"
             case .searchIndexes: "search_indexes"
+            case .mail: "mail"
             case .transfer: "transfer"
             case .join: "join"
             case .mark: "mark"

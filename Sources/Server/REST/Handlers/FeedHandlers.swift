@@ -219,6 +219,9 @@ extension API.Notification {
             case .conflict: .conflict
             case .quota: .quota
             case .accessRequested: .accessRequested
+            case .infected: .infected
+            case .security: .security
+            case .linkUpload: .linkUpload
             }
         time = notification.time
         isRead = notification.isRead

@@ -3,7 +3,9 @@ internal import Schema
 package import World
 
 package struct UserNotification: Sendable {
-    package enum Kind: Sendable { case shared, commented, conflict, quota, accessRequested }
+    package enum Kind: Sendable, CaseIterable {
+        case shared, commented, conflict, quota, accessRequested, infected, security, linkUpload
+    }
 
     package let id: String
     package let kind: Kind
@@ -103,6 +105,9 @@ extension UserNotification.Kind {
             case .conflict: .conflict
             case .quota: .quota
             case .accessRequested: .accessRequested
+            case .infected: .infected
+            case .security: .security
+            case .linkUpload: .linkUpload
             }
     }
 }
