@@ -205,6 +205,12 @@ void   cairn__set_blur_hash__init
   static const Cairn__SetBlurHash init_value = CAIRN__SET_BLUR_HASH__INIT;
   *message = init_value;
 }
+void   cairn__set_vectors__init
+                     (Cairn__SetVectors         *message)
+{
+  static const Cairn__SetVectors init_value = CAIRN__SET_VECTORS__INIT;
+  *message = init_value;
+}
 void   cairn__set_text__init
                      (Cairn__SetText         *message)
 {
@@ -1981,7 +1987,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[48] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[49] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2381,6 +2387,18 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    75,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, set_vectors),
+    &cairn__set_vectors__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     85,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2560,33 +2578,34 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[14 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[15 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
   { 40, 30 },
   { 60, 31 },
   { 65, 32 },
-  { 85, 33 },
-  { 130, 34 },
-  { 150, 35 },
-  { 160, 37 },
-  { 300, 38 },
-  { 310, 39 },
-  { 320, 42 },
-  { 330, 43 },
-  { 410, 47 },
-  { 0, 48 }
+  { 75, 33 },
+  { 85, 34 },
+  { 130, 35 },
+  { 150, 36 },
+  { 160, 38 },
+  { 300, 39 },
+  { 310, 40 },
+  { 320, 43 },
+  { 330, 44 },
+  { 410, 48 },
+  { 0, 49 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  48,
+  49,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  14,  cairn__drive_operation__number_ranges,
+  15,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3531,6 +3550,50 @@ const ProtobufCMessageDescriptor cairn__set_blur_hash__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__set_blur_hash__number_ranges,
   (ProtobufCMessageInit) cairn__set_blur_hash__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__set_vectors__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SetVectors, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SetVectors, vectors),
+    &cairn__vectors_row__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__set_vectors__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__set_vectors__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__SetVectors),
+  2,
+  cairn__set_vectors__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__set_vectors__number_ranges,
+  (ProtobufCMessageInit) cairn__set_vectors__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__set_text__field_descriptors[4] =

@@ -255,7 +255,7 @@ const ProtobufCMessageDescriptor cairn__job_command__descriptor =
   (ProtobufCMessageInit) cairn__job_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__enable_jobs__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__enable_jobs__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -269,21 +269,34 @@ static const ProtobufCFieldDescriptor cairn__enable_jobs__field_descriptors[1] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    75,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__EnableJobs, has_generation),
+    offsetof(Cairn__EnableJobs, generation),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__enable_jobs__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__enable_jobs__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 75, 1 },
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor cairn__enable_jobs__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EnableJobs),
-  1,
+  2,
   cairn__enable_jobs__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__enable_jobs__number_ranges,
+  2,  cairn__enable_jobs__number_ranges,
   (ProtobufCMessageInit) cairn__enable_jobs__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

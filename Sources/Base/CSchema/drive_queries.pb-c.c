@@ -373,6 +373,18 @@ void   cairn__manifest_query__init
   static const Cairn__ManifestQuery init_value = CAIRN__MANIFEST_QUERY__INIT;
   *message = init_value;
 }
+void   cairn__vectors_query__init
+                     (Cairn__VectorsQuery         *message)
+{
+  static const Cairn__VectorsQuery init_value = CAIRN__VECTORS_QUERY__INIT;
+  *message = init_value;
+}
+void   cairn__vectors_answer__init
+                     (Cairn__VectorsAnswer         *message)
+{
+  static const Cairn__VectorsAnswer init_value = CAIRN__VECTORS_ANSWER__INIT;
+  *message = init_value;
+}
 void   cairn__manifest_answer__init
                      (Cairn__ManifestAnswer         *message)
 {
@@ -1418,7 +1430,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[41] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[42] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1710,6 +1722,18 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[41] 
   },
   {
     NULL, /* CODE_SIZE */
+    75,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, vectors),
+    &cairn__vectors_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     80,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1913,35 +1937,36 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[41] 
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[12 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[13 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
   { 30, 23 },
-  { 80, 24 },
-  { 110, 25 },
-  { 130, 26 },
-  { 200, 27 },
-  { 300, 30 },
-  { 310, 32 },
-  { 320, 33 },
-  { 330, 35 },
-  { 430, 37 },
-  { 0, 41 }
+  { 75, 24 },
+  { 80, 25 },
+  { 110, 26 },
+  { 130, 27 },
+  { 200, 28 },
+  { 300, 31 },
+  { 310, 33 },
+  { 320, 34 },
+  { 330, 36 },
+  { 430, 38 },
+  { 0, 42 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  41,
+  42,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  12,  cairn__drive_query__number_ranges,
+  13,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[35] =
+static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[36] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2197,6 +2222,18 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
   },
   {
     NULL, /* CODE_SIZE */
+    75,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQueryAnswer, answer_case),
+    offsetof(Cairn__DriveQueryAnswer, vectors),
+    &cairn__vectors_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     80,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2364,29 +2401,30 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[10 + 1] =
+static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[11 + 1] =
 {
   { 1, 0 },
   { 20, 15 },
   { 30, 20 },
-  { 80, 21 },
-  { 200, 22 },
-  { 300, 25 },
-  { 310, 27 },
-  { 320, 28 },
-  { 331, 30 },
-  { 430, 31 },
-  { 0, 35 }
+  { 75, 21 },
+  { 80, 22 },
+  { 200, 23 },
+  { 300, 26 },
+  { 310, 28 },
+  { 320, 29 },
+  { 331, 31 },
+  { 430, 32 },
+  { 0, 36 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQueryAnswer),
-  35,
+  36,
   cairn__drive_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  10,  cairn__drive_query_answer__number_ranges,
+  11,  cairn__drive_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -5198,6 +5236,82 @@ const ProtobufCMessageDescriptor cairn__manifest_query__descriptor =
   (ProtobufCMessageInit) cairn__manifest_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor cairn__vectors_query__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VectorsQuery, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__vectors_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__vectors_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__VectorsQuery),
+  1,
+  cairn__vectors_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__vectors_query__number_ranges,
+  (ProtobufCMessageInit) cairn__vectors_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__vectors_answer__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__VectorsAnswer, has_stamp),
+    offsetof(Cairn__VectorsAnswer, stamp),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VectorsAnswer, vectors),
+    &cairn__vectors_row__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__vectors_answer__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__vectors_answer__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__VectorsAnswer),
+  2,
+  cairn__vectors_answer__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__vectors_answer__number_ranges,
+  (ProtobufCMessageInit) cairn__vectors_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[13] =
 {
   {
@@ -7968,7 +8082,7 @@ const ProtobufCMessageDescriptor cairn__index_items_answer__descriptor =
   (ProtobufCMessageInit) cairn__index_items_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__index_entry__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__index_entry__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -8018,21 +8132,34 @@ static const ProtobufCFieldDescriptor cairn__index_entry__field_descriptors[4] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    75,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__IndexEntry, has_model),
+    offsetof(Cairn__IndexEntry, model),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__index_entry__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__index_entry__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 75, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__index_entry__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__IndexEntry),
-  4,
+  5,
   cairn__index_entry__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__index_entry__number_ranges,
+  2,  cairn__index_entry__number_ranges,
   (ProtobufCMessageInit) cairn__index_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -8172,7 +8299,7 @@ const ProtobufCMessageDescriptor cairn__search_scope_answer__descriptor =
   (ProtobufCMessageInit) cairn__search_scope_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__check_hits_query__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__check_hits_query__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -8210,21 +8337,34 @@ static const ProtobufCFieldDescriptor cairn__check_hits_query__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    75,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__CheckHitsQuery, has_wants_tags),
+    offsetof(Cairn__CheckHitsQuery, wants_tags),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__check_hits_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__check_hits_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 75, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__check_hits_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CheckHitsQuery),
-  3,
+  4,
   cairn__check_hits_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__check_hits_query__number_ranges,
+  2,  cairn__check_hits_query__number_ranges,
   (ProtobufCMessageInit) cairn__check_hits_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -8316,7 +8456,7 @@ const ProtobufCMessageDescriptor cairn__check_hits_answer__descriptor =
   (ProtobufCMessageInit) cairn__check_hits_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__checked_hit__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__checked_hit__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -8342,21 +8482,34 @@ static const ProtobufCFieldDescriptor cairn__checked_hit__field_descriptors[2] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    75,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(Cairn__CheckedHit, n_tags),
+    offsetof(Cairn__CheckedHit, tags),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__checked_hit__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__checked_hit__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 75, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__checked_hit__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CheckedHit),
-  2,
+  3,
   cairn__checked_hit__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__checked_hit__number_ranges,
+  2,  cairn__checked_hit__number_ranges,
   (ProtobufCMessageInit) cairn__checked_hit__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

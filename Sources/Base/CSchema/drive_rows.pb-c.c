@@ -103,6 +103,18 @@ void   cairn__version_text__init
   static const Cairn__VersionText init_value = CAIRN__VERSION_TEXT__INIT;
   *message = init_value;
 }
+void   cairn__vectors_origin__init
+                     (Cairn__VectorsOrigin         *message)
+{
+  static const Cairn__VectorsOrigin init_value = CAIRN__VECTORS_ORIGIN__INIT;
+  *message = init_value;
+}
+void   cairn__vectors_row__init
+                     (Cairn__VectorsRow         *message)
+{
+  static const Cairn__VectorsRow init_value = CAIRN__VECTORS_ROW__INIT;
+  *message = init_value;
+}
 void   cairn__text_summary__init
                      (Cairn__TextSummary         *message)
 {
@@ -725,7 +737,7 @@ const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
   (ProtobufCMessageInit) cairn__drive_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__job_queue__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__job_queue__field_descriptors[9] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -823,21 +835,34 @@ static const ProtobufCFieldDescriptor cairn__job_queue__field_descriptors[8] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    75,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__JobQueue, has_generation),
+    offsetof(Cairn__JobQueue, generation),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__job_queue__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__job_queue__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 75, 8 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor cairn__job_queue__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__JobQueue),
-  8,
+  9,
   cairn__job_queue__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__job_queue__number_ranges,
+  2,  cairn__job_queue__number_ranges,
   (ProtobufCMessageInit) cairn__job_queue__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1269,7 +1294,7 @@ const ProtobufCMessageDescriptor cairn__trash_mark__descriptor =
   (ProtobufCMessageInit) cairn__trash_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[24] =
+static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[25] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1501,6 +1526,18 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[24] =
   },
   {
     NULL, /* CODE_SIZE */
+    75,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__EntryRow, vectors),
+    &cairn__vectors_origin__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     200,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_BYTES,
@@ -1560,24 +1597,25 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[24] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__entry_row__number_ranges[5 + 1] =
+static const ProtobufCIntRange cairn__entry_row__number_ranges[6 + 1] =
 {
   { 1, 0 },
-  { 200, 19 },
-  { 320, 20 },
-  { 330, 21 },
-  { 410, 22 },
-  { 0, 24 }
+  { 75, 19 },
+  { 200, 20 },
+  { 320, 21 },
+  { 330, 22 },
+  { 410, 23 },
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor cairn__entry_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EntryRow),
-  24,
+  25,
   cairn__entry_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  5,  cairn__entry_row__number_ranges,
+  6,  cairn__entry_row__number_ranges,
   (ProtobufCMessageInit) cairn__entry_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2186,6 +2224,94 @@ const ProtobufCMessageDescriptor cairn__version_text__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__version_text__number_ranges,
   (ProtobufCMessageInit) cairn__version_text__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__vectors_origin__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VectorsOrigin, stamp),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VectorsOrigin, model),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__vectors_origin__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__vectors_origin__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__VectorsOrigin),
+  2,
+  cairn__vectors_origin__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__vectors_origin__number_ranges,
+  (ProtobufCMessageInit) cairn__vectors_origin__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__vectors_row__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VectorsRow, origin),
+    &cairn__vectors_origin__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VectorsRow, values),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__vectors_row__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__vectors_row__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__VectorsRow),
+  2,
+  cairn__vectors_row__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__vectors_row__number_ranges,
+  (ProtobufCMessageInit) cairn__vectors_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__text_summary__field_descriptors[4] =

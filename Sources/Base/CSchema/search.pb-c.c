@@ -31,6 +31,18 @@ void   cairn__index_matches_query__init
   static const Cairn__IndexMatchesQuery init_value = CAIRN__INDEX_MATCHES_QUERY__INIT;
   *message = init_value;
 }
+void   cairn__index_meaning__init
+                     (Cairn__IndexMeaning         *message)
+{
+  static const Cairn__IndexMeaning init_value = CAIRN__INDEX_MEANING__INIT;
+  *message = init_value;
+}
+void   cairn__index_similar_text__init
+                     (Cairn__IndexSimilarText         *message)
+{
+  static const Cairn__IndexSimilarText init_value = CAIRN__INDEX_SIMILAR_TEXT__INIT;
+  *message = init_value;
+}
 void   cairn__index_matches__init
                      (Cairn__IndexMatches         *message)
 {
@@ -271,7 +283,7 @@ const ProtobufCMessageDescriptor cairn__index_response__descriptor =
   (ProtobufCMessageInit) cairn__index_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__index_matches_query__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__index_matches_query__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -321,25 +333,138 @@ static const ProtobufCFieldDescriptor cairn__index_matches_query__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    75,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__IndexMatchesQuery, meaning),
+    &cairn__index_meaning__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__index_matches_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__index_matches_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 75, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__index_matches_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__IndexMatchesQuery),
-  4,
+  5,
   cairn__index_matches_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__index_matches_query__number_ranges,
+  2,  cairn__index_matches_query__number_ranges,
   (ProtobufCMessageInit) cairn__index_matches_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__index_matches__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__index_meaning__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__IndexMeaning, model),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__IndexMeaning, vector),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__IndexMeaning, similarity_min),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__index_meaning__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__index_meaning__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__IndexMeaning),
+  3,
+  cairn__index_meaning__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__index_meaning__number_ranges,
+  (ProtobufCMessageInit) cairn__index_meaning__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__index_similar_text__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__IndexSimilarText, file),
+    &cairn__stamped_item__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__IndexSimilarText, similarity),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__index_similar_text__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__index_similar_text__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__IndexSimilarText),
+  2,
+  cairn__index_similar_text__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__index_similar_text__number_ranges,
+  (ProtobufCMessageInit) cairn__index_similar_text__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__index_matches__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -437,21 +562,46 @@ static const ProtobufCFieldDescriptor cairn__index_matches__field_descriptors[8]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    75,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__IndexMatches, n_similar),
+    offsetof(Cairn__IndexMatches, similar),
+    &cairn__index_similar_text__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    76,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__IndexMatches, has_lacks_similar),
+    offsetof(Cairn__IndexMatches, lacks_similar),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__index_matches__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__index_matches__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 75, 8 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__index_matches__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__IndexMatches),
-  8,
+  10,
   cairn__index_matches__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__index_matches__number_ranges,
+  2,  cairn__index_matches__number_ranges,
   (ProtobufCMessageInit) cairn__index_matches__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

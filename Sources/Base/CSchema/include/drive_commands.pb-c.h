@@ -50,6 +50,7 @@ typedef struct Cairn__CopyItem Cairn__CopyItem;
 typedef struct Cairn__PlaceItem Cairn__PlaceItem;
 typedef struct Cairn__SetDetails Cairn__SetDetails;
 typedef struct Cairn__SetBlurHash Cairn__SetBlurHash;
+typedef struct Cairn__SetVectors Cairn__SetVectors;
 typedef struct Cairn__SetText Cairn__SetText;
 typedef struct Cairn__DiscardText Cairn__DiscardText;
 typedef struct Cairn__SetStar Cairn__SetStar;
@@ -792,6 +793,7 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_REQUEST_ACCESS = 33,
   CAIRN__DRIVE_OPERATION__ACTION_SET_TEXT = 410,
   CAIRN__DRIVE_OPERATION__ACTION_DISCARD_TEXT = 85,
+  CAIRN__DRIVE_OPERATION__ACTION_SET_VECTORS = 75,
   CAIRN__DRIVE_OPERATION__ACTION_WRITE = 40,
   CAIRN__DRIVE_OPERATION__ACTION_RESERVE_SPACE = 130
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DRIVE_OPERATION__ACTION__CASE)
@@ -856,6 +858,7 @@ struct  Cairn__DriveOperation
     Cairn__RequestAccess *request_access;
     Cairn__SetText *set_text;
     Cairn__DiscardText *discard_text;
+    Cairn__SetVectors *set_vectors;
     Cairn__WriteFile *write;
     Cairn__ReserveSpace *reserve_space;
   };
@@ -1205,6 +1208,21 @@ struct  Cairn__SetBlurHash
 #define CAIRN__SET_BLUR_HASH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__set_blur_hash__descriptor) \
     , NULL, 0, NULL }
+
+
+/*
+ * Stores the embeddings of a file's text, unless the text has changed. Only the drive's owner may
+ * be the actor.
+ */
+struct  Cairn__SetVectors
+{
+  ProtobufCMessage base;
+  uint64_t item;
+  Cairn__VectorsRow *vectors;
+};
+#define CAIRN__SET_VECTORS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__set_vectors__descriptor) \
+    , 0, NULL }
 
 
 /*
@@ -2519,6 +2537,9 @@ void   cairn__set_details__init
 /* Cairn__SetBlurHash methods */
 void   cairn__set_blur_hash__init
                      (Cairn__SetBlurHash         *message);
+/* Cairn__SetVectors methods */
+void   cairn__set_vectors__init
+                     (Cairn__SetVectors         *message);
 /* Cairn__SetText methods */
 void   cairn__set_text__init
                      (Cairn__SetText         *message);
@@ -2779,6 +2800,9 @@ typedef void (*Cairn__SetDetails_Closure)
 typedef void (*Cairn__SetBlurHash_Closure)
                  (const Cairn__SetBlurHash *message,
                   void *closure_data);
+typedef void (*Cairn__SetVectors_Closure)
+                 (const Cairn__SetVectors *message,
+                  void *closure_data);
 typedef void (*Cairn__SetText_Closure)
                  (const Cairn__SetText *message,
                   void *closure_data);
@@ -2981,6 +3005,7 @@ extern const ProtobufCMessageDescriptor cairn__copy_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__place_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_details__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_blur_hash__descriptor;
+extern const ProtobufCMessageDescriptor cairn__set_vectors__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_text__descriptor;
 extern const ProtobufCMessageDescriptor cairn__discard_text__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_star__descriptor;

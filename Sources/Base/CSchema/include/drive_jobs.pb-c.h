@@ -86,10 +86,15 @@ struct  Cairn__EnableJobs
 {
   ProtobufCMessage base;
   protobuf_c_boolean is_enabled;
+  /*
+   * The queue's new `generation`. A change starts a backfill too.
+   */
+  protobuf_c_boolean has_generation;
+  uint64_t generation;
 };
 #define CAIRN__ENABLE_JOBS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__enable_jobs__descriptor) \
-    , 0 }
+    , 0, 0, 0 }
 
 
 /*

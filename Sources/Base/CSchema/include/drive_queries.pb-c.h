@@ -79,6 +79,8 @@ typedef struct Cairn__VersionsQuery Cairn__VersionsQuery;
 typedef struct Cairn__VersionsAnswer Cairn__VersionsAnswer;
 typedef struct Cairn__Version Cairn__Version;
 typedef struct Cairn__ManifestQuery Cairn__ManifestQuery;
+typedef struct Cairn__VectorsQuery Cairn__VectorsQuery;
+typedef struct Cairn__VectorsAnswer Cairn__VectorsAnswer;
 typedef struct Cairn__ManifestAnswer Cairn__ManifestAnswer;
 typedef struct Cairn__UploadQuery Cairn__UploadQuery;
 typedef struct Cairn__UploadAnswer Cairn__UploadAnswer;
@@ -426,6 +428,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_CHANGES = 6,
   CAIRN__DRIVE_QUERY__QUESTION_DRIVE_STAT = 7,
   CAIRN__DRIVE_QUERY__QUESTION_VERSIONS = 8,
+  CAIRN__DRIVE_QUERY__QUESTION_VECTORS = 75,
   CAIRN__DRIVE_QUERY__QUESTION_MANIFEST = 9,
   CAIRN__DRIVE_QUERY__QUESTION_UPLOAD = 10,
   CAIRN__DRIVE_QUERY__QUESTION_MULTIPARTS = 320,
@@ -482,6 +485,7 @@ struct  Cairn__DriveQuery
     Cairn__ChangesQuery *changes;
     Cairn__DriveStatQuery *drive_stat;
     Cairn__VersionsQuery *versions;
+    Cairn__VectorsQuery *vectors;
     Cairn__ManifestQuery *manifest;
     Cairn__UploadQuery *upload;
     Cairn__MultipartsQuery *multiparts;
@@ -531,6 +535,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_CHANGES = 4,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_DRIVE_STAT = 5,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_VERSIONS = 6,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_VECTORS = 75,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_MANIFEST = 7,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_UPLOAD = 8,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_MULTIPARTS = 320,
@@ -574,6 +579,7 @@ struct  Cairn__DriveQueryAnswer
     Cairn__ChangesAnswer *changes;
     Cairn__DriveStatAnswer *drive_stat;
     Cairn__VersionsAnswer *versions;
+    Cairn__VectorsAnswer *vectors;
     Cairn__ManifestAnswer *manifest;
     Cairn__UploadAnswer *upload;
     Cairn__MultipartsAnswer *multiparts;
@@ -1628,6 +1634,37 @@ struct  Cairn__ManifestQuery
     , 0, 0, 0, 0, 0, 0, NULL, 0, 0 }
 
 
+/*
+ * Reads the embeddings of a file's current text.
+ */
+struct  Cairn__VectorsQuery
+{
+  ProtobufCMessage base;
+  uint64_t item;
+};
+#define CAIRN__VECTORS_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__vectors_query__descriptor) \
+    , 0 }
+
+
+struct  Cairn__VectorsAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * The `IndexEntry.stamp` of the current text; absent if the file has no text.
+   */
+  protobuf_c_boolean has_stamp;
+  uint64_t stamp;
+  /*
+   * Absent until the current text has been embedded.
+   */
+  Cairn__VectorsRow *vectors;
+};
+#define CAIRN__VECTORS_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__vectors_answer__descriptor) \
+    , 0, 0, NULL }
+
+
 struct  Cairn__ManifestAnswer
 {
   ProtobufCMessage base;
@@ -2640,10 +2677,15 @@ struct  Cairn__IndexEntry
    */
   protobuf_c_boolean has_version;
   uint64_t version;
+  /*
+   * The model that has embedded the text, if any has.
+   */
+  protobuf_c_boolean has_model;
+  uint64_t model;
 };
 #define CAIRN__INDEX_ENTRY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__index_entry__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -2724,10 +2766,12 @@ struct  Cairn__CheckHitsQuery
    */
   Cairn__SearchQuery *filters;
   protobuf_c_boolean wants_paths;
+  protobuf_c_boolean has_wants_tags;
+  protobuf_c_boolean wants_tags;
 };
 #define CAIRN__CHECK_HITS_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__check_hits_query__descriptor) \
-    , 0,NULL, NULL, 0 }
+    , 0,NULL, NULL, 0, 0, 0 }
 
 
 struct  Cairn__StampedItem
@@ -2770,10 +2814,15 @@ struct  Cairn__CheckedHit
    * The search by names finds the file too.
    */
   protobuf_c_boolean is_name_match;
+  /*
+   * The file's tags, if they were asked for. At most 32 items of at most 64 bytes.
+   */
+  size_t n_tags;
+  char **tags;
 };
 #define CAIRN__CHECKED_HIT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__checked_hit__descriptor) \
-    , NULL, 0 }
+    , NULL, 0, 0,NULL }
 
 
 /* Cairn__ShardQuery methods */
@@ -2959,6 +3008,12 @@ void   cairn__version__init
 /* Cairn__ManifestQuery methods */
 void   cairn__manifest_query__init
                      (Cairn__ManifestQuery         *message);
+/* Cairn__VectorsQuery methods */
+void   cairn__vectors_query__init
+                     (Cairn__VectorsQuery         *message);
+/* Cairn__VectorsAnswer methods */
+void   cairn__vectors_answer__init
+                     (Cairn__VectorsAnswer         *message);
 /* Cairn__ManifestAnswer methods */
 void   cairn__manifest_answer__init
                      (Cairn__ManifestAnswer         *message);
@@ -3309,6 +3364,12 @@ typedef void (*Cairn__Version_Closure)
 typedef void (*Cairn__ManifestQuery_Closure)
                  (const Cairn__ManifestQuery *message,
                   void *closure_data);
+typedef void (*Cairn__VectorsQuery_Closure)
+                 (const Cairn__VectorsQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__VectorsAnswer_Closure)
+                 (const Cairn__VectorsAnswer *message,
+                  void *closure_data);
 typedef void (*Cairn__ManifestAnswer_Closure)
                  (const Cairn__ManifestAnswer *message,
                   void *closure_data);
@@ -3542,6 +3603,8 @@ extern const ProtobufCMessageDescriptor cairn__versions_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__versions_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__version__descriptor;
 extern const ProtobufCMessageDescriptor cairn__manifest_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__vectors_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__vectors_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__manifest_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__upload_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__upload_answer__descriptor;

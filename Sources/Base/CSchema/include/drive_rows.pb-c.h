@@ -31,6 +31,8 @@ typedef struct Cairn__Property Cairn__Property;
 typedef struct Cairn__ChangeRow Cairn__ChangeRow;
 typedef struct Cairn__VersionRow Cairn__VersionRow;
 typedef struct Cairn__VersionText Cairn__VersionText;
+typedef struct Cairn__VectorsOrigin Cairn__VectorsOrigin;
+typedef struct Cairn__VectorsRow Cairn__VectorsRow;
 typedef struct Cairn__TextSummary Cairn__TextSummary;
 typedef struct Cairn__VersionHashes Cairn__VersionHashes;
 typedef struct Cairn__VersionHeader Cairn__VersionHeader;
@@ -438,10 +440,15 @@ struct  Cairn__JobQueue
    * The time of the last command that changed the queue.
    */
   uint64_t changed;
+  /*
+   * Identifies how results are computed, such as by which model. Other results are outdated.
+   */
+  protobuf_c_boolean has_generation;
+  uint64_t generation;
 };
 #define CAIRN__JOB_QUEUE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__job_queue__descriptor) \
-    , CAIRN__JOB_KIND__JOB_KIND_SCAN, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+    , CAIRN__JOB_KIND__JOB_KIND_SCAN, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__JobRow
@@ -678,6 +685,10 @@ struct  Cairn__EntryRow
   protobuf_c_boolean has_text_arrival;
   uint64_t text_arrival;
   /*
+   * Set if the file has a `VectorsRow`.
+   */
+  Cairn__VectorsOrigin *vectors;
+  /*
    * The checksum of a file's current version, repeated here for listings. Exactly 32 bytes.
    */
   protobuf_c_boolean has_checksum;
@@ -704,7 +715,7 @@ struct  Cairn__EntryRow
 };
 #define CAIRN__ENTRY_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__entry_row__descriptor) \
-    , 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, CAIRN__FOLDER_ORIGIN__FOLDER_ORIGIN_IMPLICIT, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, {0,NULL}, NULL, 0, 0, 0, 0, 0, {0,NULL} }
+    , 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, CAIRN__FOLDER_ORIGIN__FOLDER_ORIGIN_IMPLICIT, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, NULL, 0, {0,NULL}, NULL, 0, 0, 0, 0, 0, {0,NULL} }
 
 
 struct  Cairn__FolderShape
@@ -922,6 +933,43 @@ struct  Cairn__VersionText
 #define CAIRN__VERSION_TEXT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__version_text__descriptor) \
     , 0, 0, 0, NULL }
+
+
+/*
+ * What a file's vectors were computed from.
+ */
+struct  Cairn__VectorsOrigin
+{
+  ProtobufCMessage base;
+  /*
+   * The `IndexEntry.stamp` of the text.
+   */
+  uint64_t stamp;
+  /*
+   * Identifies the embedding model.
+   */
+  uint64_t model;
+};
+#define CAIRN__VECTORS_ORIGIN__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__vectors_origin__descriptor) \
+    , 0, 0 }
+
+
+/*
+ * The embeddings of the first passages of a file's current text. They cost no quota.
+ */
+struct  Cairn__VectorsRow
+{
+  ProtobufCMessage base;
+  Cairn__VectorsOrigin *origin;
+  /*
+   * One signed byte for each dimension of each passage. At most 32768 bytes.
+   */
+  ProtobufCBinaryData values;
+};
+#define CAIRN__VECTORS_ROW__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__vectors_row__descriptor) \
+    , NULL, {0,NULL} }
 
 
 struct  Cairn__TextSummary
@@ -1782,6 +1830,12 @@ void   cairn__version_row__init
 /* Cairn__VersionText methods */
 void   cairn__version_text__init
                      (Cairn__VersionText         *message);
+/* Cairn__VectorsOrigin methods */
+void   cairn__vectors_origin__init
+                     (Cairn__VectorsOrigin         *message);
+/* Cairn__VectorsRow methods */
+void   cairn__vectors_row__init
+                     (Cairn__VectorsRow         *message);
 /* Cairn__TextSummary methods */
 void   cairn__text_summary__init
                      (Cairn__TextSummary         *message);
@@ -1913,6 +1967,12 @@ typedef void (*Cairn__VersionRow_Closure)
 typedef void (*Cairn__VersionText_Closure)
                  (const Cairn__VersionText *message,
                   void *closure_data);
+typedef void (*Cairn__VectorsOrigin_Closure)
+                 (const Cairn__VectorsOrigin *message,
+                  void *closure_data);
+typedef void (*Cairn__VectorsRow_Closure)
+                 (const Cairn__VectorsRow *message,
+                  void *closure_data);
 typedef void (*Cairn__TextSummary_Closure)
                  (const Cairn__TextSummary *message,
                   void *closure_data);
@@ -2027,6 +2087,8 @@ extern const ProtobufCMessageDescriptor cairn__property__descriptor;
 extern const ProtobufCMessageDescriptor cairn__change_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__version_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__version_text__descriptor;
+extern const ProtobufCMessageDescriptor cairn__vectors_origin__descriptor;
+extern const ProtobufCMessageDescriptor cairn__vectors_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__text_summary__descriptor;
 extern const ProtobufCMessageDescriptor cairn__version_hashes__descriptor;
 extern const ProtobufCMessageDescriptor cairn__version_header__descriptor;

@@ -21,6 +21,8 @@ typedef struct Cairn__IndexCursor Cairn__IndexCursor;
 typedef struct Cairn__IndexRequest Cairn__IndexRequest;
 typedef struct Cairn__IndexResponse Cairn__IndexResponse;
 typedef struct Cairn__IndexMatchesQuery Cairn__IndexMatchesQuery;
+typedef struct Cairn__IndexMeaning Cairn__IndexMeaning;
+typedef struct Cairn__IndexSimilarText Cairn__IndexSimilarText;
 typedef struct Cairn__IndexMatches Cairn__IndexMatches;
 typedef struct Cairn__IndexHit Cairn__IndexHit;
 typedef struct Cairn__IndexSnippetsQuery Cairn__IndexSnippetsQuery;
@@ -133,10 +135,49 @@ struct  Cairn__IndexMatchesQuery
   size_t n_shared_items;
   Cairn__ItemNumber **shared_items;
   uint32_t hit_count_max;
+  /*
+   * Also asks for the texts with a similar meaning.
+   */
+  Cairn__IndexMeaning *meaning;
 };
 #define CAIRN__INDEX_MATCHES_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__index_matches_query__descriptor) \
-    , NULL, 0, 0, 0,NULL, 0 }
+    , NULL, 0, 0, 0,NULL, 0, NULL }
+
+
+struct  Cairn__IndexMeaning
+{
+  ProtobufCMessage base;
+  /*
+   * Only the vectors of this model are compared.
+   */
+  uint64_t model;
+  /*
+   * One signed byte for each dimension. At most 4096 bytes.
+   */
+  ProtobufCBinaryData vector;
+  /*
+   * The lowest `IndexSimilarText.similarity` of a hit.
+   */
+  uint32_t similarity_min;
+};
+#define CAIRN__INDEX_MEANING__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__index_meaning__descriptor) \
+    , 0, {0,NULL}, 0 }
+
+
+struct  Cairn__IndexSimilarText
+{
+  ProtobufCMessage base;
+  Cairn__StampedItem *file;
+  /*
+   * The cosine between the query and the text's closest passage, in millionths.
+   */
+  uint32_t similarity;
+};
+#define CAIRN__INDEX_SIMILAR_TEXT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__index_similar_text__descriptor) \
+    , NULL, 0 }
 
 
 /*
@@ -169,10 +210,20 @@ struct  Cairn__IndexMatches
    * The index is still being built, so its other copy may know more.
    */
   protobuf_c_boolean is_incomplete;
+  /*
+   * The most similar texts, best first. At most 1000 items.
+   */
+  size_t n_similar;
+  Cairn__IndexSimilarText **similar;
+  /*
+   * There was no time to compare the vectors.
+   */
+  protobuf_c_boolean has_lacks_similar;
+  protobuf_c_boolean lacks_similar;
 };
 #define CAIRN__INDEX_MATCHES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__index_matches__descriptor) \
-    , 0,NULL, 0, 0, 0, {0,NULL}, 0, 0, 0 }
+    , 0,NULL, 0, 0, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0, 0 }
 
 
 struct  Cairn__IndexHit
@@ -268,6 +319,12 @@ void   cairn__index_response__init
 /* Cairn__IndexMatchesQuery methods */
 void   cairn__index_matches_query__init
                      (Cairn__IndexMatchesQuery         *message);
+/* Cairn__IndexMeaning methods */
+void   cairn__index_meaning__init
+                     (Cairn__IndexMeaning         *message);
+/* Cairn__IndexSimilarText methods */
+void   cairn__index_similar_text__init
+                     (Cairn__IndexSimilarText         *message);
 /* Cairn__IndexMatches methods */
 void   cairn__index_matches__init
                      (Cairn__IndexMatches         *message);
@@ -300,6 +357,12 @@ typedef void (*Cairn__IndexResponse_Closure)
 typedef void (*Cairn__IndexMatchesQuery_Closure)
                  (const Cairn__IndexMatchesQuery *message,
                   void *closure_data);
+typedef void (*Cairn__IndexMeaning_Closure)
+                 (const Cairn__IndexMeaning *message,
+                  void *closure_data);
+typedef void (*Cairn__IndexSimilarText_Closure)
+                 (const Cairn__IndexSimilarText *message,
+                  void *closure_data);
 typedef void (*Cairn__IndexMatches_Closure)
                  (const Cairn__IndexMatches *message,
                   void *closure_data);
@@ -328,6 +391,8 @@ extern const ProtobufCMessageDescriptor cairn__index_cursor__descriptor;
 extern const ProtobufCMessageDescriptor cairn__index_request__descriptor;
 extern const ProtobufCMessageDescriptor cairn__index_response__descriptor;
 extern const ProtobufCMessageDescriptor cairn__index_matches_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__index_meaning__descriptor;
+extern const ProtobufCMessageDescriptor cairn__index_similar_text__descriptor;
 extern const ProtobufCMessageDescriptor cairn__index_matches__descriptor;
 extern const ProtobufCMessageDescriptor cairn__index_hit__descriptor;
 extern const ProtobufCMessageDescriptor cairn__index_snippets_query__descriptor;

@@ -1115,6 +1115,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case requestAccess(RequestAccess)
     case setText(SetText)
     case discardText(DiscardText)
+    case setVectors(SetVectors)
     case write(WriteFile)
     case reserveSpace(ReserveSpace)
 }
@@ -1233,6 +1234,8 @@ package struct DriveOperation: Message {
             action = unsafe try .setText(SetText(Native(c.pointee.set_text)))
         case 85:
             action = unsafe try .discardText(DiscardText(Native(c.pointee.discard_text)))
+        case 75:
+            action = unsafe try .setVectors(SetVectors(Native(c.pointee.set_vectors)))
         case 40:
             action = unsafe try .write(WriteFile(Native(c.pointee.write)))
         case 130:
@@ -1401,6 +1404,9 @@ package struct DriveOperation: Message {
         case .discardText(let value):
             unsafe c.pointee.action_case = .init(rawValue: 85)
             unsafe c.pointee.discard_text = try value.fill(arena).bound(to: Cairn__DiscardText.self)
+        case .setVectors(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 75)
+            unsafe c.pointee.set_vectors = try value.fill(arena).bound(to: Cairn__SetVectors.self)
         case .write(let value):
             unsafe c.pointee.action_case = .init(rawValue: 40)
             unsafe c.pointee.write = try value.fill(arena).bound(to: Cairn__WriteFile.self)
@@ -2062,6 +2068,33 @@ package struct SetBlurHash: Message {
         unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         unsafe c.pointee.version = version
         unsafe c.pointee.blur_hash = try arena.text(blurHash, max: 64, "SetBlurHash.blur_hash")
+        return unsafe Native(c)
+    }
+}
+
+/// Stores the embeddings of a file's text, unless the text has changed. Only the drive's owner may
+/// be the actor.
+package struct SetVectors: Message {
+    package var item: UInt64
+    package var vectors: VectorsRow
+
+    package init(item: UInt64, vectors: VectorsRow) {
+        self.item = item
+        self.vectors = vectors
+    }
+
+    package static let layout = unsafe Layout(cairn__set_vectors__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SetVectors.self)
+        item = unsafe c.pointee.item
+        vectors = unsafe try VectorsRow(Native(c.pointee.vectors))
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__set_vectors__init, for: "SetVectors")
+        unsafe c.pointee.item = item
+        unsafe c.pointee.vectors = try vectors.fill(arena).bound(to: Cairn__VectorsRow.self)
         return unsafe Native(c)
     }
 }

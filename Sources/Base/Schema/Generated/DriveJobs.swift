@@ -90,9 +90,12 @@ package struct JobCommand: Message {
 /// Decides whether saves create jobs of the kind. Enabling it also starts a backfill.
 package struct EnableJobs: Message {
     package var isEnabled: Bool
+    /// The queue's new `generation`. A change starts a backfill too.
+    package var generation: UInt64?
 
-    package init(isEnabled: Bool) {
+    package init(isEnabled: Bool, generation: UInt64? = nil) {
         self.isEnabled = isEnabled
+        self.generation = generation
     }
 
     package static let layout = unsafe Layout(cairn__enable_jobs__init)
@@ -100,11 +103,16 @@ package struct EnableJobs: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__EnableJobs.self)
         isEnabled = unsafe c.pointee.is_enabled != 0
+        generation = unsafe c.pointee.has_generation != 0 ? c.pointee.generation : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__enable_jobs__init, for: "EnableJobs")
         unsafe c.pointee.is_enabled = isEnabled ? 1 : 0
+        if let generation {
+            unsafe c.pointee.has_generation = 1
+            unsafe c.pointee.generation = generation
+        }
         return unsafe Native(c)
     }
 }

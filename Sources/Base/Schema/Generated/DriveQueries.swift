@@ -517,6 +517,7 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case changes(ChangesQuery)
     case driveStat(DriveStatQuery)
     case versions(VersionsQuery)
+    case vectors(VectorsQuery)
     case manifest(ManifestQuery)
     case upload(UploadQuery)
     case multiparts(MultipartsQuery)
@@ -592,6 +593,8 @@ package struct DriveQuery: Message {
             question = unsafe try .driveStat(DriveStatQuery(Native(c.pointee.drive_stat)))
         case 8:
             question = unsafe try .versions(VersionsQuery(Native(c.pointee.versions)))
+        case 75:
+            question = unsafe try .vectors(VectorsQuery(Native(c.pointee.vectors)))
         case 9:
             question = unsafe try .manifest(ManifestQuery(Native(c.pointee.manifest)))
         case 10:
@@ -690,6 +693,9 @@ package struct DriveQuery: Message {
         case .versions(let value):
             unsafe c.pointee.question_case = .init(rawValue: 8)
             unsafe c.pointee.versions = try value.fill(arena).bound(to: Cairn__VersionsQuery.self)
+        case .vectors(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 75)
+            unsafe c.pointee.vectors = try value.fill(arena).bound(to: Cairn__VectorsQuery.self)
         case .manifest(let value):
             unsafe c.pointee.question_case = .init(rawValue: 9)
             unsafe c.pointee.manifest = try value.fill(arena).bound(to: Cairn__ManifestQuery.self)
@@ -797,6 +803,7 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case changes(ChangesAnswer)
     case driveStat(DriveStatAnswer)
     case versions(VersionsAnswer)
+    case vectors(VectorsAnswer)
     case manifest(ManifestAnswer)
     case upload(UploadAnswer)
     case multiparts(MultipartsAnswer)
@@ -855,6 +862,8 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .driveStat(DriveStatAnswer(Native(c.pointee.drive_stat)))
         case 6:
             answer = unsafe try .versions(VersionsAnswer(Native(c.pointee.versions)))
+        case 75:
+            answer = unsafe try .vectors(VectorsAnswer(Native(c.pointee.vectors)))
         case 7:
             answer = unsafe try .manifest(ManifestAnswer(Native(c.pointee.manifest)))
         case 8:
@@ -943,6 +952,9 @@ package struct DriveQueryAnswer: Message {
         case .versions(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 6)
             unsafe c.pointee.versions = try value.fill(arena).bound(to: Cairn__VersionsAnswer.self)
+        case .vectors(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 75)
+            unsafe c.pointee.vectors = try value.fill(arena).bound(to: Cairn__VectorsAnswer.self)
         case .manifest(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 7)
             unsafe c.pointee.manifest = try value.fill(arena).bound(to: Cairn__ManifestAnswer.self)
@@ -2957,6 +2969,60 @@ package struct ManifestQuery: Message {
     }
 }
 
+/// Reads the embeddings of a file's current text.
+package struct VectorsQuery: Message {
+    package var item: UInt64
+
+    package init(item: UInt64) {
+        self.item = item
+    }
+
+    package static let layout = unsafe Layout(cairn__vectors_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__VectorsQuery.self)
+        item = unsafe c.pointee.item
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__vectors_query__init, for: "VectorsQuery")
+        unsafe c.pointee.item = item
+        return unsafe Native(c)
+    }
+}
+
+package struct VectorsAnswer: Message {
+    /// The `IndexEntry.stamp` of the current text; absent if the file has no text.
+    package var stamp: UInt64?
+    /// Absent until the current text has been embedded.
+    package var vectors: VectorsRow?
+
+    package init(stamp: UInt64? = nil, vectors: VectorsRow? = nil) {
+        self.stamp = stamp
+        self.vectors = vectors
+    }
+
+    package static let layout = unsafe Layout(cairn__vectors_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__VectorsAnswer.self)
+        stamp = unsafe c.pointee.has_stamp != 0 ? c.pointee.stamp : nil
+        vectors = unsafe try c.pointee.vectors != nil ? VectorsRow(Native(c.pointee.vectors)) : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__vectors_answer__init, for: "VectorsAnswer")
+        if let stamp {
+            unsafe c.pointee.has_stamp = 1
+            unsafe c.pointee.stamp = stamp
+        }
+        if let vectors {
+            unsafe c.pointee.vectors = try vectors.fill(arena).bound(to: Cairn__VectorsRow.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
 package struct ManifestAnswer: Message {
     package var version: UInt64
     package var byteCount: UInt64
@@ -4861,13 +4927,18 @@ package struct IndexEntry: Message {
     package var stamp: UInt64?
     /// The file's current version.
     package var version: UInt64?
+    /// The model that has embedded the text, if any has.
+    package var model: UInt64?
 
-    package init(item: UInt64, parent: UInt64? = nil, stamp: UInt64? = nil, version: UInt64? = nil)
-    {
+    package init(
+        item: UInt64, parent: UInt64? = nil, stamp: UInt64? = nil, version: UInt64? = nil,
+        model: UInt64? = nil
+    ) {
         self.item = item
         self.parent = parent
         self.stamp = stamp
         self.version = version
+        self.model = model
     }
 
     package static let layout = unsafe Layout(cairn__index_entry__init)
@@ -4878,6 +4949,7 @@ package struct IndexEntry: Message {
         parent = unsafe c.pointee.has_parent != 0 ? c.pointee.parent : nil
         stamp = unsafe c.pointee.has_stamp != 0 ? c.pointee.stamp : nil
         version = unsafe c.pointee.has_version != 0 ? c.pointee.version : nil
+        model = unsafe c.pointee.has_model != 0 ? c.pointee.model : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -4894,6 +4966,10 @@ package struct IndexEntry: Message {
         if let version {
             unsafe c.pointee.has_version = 1
             unsafe c.pointee.version = version
+        }
+        if let model {
+            unsafe c.pointee.has_model = 1
+            unsafe c.pointee.model = model
         }
         return unsafe Native(c)
     }
@@ -5015,11 +5091,15 @@ package struct CheckHitsQuery: Message {
     /// The filters. Its `text` only decides `CheckedHit.is_name_match`.
     package var filters: SearchQuery
     package var wantsPaths: Bool
+    package var wantsTags: Bool?
 
-    package init(files: [StampedItem] = [], filters: SearchQuery, wantsPaths: Bool) {
+    package init(
+        files: [StampedItem] = [], filters: SearchQuery, wantsPaths: Bool, wantsTags: Bool? = nil
+    ) {
         self.files = files
         self.filters = filters
         self.wantsPaths = wantsPaths
+        self.wantsTags = wantsTags
     }
 
     package static let layout = unsafe Layout(cairn__check_hits_query__init)
@@ -5031,6 +5111,7 @@ package struct CheckHitsQuery: Message {
         ) { item throws(SchemaError) in unsafe try StampedItem(Native(item)) }
         filters = unsafe try SearchQuery(Native(c.pointee.filters))
         wantsPaths = unsafe c.pointee.wants_paths != 0
+        wantsTags = unsafe c.pointee.has_wants_tags != 0 ? c.pointee.wants_tags != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -5042,6 +5123,10 @@ package struct CheckHitsQuery: Message {
         }
         unsafe c.pointee.filters = try filters.fill(arena).bound(to: Cairn__SearchQuery.self)
         unsafe c.pointee.wants_paths = wantsPaths ? 1 : 0
+        if let wantsTags {
+            unsafe c.pointee.has_wants_tags = 1
+            unsafe c.pointee.wants_tags = wantsTags ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }
@@ -5109,10 +5194,13 @@ package struct CheckedHit: Message {
     package var info: ItemInfo
     /// The search by names finds the file too.
     package var isNameMatch: Bool
+    /// The file's tags, if they were asked for. At most 32 items of at most 64 bytes.
+    package var tags: [String]
 
-    package init(info: ItemInfo, isNameMatch: Bool) {
+    package init(info: ItemInfo, isNameMatch: Bool, tags: [String] = []) {
         self.info = info
         self.isNameMatch = isNameMatch
+        self.tags = tags
     }
 
     package static let layout = unsafe Layout(cairn__checked_hit__init)
@@ -5121,12 +5209,17 @@ package struct CheckedHit: Message {
         let c = unsafe native.bound(to: Cairn__CheckedHit.self)
         info = unsafe try ItemInfo(Native(c.pointee.info))
         isNameMatch = unsafe c.pointee.is_name_match != 0
+        tags = unsafe try readList(
+            c.pointee.tags, count: c.pointee.n_tags, max: 32, "CheckedHit.tags"
+        ) { item throws(SchemaError) in unsafe try readText(item, max: 64, "CheckedHit.tags") }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__checked_hit__init, for: "CheckedHit")
         unsafe c.pointee.info = try info.fill(arena).bound(to: Cairn__ItemInfo.self)
         unsafe c.pointee.is_name_match = isNameMatch ? 1 : 0
+        unsafe (c.pointee.tags, c.pointee.n_tags) = try arena.list(tags, max: 32, "CheckedHit.tags")
+        { item throws(SchemaError) in unsafe try arena.text(item, max: 64, "CheckedHit.tags") }
         return unsafe Native(c)
     }
 }

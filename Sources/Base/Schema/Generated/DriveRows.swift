@@ -441,10 +441,12 @@ package struct JobQueue: Message {
     package var due: UInt64?
     /// The time of the last command that changed the queue.
     package var changed: UInt64
+    /// Identifies how results are computed, such as by which model. Other results are outdated.
+    package var generation: UInt64?
 
     package init(
         kind: JobKind, isEnabled: Bool, count: UInt64, deadCount: UInt64, scheduleCount: UInt64,
-        backfill: UInt64? = nil, due: UInt64? = nil, changed: UInt64
+        backfill: UInt64? = nil, due: UInt64? = nil, changed: UInt64, generation: UInt64? = nil
     ) {
         self.kind = kind
         self.isEnabled = isEnabled
@@ -454,6 +456,7 @@ package struct JobQueue: Message {
         self.backfill = backfill
         self.due = due
         self.changed = changed
+        self.generation = generation
     }
 
     package static let layout = unsafe Layout(cairn__job_queue__init)
@@ -468,6 +471,7 @@ package struct JobQueue: Message {
         backfill = unsafe c.pointee.has_backfill != 0 ? c.pointee.backfill : nil
         due = unsafe c.pointee.has_due != 0 ? c.pointee.due : nil
         changed = unsafe c.pointee.changed
+        generation = unsafe c.pointee.has_generation != 0 ? c.pointee.generation : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -486,6 +490,10 @@ package struct JobQueue: Message {
             unsafe c.pointee.due = due
         }
         unsafe c.pointee.changed = changed
+        if let generation {
+            unsafe c.pointee.has_generation = 1
+            unsafe c.pointee.generation = generation
+        }
         return unsafe Native(c)
     }
 }
@@ -800,6 +808,8 @@ package struct EntryRow: Message {
     package var text: VersionText?
     /// The file's position in the log of text arrivals, if it is listed there.
     package var textArrival: UInt64?
+    /// Set if the file has a `VectorsRow`.
+    package var vectors: VectorsOrigin?
     /// The checksum of a file's current version, repeated here for listings. Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
     /// The other hashes of a file's current version, repeated here for listings.
@@ -817,8 +827,9 @@ package struct EntryRow: Message {
         folder: FolderShape? = nil, origin: FolderOrigin? = nil, aging: UInt64? = nil,
         hasDetails: Bool? = nil, hasStars: Bool? = nil, commentCount: UInt32? = nil,
         hasAccess: Bool? = nil, blurHash: String? = nil, text: VersionText? = nil,
-        textArrival: UInt64? = nil, checksum: FixedBytes<32>? = nil, hashes: VersionHashes? = nil,
-        saved: UInt64? = nil, mode: UInt32? = nil, digest: FixedBytes<32>? = nil
+        textArrival: UInt64? = nil, vectors: VectorsOrigin? = nil, checksum: FixedBytes<32>? = nil,
+        hashes: VersionHashes? = nil, saved: UInt64? = nil, mode: UInt32? = nil,
+        digest: FixedBytes<32>? = nil
     ) {
         self.item = item
         self.kind = kind
@@ -839,6 +850,7 @@ package struct EntryRow: Message {
         self.blurHash = blurHash
         self.text = text
         self.textArrival = textArrival
+        self.vectors = vectors
         self.checksum = checksum
         self.hashes = hashes
         self.saved = saved
@@ -875,6 +887,8 @@ package struct EntryRow: Message {
             ? readText(c.pointee.blur_hash, max: 64, "EntryRow.blur_hash") : nil
         text = unsafe try c.pointee.text != nil ? VersionText(Native(c.pointee.text)) : nil
         textArrival = unsafe c.pointee.has_text_arrival != 0 ? c.pointee.text_arrival : nil
+        vectors =
+            unsafe try c.pointee.vectors != nil ? VectorsOrigin(Native(c.pointee.vectors)) : nil
         checksum =
             unsafe try c.pointee.has_checksum != 0
             ? readFixedBytes(c.pointee.checksum, "EntryRow.checksum") : nil
@@ -941,6 +955,9 @@ package struct EntryRow: Message {
         if let textArrival {
             unsafe c.pointee.has_text_arrival = 1
             unsafe c.pointee.text_arrival = textArrival
+        }
+        if let vectors {
+            unsafe c.pointee.vectors = try vectors.fill(arena).bound(to: Cairn__VectorsOrigin.self)
         }
         if let checksum {
             unsafe c.pointee.has_checksum = 1
@@ -1365,6 +1382,61 @@ package struct VersionText: Message {
             unsafe c.pointee.manifest = manifest
         }
         unsafe c.pointee.summary = try summary.fill(arena).bound(to: Cairn__TextSummary.self)
+        return unsafe Native(c)
+    }
+}
+
+/// What a file's vectors were computed from.
+package struct VectorsOrigin: Message {
+    /// The `IndexEntry.stamp` of the text.
+    package var stamp: UInt64
+    /// Identifies the embedding model.
+    package var model: UInt64
+
+    package init(stamp: UInt64, model: UInt64) {
+        self.stamp = stamp
+        self.model = model
+    }
+
+    package static let layout = unsafe Layout(cairn__vectors_origin__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__VectorsOrigin.self)
+        stamp = unsafe c.pointee.stamp
+        model = unsafe c.pointee.model
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__vectors_origin__init, for: "VectorsOrigin")
+        unsafe c.pointee.stamp = stamp
+        unsafe c.pointee.model = model
+        return unsafe Native(c)
+    }
+}
+
+/// The embeddings of the first passages of a file's current text. They cost no quota.
+package struct VectorsRow: Message {
+    package var origin: VectorsOrigin
+    /// One signed byte for each dimension of each passage. At most 32768 bytes.
+    package var values: [UInt8]
+
+    package init(origin: VectorsOrigin, values: [UInt8]) {
+        self.origin = origin
+        self.values = values
+    }
+
+    package static let layout = unsafe Layout(cairn__vectors_row__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__VectorsRow.self)
+        origin = unsafe try VectorsOrigin(Native(c.pointee.origin))
+        values = unsafe try readBytes(c.pointee.values, max: 32768, "VectorsRow.values")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__vectors_row__init, for: "VectorsRow")
+        unsafe c.pointee.origin = try origin.fill(arena).bound(to: Cairn__VectorsOrigin.self)
+        unsafe c.pointee.values = try arena.bytes(values, max: 32768, "VectorsRow.values")
         return unsafe Native(c)
     }
 }

@@ -153,14 +153,18 @@ package struct IndexMatchesQuery: Message {
     /// Items of the drive that are listed as shared with the actor. At most 256 items.
     package var sharedItems: [ItemNumber]
     package var hitCountMax: UInt32
+    /// Also asks for the texts with a similar meaning.
+    package var meaning: IndexMeaning?
 
     package init(
-        actor: Actor, folder: UInt64? = nil, sharedItems: [ItemNumber] = [], hitCountMax: UInt32
+        actor: Actor, folder: UInt64? = nil, sharedItems: [ItemNumber] = [], hitCountMax: UInt32,
+        meaning: IndexMeaning? = nil
     ) {
         self.actor = actor
         self.folder = folder
         self.sharedItems = sharedItems
         self.hitCountMax = hitCountMax
+        self.meaning = meaning
     }
 
     package static let layout = unsafe Layout(cairn__index_matches_query__init)
@@ -174,6 +178,8 @@ package struct IndexMatchesQuery: Message {
             "IndexMatchesQuery.shared_items"
         ) { item throws(SchemaError) in unsafe try ItemNumber(Native(item)) }
         hitCountMax = unsafe c.pointee.hit_count_max
+        meaning =
+            unsafe try c.pointee.meaning != nil ? IndexMeaning(Native(c.pointee.meaning)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -189,6 +195,67 @@ package struct IndexMatchesQuery: Message {
             unsafe try item.fill(arena).bound(to: Cairn__ItemNumber.self)
         }
         unsafe c.pointee.hit_count_max = hitCountMax
+        if let meaning {
+            unsafe c.pointee.meaning = try meaning.fill(arena).bound(to: Cairn__IndexMeaning.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct IndexMeaning: Message {
+    /// Only the vectors of this model are compared.
+    package var model: UInt64
+    /// One signed byte for each dimension. At most 4096 bytes.
+    package var vector: [UInt8]
+    /// The lowest `IndexSimilarText.similarity` of a hit.
+    package var similarityMin: UInt32
+
+    package init(model: UInt64, vector: [UInt8], similarityMin: UInt32) {
+        self.model = model
+        self.vector = vector
+        self.similarityMin = similarityMin
+    }
+
+    package static let layout = unsafe Layout(cairn__index_meaning__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__IndexMeaning.self)
+        model = unsafe c.pointee.model
+        vector = unsafe try readBytes(c.pointee.vector, max: 4096, "IndexMeaning.vector")
+        similarityMin = unsafe c.pointee.similarity_min
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__index_meaning__init, for: "IndexMeaning")
+        unsafe c.pointee.model = model
+        unsafe c.pointee.vector = try arena.bytes(vector, max: 4096, "IndexMeaning.vector")
+        unsafe c.pointee.similarity_min = similarityMin
+        return unsafe Native(c)
+    }
+}
+
+package struct IndexSimilarText: Message {
+    package var file: StampedItem
+    /// The cosine between the query and the text's closest passage, in millionths.
+    package var similarity: UInt32
+
+    package init(file: StampedItem, similarity: UInt32) {
+        self.file = file
+        self.similarity = similarity
+    }
+
+    package static let layout = unsafe Layout(cairn__index_similar_text__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__IndexSimilarText.self)
+        file = unsafe try StampedItem(Native(c.pointee.file))
+        similarity = unsafe c.pointee.similarity
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__index_similar_text__init, for: "IndexSimilarText")
+        unsafe c.pointee.file = try file.fill(arena).bound(to: Cairn__StampedItem.self)
+        unsafe c.pointee.similarity = similarity
         return unsafe Native(c)
     }
 }
@@ -208,10 +275,15 @@ package struct IndexMatches: Message {
     package var pendingCount: UInt64
     /// The index is still being built, so its other copy may know more.
     package var isIncomplete: Bool
+    /// The most similar texts, best first. At most 1000 items.
+    package var similar: [IndexSimilarText]
+    /// There was no time to compare the vectors.
+    package var lacksSimilar: Bool?
 
     package init(
         hits: [IndexHit] = [], isCut: Bool, textCount: UInt64, wordCount: UInt64,
-        textCountsByTerm: [UInt8], isExact: Bool, pendingCount: UInt64, isIncomplete: Bool
+        textCountsByTerm: [UInt8], isExact: Bool, pendingCount: UInt64, isIncomplete: Bool,
+        similar: [IndexSimilarText] = [], lacksSimilar: Bool? = nil
     ) {
         self.hits = hits
         self.isCut = isCut
@@ -221,6 +293,8 @@ package struct IndexMatches: Message {
         self.isExact = isExact
         self.pendingCount = pendingCount
         self.isIncomplete = isIncomplete
+        self.similar = similar
+        self.lacksSimilar = lacksSimilar
     }
 
     package static let layout = unsafe Layout(cairn__index_matches__init)
@@ -238,6 +312,10 @@ package struct IndexMatches: Message {
         isExact = unsafe c.pointee.is_exact != 0
         pendingCount = unsafe c.pointee.pending_count
         isIncomplete = unsafe c.pointee.is_incomplete != 0
+        similar = unsafe try readList(
+            c.pointee.similar, count: c.pointee.n_similar, max: 1000, "IndexMatches.similar"
+        ) { item throws(SchemaError) in unsafe try IndexSimilarText(Native(item)) }
+        lacksSimilar = unsafe c.pointee.has_lacks_similar != 0 ? c.pointee.lacks_similar != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -254,6 +332,15 @@ package struct IndexMatches: Message {
         unsafe c.pointee.is_exact = isExact ? 1 : 0
         unsafe c.pointee.pending_count = pendingCount
         unsafe c.pointee.is_incomplete = isIncomplete ? 1 : 0
+        unsafe (c.pointee.similar, c.pointee.n_similar) = try arena.list(
+            similar, max: 1000, "IndexMatches.similar"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__IndexSimilarText.self)
+        }
+        if let lacksSimilar {
+            unsafe c.pointee.has_lacks_similar = 1
+            unsafe c.pointee.lacks_similar = lacksSimilar ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }

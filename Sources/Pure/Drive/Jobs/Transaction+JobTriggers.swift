@@ -16,7 +16,8 @@ extension Transaction {
         case .thumbnail: entry.wantsThumbnail
         case .text: entry.wantsText(name: name)
         case .ocr: entry.wantsOCR(name: name)
-        case .scan, .edit, .mail, .push, .embed, .maintenance: false
+        case .embed: entry.wantsVectors(of: queue(of: kind).generation, name: name)
+        case .scan, .edit, .mail, .push, .maintenance: false
         }
     }
 
@@ -49,6 +50,14 @@ extension Transaction {
         }
     }
 
+    /// Replaces a file's job whose result is outdated on arrival, so that finishing doesn't remove it.
+    func restartJobIfNeeded(_ kind: JobKind, of entry: EntryRow) throws(Failure) {
+        guard let version = entry.version, let old = try job(kind, entry.item),
+            try isJobNeeded(kind, ofFile: entry.item)
+        else { return }
+        try replaceJob(kind, entry.item, old, with: newJob(for: version))
+    }
+
     /// Removes the jobs of an item that is being removed.
     func removeJobs(of item: UInt64) throws(Failure) {
         for queue in drive.jobQueues where queue.count > 0 {
@@ -59,11 +68,12 @@ extension Transaction {
     }
 
     /// The jobs of a disabled kind are dropped when they are due.
-    func setEnabled(_ isEnabled: Bool, _ kind: JobKind) throws(Failure) {
-        guard queue(of: kind).isEnabled != isEnabled else { return }
+    func enable(_ kind: JobKind, _ wanted: EnableJobs) throws(Failure) {
+        let (old, isEnabled) = (queue(of: kind), wanted.isEnabled)
+        guard old.isEnabled != isEnabled || old.generation != wanted.generation else { return }
         let sendsNotices = kind == .mail || kind == .push
         changeQueue(kind) {
-            $0.isEnabled = isEnabled
+            ($0.isEnabled, $0.generation) = (isEnabled, wanted.generation)
             $0.backfill = isEnabled && !sendsNotices ? 0 : nil
         }
         if isEnabled, sendsNotices { try catchUpOnNotices(kind) }

@@ -17,7 +17,7 @@ extension Transaction {
         var answer = JobAnswer(owner: drive.owner, count: 0)
         let kind = command.kind
         switch command.step {
-        case .enable(let enable): try setEnabled(enable.isEnabled, kind)
+        case .enable(let wanted): try enable(kind, wanted)
         case .put(let put): try putJob(kind, put)
         case .lease(let lease): answer.jobs = try leaseJobs(kind, countMax: Int(lease.countMax))
         case .renew(let renew):

@@ -53,6 +53,7 @@ internal import Schema
 ///    50  job      | kind (1) | subject           → JobRow
 ///    51  queued job | kind (1) | due (8) | subject → nothing
 ///    53  text arrival | time (8) | file          → nothing: the file's text arrived then
+///    75  vectors | file                          → VectorsRow
 ///   200  pauses                                  → FeedPauses
 ///
 /// These keys belong to the shard as a whole:
@@ -112,6 +113,7 @@ package struct DriveKeys: Sendable {
         case checksum = 130
         case pauses = 200
         case textArrival = 53
+        case vectors = 75
     }
 
     static let space: UInt8 = 1
@@ -136,6 +138,8 @@ package struct DriveKeys: Sendable {
     package var drive: [UInt8] { table(.drive) }
 
     func item(_ item: UInt64) -> [UInt8] { key(.item, item) }
+
+    func vectors(_ file: UInt64) -> [UInt8] { key(.vectors, file) }
 
     func entry(_ parent: UInt64, _ name: NameKey) -> [UInt8] { entries(of: parent) + name.bytes }
 

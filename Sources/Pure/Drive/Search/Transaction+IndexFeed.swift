@@ -74,7 +74,8 @@ extension Transaction {
             return IndexEntry(item: number)
         }
         return IndexEntry(
-            item: number, parent: walk.item.parent, stamp: stamp, version: entry.version)
+            item: number, parent: walk.item.parent, stamp: stamp, version: entry.version,
+            model: entry.embeddingModel(name: walk.item.name))
     }
 }
 

@@ -141,7 +141,8 @@ extension Transaction {
             let isNameMatch =
                 !words.isEmpty
                 && words.allSatisfy { word in own.contains { $0.utf8.starts(with: word.utf8) } }
-            answer.hits.append(CheckedHit(info: info, isNameMatch: isNameMatch))
+            let tags = try query.wantsTags == true ? details(of: info.entry).tags : []
+            answer.hits.append(CheckedHit(info: info, isNameMatch: isNameMatch, tags: tags))
         }
         return answer
     }

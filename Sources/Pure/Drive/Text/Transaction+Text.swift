@@ -24,15 +24,13 @@ extension Transaction {
             return result(walk.number, walk.item.name, entry)
         }
         var version = try storedVersion(set.file.version, of: walk.number)
-        let position = max(time, (drive.textLast ?? 0) + 1)
+        let position = nextArrival
         let manifest = try makeManifest(of: set, for: version)
         try dropText(of: version)
         version.text = VersionText(extracted: position, manifest: manifest, summary: set.summary)
         try put(version, at: keys.version(walk.number, set.file.version))
         try replaceText(of: &entry, with: version.text)
-        entry.textArrival = position
-        drive.textLast = position
-        try put(bytes: [], at: keys.textArrival(position, walk.number), isNew: true)
+        try logArrival(of: &entry)
         try putEntry(entry, walk.item)
         return result(walk.number, walk.item.name, entry)
     }
@@ -97,10 +95,22 @@ extension Transaction {
         try put(version, at: keys.version(entry.item, number))
     }
 
-    /// Also removes the file from the log of arrivals. The caller persists the changed entry.
+    /// Also removes the file's vectors, and its row in the log of arrivals. The caller persists the
+    /// changed entry.
     func replaceText(of entry: inout EntryRow, with text: VersionText?) throws(Failure) {
         if let position = entry.textArrival { try remove(keys.textArrival(position, entry.item)) }
-        (entry.text, entry.textArrival) = (text, nil)
+        if entry.vectors != nil { try remove(keys.vectors(entry.item)) }
+        (entry.text, entry.textArrival, entry.vectors) = (text, nil, nil)
+    }
+
+    private var nextArrival: UInt64 { max(time, (drive.textLast ?? 0) + 1) }
+
+    /// Moves the file to the end of the log of arrivals. The caller persists the changed entry.
+    func logArrival(of entry: inout EntryRow) throws(Failure) {
+        if let position = entry.textArrival { try remove(keys.textArrival(position, entry.item)) }
+        let position = nextArrival
+        (entry.textArrival, drive.textLast) = (position, position)
+        try put(bytes: [], at: keys.textArrival(position, entry.item), isNew: true)
     }
 
     // MARK: Reading
