@@ -173,6 +173,7 @@ package struct Model {
         switch body {
         case .initCluster: throw Refusal(.clusterExists)
         case .restoreCluster: throw Refusal(.forbidden)  // never sent here
+        case .recordReview: throw Refusal(.malformed)  // never sent here
         case .createClusterKey(let command): create(command)
         case .raiseVersion(let command): try raise(command)
         case .putSetting(let command): try put(command)
@@ -299,6 +300,7 @@ package struct Model {
             case .flag: fields == [false, true, false]
             case .text(let max, _):
                 fields == [false, false, true] && (value.text ?? "").utf8.count <= max
+            case .choice(let words, _): words.contains { value == SettingValue(text: $0) }
             }
         if !isGood { throw Refusal(.settingMalformed) }
         settings[put.name] = SettingRow(

@@ -355,7 +355,7 @@ void   cairn__control_error__init
   static const Cairn__ControlError init_value = CAIRN__CONTROL_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[55] =
+static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[56] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -971,6 +971,18 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    61,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, record_review),
+    &cairn__record_review__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     70,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1022,16 +1034,16 @@ static const ProtobufCIntRange cairn__control_command__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 60, 50 },
-  { 70, 51 },
-  { 100, 52 },
-  { 0, 55 }
+  { 70, 52 },
+  { 100, 53 },
+  { 0, 56 }
 };
 const ProtobufCMessageDescriptor cairn__control_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlCommand),
-  55,
+  56,
   cairn__control_command__field_descriptors,
   NULL, /* CODE_SIZE */
   4,  cairn__control_command__number_ranges,

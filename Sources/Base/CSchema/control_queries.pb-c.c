@@ -2372,7 +2372,7 @@ const ProtobufCMessageDescriptor cairn__account_query__descriptor =
   (ProtobufCMessageInit) cairn__account_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[10] =
+static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2484,6 +2484,18 @@ static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[1
   },
   {
     NULL, /* CODE_SIZE */
+    60,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AccountAnswer, scan),
+    &cairn__scan_policy__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     100,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_BOOL,
@@ -2495,21 +2507,22 @@ static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[1
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__account_answer__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__account_answer__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 100, 9 },
-  { 0, 10 }
+  { 60, 9 },
+  { 100, 10 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__account_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__AccountAnswer),
-  10,
+  11,
   cairn__account_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__account_answer__number_ranges,
+  3,  cairn__account_answer__number_ranges,
   (ProtobufCMessageInit) cairn__account_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -2784,7 +2784,7 @@ const ProtobufCEnumDescriptor cairn__account_token_kind__descriptor =
   cairn__account_token_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[43] =
+static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[45] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -2829,18 +2829,20 @@ static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[43] =
   { NULL, NULL, 41 }, /* CODE_SIZE */
   { NULL, NULL, 42 }, /* CODE_SIZE */
   { NULL, NULL, 43 }, /* CODE_SIZE */
+  { NULL, NULL, 60 }, /* CODE_SIZE */
+  { NULL, NULL, 61 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__audit_kind__value_ranges[] = {
-{1, 0},{0, 43}
+{1, 0},{60, 43},{0, 45}
 };
 const ProtobufCEnumDescriptor cairn__audit_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  43,
+  45,
   cairn__audit_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  1,
+  2,
   cairn__audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -1738,7 +1738,7 @@ const ProtobufCMessageDescriptor cairn__version_reference__descriptor =
   (ProtobufCMessageInit) cairn__version_reference__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1826,6 +1826,30 @@ static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[8] =
   },
   {
     NULL, /* CODE_SIZE */
+    60,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__Actor, scan),
+    &cairn__scan_policy__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    61,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__Actor, has_ignores_scan),
+    offsetof(Cairn__Actor, ignores_scan),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     310,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1837,21 +1861,22 @@ static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[8] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__actor__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__actor__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 310, 7 },
-  { 0, 8 }
+  { 60, 7 },
+  { 310, 9 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__actor__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__Actor),
-  8,
+  10,
   cairn__actor__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__actor__number_ranges,
+  3,  cairn__actor__number_ranges,
   (ProtobufCMessageInit) cairn__actor__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1987,7 +2012,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[49] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[50] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2375,6 +2400,18 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    61,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, set_scan),
+    &cairn__set_scan__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     65,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2584,25 +2621,25 @@ static const ProtobufCIntRange cairn__drive_operation__number_ranges[15 + 1] =
   { 30, 26 },
   { 40, 30 },
   { 60, 31 },
-  { 65, 32 },
-  { 75, 33 },
-  { 85, 34 },
-  { 130, 35 },
-  { 150, 36 },
-  { 160, 38 },
-  { 300, 39 },
-  { 310, 40 },
-  { 320, 43 },
-  { 330, 44 },
-  { 410, 48 },
-  { 0, 49 }
+  { 65, 33 },
+  { 75, 34 },
+  { 85, 35 },
+  { 130, 36 },
+  { 150, 37 },
+  { 160, 39 },
+  { 300, 40 },
+  { 310, 41 },
+  { 320, 44 },
+  { 330, 45 },
+  { 410, 49 },
+  { 0, 50 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  49,
+  50,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
   15,  cairn__drive_operation__number_ranges,
@@ -6849,7 +6886,7 @@ const ProtobufCMessageDescriptor cairn__synced_item_info__descriptor =
   (ProtobufCMessageInit) cairn__synced_item_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[10] =
+static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -6949,6 +6986,18 @@ static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[10]
   },
   {
     NULL, /* CODE_SIZE */
+    60,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Cairn__WrittenFile, has_scan),
+    offsetof(Cairn__WrittenFile, scan),
+    &cairn__scan_state__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     200,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_BYTES,
@@ -6972,22 +7021,23 @@ static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[10]
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__written_file__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__written_file__number_ranges[4 + 1] =
 {
   { 1, 0 },
-  { 200, 8 },
-  { 320, 9 },
-  { 0, 10 }
+  { 60, 8 },
+  { 200, 9 },
+  { 320, 10 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__written_file__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__WrittenFile),
-  10,
+  11,
   cairn__written_file__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__written_file__number_ranges,
+  4,  cairn__written_file__number_ranges,
   (ProtobufCMessageInit) cairn__written_file__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -7160,7 +7210,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[84] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[87] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -7219,6 +7269,8 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[8
   { NULL, NULL, 60 }, /* CODE_SIZE */
   { NULL, NULL, 61 }, /* CODE_SIZE */
   { NULL, NULL, 62 }, /* CODE_SIZE */
+  { NULL, NULL, 63 }, /* CODE_SIZE */
+  { NULL, NULL, 64 }, /* CODE_SIZE */
   { NULL, NULL, 70 }, /* CODE_SIZE */
   { NULL, NULL, 80 }, /* CODE_SIZE */
   { NULL, NULL, 81 }, /* CODE_SIZE */
@@ -7246,18 +7298,19 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[8
   { NULL, NULL, 331 }, /* CODE_SIZE */
   { NULL, NULL, 400 }, /* CODE_SIZE */
   { NULL, NULL, 401 }, /* CODE_SIZE */
+  { NULL, NULL, 460 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 57},{80, 58},{110, 61},{130, 62},{200, 65},{220, 66},{300, 71},{310, 73},{320, 76},{330, 80},{400, 82},{0, 84}
+{1, 0},{60, 54},{70, 59},{80, 60},{110, 63},{130, 64},{200, 67},{220, 68},{300, 73},{310, 75},{320, 78},{330, 82},{400, 84},{460, 86},{0, 87}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  84,
+  87,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  13,
+  14,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -115,7 +115,7 @@ void   cairn__drive_job_queues__init
   static const Cairn__DriveJobQueues init_value = CAIRN__DRIVE_JOB_QUEUES__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__job_command__field_descriptors[10] =
+static const ProtobufCFieldDescriptor cairn__job_command__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -237,21 +237,34 @@ static const ProtobufCFieldDescriptor cairn__job_command__field_descriptors[10] 
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    60,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__JobCommand, step_case),
+    offsetof(Cairn__JobCommand, review),
+    &cairn__review_version__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__job_command__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__job_command__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 60, 10 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__job_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__JobCommand),
-  10,
+  11,
   cairn__job_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__job_command__number_ranges,
+  2,  cairn__job_command__number_ranges,
   (ProtobufCMessageInit) cairn__job_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -740,7 +753,7 @@ const ProtobufCMessageDescriptor cairn__job_info__descriptor =
   (ProtobufCMessageInit) cairn__job_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__jobs_query__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__jobs_query__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -778,21 +791,34 @@ static const ProtobufCFieldDescriptor cairn__jobs_query__field_descriptors[3] =
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    60,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__JobsQuery, question_case),
+    offsetof(Cairn__JobsQuery, quarantine),
+    &cairn__quarantine_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__jobs_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__jobs_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 60, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__jobs_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__JobsQuery),
-  3,
+  4,
   cairn__jobs_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__jobs_query__number_ranges,
+  2,  cairn__jobs_query__number_ranges,
   (ProtobufCMessageInit) cairn__jobs_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -952,7 +978,7 @@ const ProtobufCMessageDescriptor cairn__dead_jobs_query__descriptor =
   (ProtobufCMessageInit) cairn__dead_jobs_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__jobs_answer__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__jobs_answer__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1002,25 +1028,38 @@ static const ProtobufCFieldDescriptor cairn__jobs_answer__field_descriptors[4] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    60,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__JobsAnswer, n_quarantined),
+    offsetof(Cairn__JobsAnswer, quarantined),
+    &cairn__quarantined_version__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__jobs_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__jobs_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 60, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__jobs_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__JobsAnswer),
-  4,
+  5,
   cairn__jobs_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__jobs_answer__number_ranges,
+  2,  cairn__jobs_answer__number_ranges,
   (ProtobufCMessageInit) cairn__jobs_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_job_queues__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__drive_job_queues__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1058,21 +1097,34 @@ static const ProtobufCFieldDescriptor cairn__drive_job_queues__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    60,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__DriveJobQueues, has_infected_count),
+    offsetof(Cairn__DriveJobQueues, infected_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_job_queues__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__drive_job_queues__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 60, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__drive_job_queues__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveJobQueues),
-  3,
+  4,
   cairn__drive_job_queues__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__drive_job_queues__number_ranges,
+  2,  cairn__drive_job_queues__number_ranges,
   (ProtobufCMessageInit) cairn__drive_job_queues__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

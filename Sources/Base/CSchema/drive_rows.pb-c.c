@@ -277,7 +277,7 @@ void   cairn__notice_row__init
   static const Cairn__NoticeRow init_value = CAIRN__NOTICE_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[36] =
+static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[37] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -569,6 +569,18 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[36] =
   },
   {
     NULL, /* CODE_SIZE */
+    60,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__DriveRow, has_infected_count),
+    offsetof(Cairn__DriveRow, infected_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     65,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -712,28 +724,29 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[36] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_row__number_ranges[9 + 1] =
+static const ProtobufCIntRange cairn__drive_row__number_ranges[10 + 1] =
 {
   { 1, 0 },
   { 20, 14 },
-  { 65, 24 },
-  { 120, 27 },
-  { 130, 28 },
-  { 200, 31 },
-  { 310, 32 },
-  { 400, 34 },
-  { 410, 35 },
-  { 0, 36 }
+  { 60, 24 },
+  { 65, 25 },
+  { 120, 28 },
+  { 130, 29 },
+  { 200, 32 },
+  { 310, 33 },
+  { 400, 35 },
+  { 410, 36 },
+  { 0, 37 }
 };
 const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRow),
-  36,
+  37,
   cairn__drive_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  9,  cairn__drive_row__number_ranges,
+  10,  cairn__drive_row__number_ranges,
   (ProtobufCMessageInit) cairn__drive_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1294,7 +1307,7 @@ const ProtobufCMessageDescriptor cairn__trash_mark__descriptor =
   (ProtobufCMessageInit) cairn__trash_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[25] =
+static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[27] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1526,6 +1539,30 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[25] =
   },
   {
     NULL, /* CODE_SIZE */
+    60,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Cairn__EntryRow, has_scan),
+    offsetof(Cairn__EntryRow, scan),
+    &cairn__scan_state__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    61,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__EntryRow, has_scanned_version),
+    offsetof(Cairn__EntryRow, scanned_version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     75,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1597,25 +1634,26 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[25] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__entry_row__number_ranges[6 + 1] =
+static const ProtobufCIntRange cairn__entry_row__number_ranges[7 + 1] =
 {
   { 1, 0 },
-  { 75, 19 },
-  { 200, 20 },
-  { 320, 21 },
-  { 330, 22 },
-  { 410, 23 },
-  { 0, 25 }
+  { 60, 19 },
+  { 75, 21 },
+  { 200, 22 },
+  { 320, 23 },
+  { 330, 24 },
+  { 410, 25 },
+  { 0, 27 }
 };
 const ProtobufCMessageDescriptor cairn__entry_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EntryRow),
-  25,
+  27,
   cairn__entry_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  6,  cairn__entry_row__number_ranges,
+  7,  cairn__entry_row__number_ranges,
   (ProtobufCMessageInit) cairn__entry_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1978,7 +2016,7 @@ const ProtobufCMessageDescriptor cairn__change_row__descriptor =
   (ProtobufCMessageInit) cairn__change_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[14] =
+static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[15] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2078,6 +2116,18 @@ static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[14] 
   },
   {
     NULL, /* CODE_SIZE */
+    60,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__VersionRow, scan),
+    &cairn__version_scan__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     120,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
@@ -2149,24 +2199,25 @@ static const ProtobufCFieldDescriptor cairn__version_row__field_descriptors[14] 
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__version_row__number_ranges[5 + 1] =
+static const ProtobufCIntRange cairn__version_row__number_ranges[6 + 1] =
 {
   { 1, 0 },
-  { 120, 8 },
-  { 200, 10 },
-  { 320, 11 },
-  { 410, 13 },
-  { 0, 14 }
+  { 60, 8 },
+  { 120, 9 },
+  { 200, 11 },
+  { 320, 12 },
+  { 410, 14 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor cairn__version_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__VersionRow),
-  14,
+  15,
   cairn__version_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  5,  cairn__version_row__number_ranges,
+  6,  cairn__version_row__number_ranges,
   (ProtobufCMessageInit) cairn__version_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

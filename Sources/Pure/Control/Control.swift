@@ -155,6 +155,7 @@ extension Transaction {
         case .updateAccount(let command): try updateAccount(command)
         case .setAccountStatus(let command): try setAccountStatus(command)
         case .changeAccount(let command): try changeAccount(command)
+        case .recordReview(let command): try recordReview(command)
         case .forgetAccount(let command): try forgetAccount(command)
         case .setPassword(let command): try setPassword(command)
         case .setSecondFactor(let command): try setSecondFactor(command)

@@ -426,6 +426,7 @@ extension Transaction {
         case .setDetails(let set): try setDetails(set)
         case .setStar(let set): try setStar(set)
         case .setBlurHash(let set): try setBlurHash(set)
+        case .setScan(let set): try setScan(set)
         case .setText(let set): try setText(set)
         case .discardText(let discard): try discardText(discard)
         case .setVectors(let set): try setVectors(set)

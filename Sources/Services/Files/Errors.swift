@@ -27,6 +27,8 @@ extension DriveError: ServiceErrorConvertible {
         case .forbidden, .roleTooHigh, .accessKept, .linkExhausted: .forbidden
         case .nameTaken, .driveExists, .cycle, .notInTrash, .versionCurrent: .conflict
         case .parentMissing: .conflict
+        case .infected: .forbidden
+        case .scanPending: .unavailable
         case .sameItem: .forbidden
         case .changed, .changedBelow: .preconditionFailed
         case .locked: .locked

@@ -152,7 +152,7 @@ extension Setting {
             FlagKind<Duration>.duration(.zero ... .seconds(1 << 32)).text(
                 .nanoseconds(Int64(clamping: value.number ?? 0)))
         case .flag: value.flag == true ? "true" : "false"
-        case .text: value.text ?? ""
+        case .text, .choice: value.text ?? ""
         }
     }
 
@@ -172,6 +172,11 @@ extension Setting {
                 ).read(.text(text))
                 return SettingValue(number: UInt64(time.nanoseconds))
             case .flag: return SettingValue(flag: try FlagKind<Bool>.boolean.read(.text(text)))
+            case .choice(let words, _):
+                guard words.contains(text) else {
+                    throw Refusal("must be one of \(words.joined(separator: ", "))")
+                }
+                return SettingValue(text: text)
             case .text(let byteCountMax, _):
                 guard text.utf8.count <= byteCountMax else {
                     throw Refusal("must be \(byteCountMax) bytes or shorter")

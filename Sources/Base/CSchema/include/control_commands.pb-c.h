@@ -15,6 +15,7 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "control_rows.pb-c.h"
+#include "scan.pb-c.h"
 
 typedef struct Cairn__ControlCommand Cairn__ControlCommand;
 typedef struct Cairn__ControlRequest Cairn__ControlRequest;
@@ -222,6 +223,7 @@ typedef enum {
   CAIRN__CONTROL_COMMAND__BODY_CREATE_ACCOUNT_TOKEN = 49,
   CAIRN__CONTROL_COMMAND__BODY_REVOKE_ACCOUNT_TOKEN = 50,
   CAIRN__CONTROL_COMMAND__BODY_CHANGE_ACCOUNT = 60,
+  CAIRN__CONTROL_COMMAND__BODY_RECORD_REVIEW = 61,
   CAIRN__CONTROL_COMMAND__BODY_SET_PUSH_SUBSCRIPTION = 70,
   CAIRN__CONTROL_COMMAND__BODY_CREATE_CLUSTER_KEY = 102
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CONTROL_COMMAND__BODY__CASE)
@@ -300,6 +302,7 @@ struct  Cairn__ControlCommand
     Cairn__CreateAccountToken *create_account_token;
     Cairn__RevokeAccountToken *revoke_account_token;
     Cairn__ChangeAccount *change_account;
+    Cairn__RecordReview *record_review;
     Cairn__SetPushSubscription *set_push_subscription;
     Cairn__CreateClusterKey *create_cluster_key;
   };

@@ -16,6 +16,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 #include "control_commands.pb-c.h"
 #include "control_rows.pb-c.h"
+#include "scan.pb-c.h"
 
 typedef struct Cairn__ControlQuery Cairn__ControlQuery;
 typedef struct Cairn__ControlQueryAnswer Cairn__ControlQueryAnswer;
@@ -727,10 +728,14 @@ struct  Cairn__AccountAnswer
    */
   protobuf_c_boolean has_are_links_forbidden;
   protobuf_c_boolean are_links_forbidden;
+  /*
+   * Absent while scanning is off.
+   */
+  Cairn__ScanPolicy *scan;
 };
 #define CAIRN__ACCOUNT_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__account_answer__descriptor) \
-    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0 }
+    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL }
 
 
 struct  Cairn__AccountTokensQuery

@@ -16,6 +16,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 #include "drive_jobs.pb-c.h"
 #include "drive_rows.pb-c.h"
+#include "scan.pb-c.h"
 
 typedef struct Cairn__DriveCommand Cairn__DriveCommand;
 typedef struct Cairn__CreateDrive Cairn__CreateDrive;
@@ -210,6 +211,9 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_LEASE_LOST = 400,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_JOBS = 401,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_COMMENT = 44,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_INFECTED = 63,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_SCAN_PENDING = 64,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NOT_INFECTED = 460,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_DEVICES = 45,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_DEVICE = 46,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_SEARCH_EMPTY = 47,
@@ -690,10 +694,19 @@ struct  Cairn__Actor
    */
   size_t n_locks;
   Cairn__ActorLock **locks;
+  /*
+   * Absent while scanning is off.
+   */
+  Cairn__ScanPolicy *scan;
+  /*
+   * A node reads for its own purposes, such as a job or an export. It may read infected versions.
+   */
+  protobuf_c_boolean has_ignores_scan;
+  protobuf_c_boolean ignores_scan;
 };
 #define CAIRN__ACTOR__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__actor__descriptor) \
-    , 0, 0, 0, 0,NULL, NULL, NULL, NULL, NULL, 0,NULL }
+    , 0, 0, 0, 0,NULL, NULL, NULL, NULL, NULL, 0,NULL, NULL, 0, 0 }
 
 
 struct  Cairn__ActorLock
@@ -789,6 +802,7 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_SEE_NOTICES = 30,
   CAIRN__DRIVE_OPERATION__ACTION_CHANGE_NOTICES = 65,
   CAIRN__DRIVE_OPERATION__ACTION_RECEIVE_CHUNK = 31,
+  CAIRN__DRIVE_OPERATION__ACTION_SET_SCAN = 61,
   CAIRN__DRIVE_OPERATION__ACTION_SET_BLUR_HASH = 32,
   CAIRN__DRIVE_OPERATION__ACTION_REQUEST_ACCESS = 33,
   CAIRN__DRIVE_OPERATION__ACTION_SET_TEXT = 410,
@@ -854,6 +868,7 @@ struct  Cairn__DriveOperation
     Cairn__SeeNotices *see_notices;
     Cairn__ChangeNotices *change_notices;
     Cairn__ReceiveChunk *receive_chunk;
+    Cairn__SetScan *set_scan;
     Cairn__SetBlurHash *set_blur_hash;
     Cairn__RequestAccess *request_access;
     Cairn__SetText *set_text;
@@ -2393,10 +2408,12 @@ struct  Cairn__WrittenFile
   protobuf_c_boolean has_digest;
   ProtobufCBinaryData digest;
   Cairn__VersionHashes *hashes;
+  protobuf_c_boolean has_scan;
+  Cairn__ScanState scan;
 };
 #define CAIRN__WRITTEN_FILE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__written_file__descriptor) \
-    , 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0, 0, {0,NULL}, NULL }
+    , 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0, 0, {0,NULL}, NULL, 0, CAIRN__SCAN_STATE__SCAN_STATE_PENDING }
 
 
 /*

@@ -15,6 +15,7 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "drive_rows.pb-c.h"
+#include "scan.pb-c.h"
 
 typedef struct Cairn__JobCommand Cairn__JobCommand;
 typedef struct Cairn__EnableJobs Cairn__EnableJobs;
@@ -50,7 +51,8 @@ typedef enum {
   CAIRN__JOB_COMMAND__STEP_FAIL = 7,
   CAIRN__JOB_COMMAND__STEP_RELEASE = 8,
   CAIRN__JOB_COMMAND__STEP_RETRY = 9,
-  CAIRN__JOB_COMMAND__STEP_DROP = 10
+  CAIRN__JOB_COMMAND__STEP_DROP = 10,
+  CAIRN__JOB_COMMAND__STEP_REVIEW = 60
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__JOB_COMMAND__STEP__CASE)
 } Cairn__JobCommand__StepCase;
 
@@ -72,6 +74,7 @@ struct  Cairn__JobCommand
     Cairn__ReleaseJob *release;
     Cairn__RetryJobs *retry;
     Cairn__DropJobs *drop;
+    Cairn__ReviewVersion *review;
   };
 };
 #define CAIRN__JOB_COMMAND__INIT \
@@ -271,7 +274,8 @@ typedef enum {
   CAIRN__JOBS_QUERY__QUESTION__NOT_SET = 0,
   CAIRN__JOBS_QUERY__QUESTION_QUEUES = 1,
   CAIRN__JOBS_QUERY__QUESTION_DRIVES = 2,
-  CAIRN__JOBS_QUERY__QUESTION_DEAD = 3
+  CAIRN__JOBS_QUERY__QUESTION_DEAD = 3,
+  CAIRN__JOBS_QUERY__QUESTION_QUARANTINE = 60
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__JOBS_QUERY__QUESTION__CASE)
 } Cairn__JobsQuery__QuestionCase;
 
@@ -283,6 +287,7 @@ struct  Cairn__JobsQuery
     Cairn__JobQueuesQuery *queues;
     Cairn__JobDrivesQuery *drives;
     Cairn__DeadJobsQuery *dead;
+    Cairn__QuarantineQuery *quarantine;
   };
 };
 #define CAIRN__JOBS_QUERY__INIT \
@@ -371,10 +376,15 @@ struct  Cairn__JobsAnswer
    */
   size_t n_dead;
   Cairn__JobInfo **dead;
+  /*
+   * At most 1000 items.
+   */
+  size_t n_quarantined;
+  Cairn__QuarantinedVersion **quarantined;
 };
 #define CAIRN__JOBS_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__jobs_answer__descriptor) \
-    , 0,NULL, 0, {0,NULL}, 0, 0, 0,NULL }
+    , 0,NULL, 0, {0,NULL}, 0, 0, 0,NULL, 0,NULL }
 
 
 struct  Cairn__DriveJobQueues
@@ -387,10 +397,15 @@ struct  Cairn__DriveJobQueues
    */
   size_t n_queues;
   Cairn__JobQueue **queues;
+  /*
+   * The number of infected versions; absent if there are none.
+   */
+  protobuf_c_boolean has_infected_count;
+  uint64_t infected_count;
 };
 #define CAIRN__DRIVE_JOB_QUEUES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_job_queues__descriptor) \
-    , 0, 0, 0,NULL }
+    , 0, 0, 0,NULL, 0, 0 }
 
 
 /* Cairn__JobCommand methods */

@@ -143,6 +143,7 @@ package enum ControlCommandBody: Equatable, Sendable {
     case createAccountToken(CreateAccountToken)
     case revokeAccountToken(RevokeAccountToken)
     case changeAccount(ChangeAccount)
+    case recordReview(RecordReview)
     case setPushSubscription(SetPushSubscription)
     case createClusterKey(CreateClusterKey)
 }
@@ -287,6 +288,8 @@ package struct ControlCommand: Message {
                 RevokeAccountToken(Native(c.pointee.revoke_account_token)))
         case 60:
             body = unsafe try .changeAccount(ChangeAccount(Native(c.pointee.change_account)))
+        case 61:
+            body = unsafe try .recordReview(RecordReview(Native(c.pointee.record_review)))
         case 70:
             body = unsafe try .setPushSubscription(
                 SetPushSubscription(Native(c.pointee.set_push_subscription)))
@@ -483,6 +486,10 @@ package struct ControlCommand: Message {
             unsafe c.pointee.body_case = .init(rawValue: 60)
             unsafe c.pointee.change_account = try value.fill(arena).bound(
                 to: Cairn__ChangeAccount.self)
+        case .recordReview(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 61)
+            unsafe c.pointee.record_review = try value.fill(arena).bound(
+                to: Cairn__RecordReview.self)
         case .setPushSubscription(let value):
             unsafe c.pointee.body_case = .init(rawValue: 70)
             unsafe c.pointee.set_push_subscription = try value.fill(arena).bound(

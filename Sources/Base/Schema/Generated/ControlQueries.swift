@@ -1320,12 +1320,14 @@ package struct AccountAnswer: Message {
     package var needsSecondFactor: Bool?
     /// The cluster's settings forbid public links.
     package var areLinksForbidden: Bool?
+    /// Absent while scanning is off.
+    package var scan: ScanPolicy?
 
     package init(
         account: AccountInfo, groups: [GroupNumber] = [], domain: String? = nil,
         byteCountMax: UInt64, lockedUntil: UInt64? = nil, drive: UInt64, domainDrive: UInt64? = nil,
         token: AccountTokenInfo? = nil, needsSecondFactor: Bool? = nil,
-        areLinksForbidden: Bool? = nil
+        areLinksForbidden: Bool? = nil, scan: ScanPolicy? = nil
     ) {
         self.account = account
         self.groups = groups
@@ -1337,6 +1339,7 @@ package struct AccountAnswer: Message {
         self.token = token
         self.needsSecondFactor = needsSecondFactor
         self.areLinksForbidden = areLinksForbidden
+        self.scan = scan
     }
 
     package static let layout = unsafe Layout(cairn__account_answer__init)
@@ -1359,6 +1362,7 @@ package struct AccountAnswer: Message {
             unsafe c.pointee.has_needs_second_factor != 0 ? c.pointee.needs_second_factor != 0 : nil
         areLinksForbidden =
             unsafe c.pointee.has_are_links_forbidden != 0 ? c.pointee.are_links_forbidden != 0 : nil
+        scan = unsafe try c.pointee.scan != nil ? ScanPolicy(Native(c.pointee.scan)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1392,6 +1396,9 @@ package struct AccountAnswer: Message {
         if let areLinksForbidden {
             unsafe c.pointee.has_are_links_forbidden = 1
             unsafe c.pointee.are_links_forbidden = areLinksForbidden ? 1 : 0
+        }
+        if let scan {
+            unsafe c.pointee.scan = try scan.fill(arena).bound(to: Cairn__ScanPolicy.self)
         }
         return unsafe Native(c)
     }

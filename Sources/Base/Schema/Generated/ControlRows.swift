@@ -113,6 +113,8 @@ package enum AuditKind: UInt32, CaseIterable, Sendable {
     case shardPlaced = 41
     case accountTokenCreated = 42
     case accountTokenRevoked = 43
+    case quarantineReleased = 60
+    case quarantineDeleted = 61
 }
 
 /// The cluster as a whole.

@@ -89,6 +89,9 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case leaseLost = 400
     case tooManyJobs = 401
     case noComment = 44
+    case infected = 63
+    case scanPending = 64
+    case notInfected = 460
     case tooManyDevices = 45
     case noDevice = 46
     case searchEmpty = 47
@@ -901,11 +904,15 @@ package struct Actor: Message {
     package var deviceName: String?
     /// The lock tokens that the request has submitted. At most 64 items.
     package var locks: [ActorLock]
+    /// Absent while scanning is off.
+    package var scan: ScanPolicy?
+    /// A node reads for its own purposes, such as a job or an export. It may read infected versions.
+    package var ignoresScan: Bool?
 
     package init(
         user: UInt64, device: UInt64? = nil, groups: [ActorGroup] = [], domain: String? = nil,
         link: ActorLink? = nil, address: String? = nil, deviceName: String? = nil,
-        locks: [ActorLock] = []
+        locks: [ActorLock] = [], scan: ScanPolicy? = nil, ignoresScan: Bool? = nil
     ) {
         self.user = user
         self.device = device
@@ -915,6 +922,8 @@ package struct Actor: Message {
         self.address = address
         self.deviceName = deviceName
         self.locks = locks
+        self.scan = scan
+        self.ignoresScan = ignoresScan
     }
 
     package static let layout = unsafe Layout(cairn__actor__init)
@@ -939,6 +948,8 @@ package struct Actor: Message {
         locks = unsafe try readList(
             c.pointee.locks, count: c.pointee.n_locks, max: 64, "Actor.locks"
         ) { item throws(SchemaError) in unsafe try ActorLock(Native(item)) }
+        scan = unsafe try c.pointee.scan != nil ? ScanPolicy(Native(c.pointee.scan)) : nil
+        ignoresScan = unsafe c.pointee.has_ignores_scan != 0 ? c.pointee.ignores_scan != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -967,6 +978,13 @@ package struct Actor: Message {
         }
         unsafe (c.pointee.locks, c.pointee.n_locks) = try arena.list(locks, max: 64, "Actor.locks")
         { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__ActorLock.self) }
+        if let scan {
+            unsafe c.pointee.scan = try scan.fill(arena).bound(to: Cairn__ScanPolicy.self)
+        }
+        if let ignoresScan {
+            unsafe c.pointee.has_ignores_scan = 1
+            unsafe c.pointee.ignores_scan = ignoresScan ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }
@@ -1111,6 +1129,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case seeNotices(SeeNotices)
     case changeNotices(ChangeNotices)
     case receiveChunk(ReceiveChunk)
+    case setScan(SetScan)
     case setBlurHash(SetBlurHash)
     case requestAccess(RequestAccess)
     case setText(SetText)
@@ -1226,6 +1245,8 @@ package struct DriveOperation: Message {
             action = unsafe try .changeNotices(ChangeNotices(Native(c.pointee.change_notices)))
         case 31:
             action = unsafe try .receiveChunk(ReceiveChunk(Native(c.pointee.receive_chunk)))
+        case 61:
+            action = unsafe try .setScan(SetScan(Native(c.pointee.set_scan)))
         case 32:
             action = unsafe try .setBlurHash(SetBlurHash(Native(c.pointee.set_blur_hash)))
         case 33:
@@ -1390,6 +1411,9 @@ package struct DriveOperation: Message {
             unsafe c.pointee.action_case = .init(rawValue: 31)
             unsafe c.pointee.receive_chunk = try value.fill(arena).bound(
                 to: Cairn__ReceiveChunk.self)
+        case .setScan(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 61)
+            unsafe c.pointee.set_scan = try value.fill(arena).bound(to: Cairn__SetScan.self)
         case .setBlurHash(let value):
             unsafe c.pointee.action_case = .init(rawValue: 32)
             unsafe c.pointee.set_blur_hash = try value.fill(arena).bound(
@@ -4272,11 +4296,12 @@ package struct WrittenFile: Message {
     /// Exactly 32 bytes.
     package var digest: FixedBytes<32>?
     package var hashes: VersionHashes?
+    package var scan: ScanState?
 
     package init(
         parent: UInt64, created: UInt64, modified: UInt64, byteCount: UInt64, type: String? = nil,
         checksum: FixedBytes<32>? = nil, saved: UInt64, mode: UInt32? = nil,
-        digest: FixedBytes<32>? = nil, hashes: VersionHashes? = nil
+        digest: FixedBytes<32>? = nil, hashes: VersionHashes? = nil, scan: ScanState? = nil
     ) {
         self.parent = parent
         self.created = created
@@ -4288,6 +4313,7 @@ package struct WrittenFile: Message {
         self.mode = mode
         self.digest = digest
         self.hashes = hashes
+        self.scan = scan
     }
 
     package static let layout = unsafe Layout(cairn__written_file__init)
@@ -4310,6 +4336,9 @@ package struct WrittenFile: Message {
             unsafe try c.pointee.has_digest != 0
             ? readFixedBytes(c.pointee.digest, "WrittenFile.digest") : nil
         hashes = unsafe try c.pointee.hashes != nil ? VersionHashes(Native(c.pointee.hashes)) : nil
+        scan =
+            unsafe try c.pointee.has_scan != 0
+            ? readValue(c.pointee.scan.rawValue, "WrittenFile.scan") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -4336,6 +4365,10 @@ package struct WrittenFile: Message {
         }
         if let hashes {
             unsafe c.pointee.hashes = try hashes.fill(arena).bound(to: Cairn__VersionHashes.self)
+        }
+        if let scan {
+            unsafe c.pointee.has_scan = 1
+            unsafe c.pointee.scan = Cairn__ScanState(rawValue: scan.rawValue)
         }
         return unsafe Native(c)
     }

@@ -12,6 +12,7 @@ package enum JobCommandStep: Equatable, Sendable {
     case release(ReleaseJob)
     case retry(RetryJobs)
     case drop(DropJobs)
+    case review(ReviewVersion)
 }
 
 /// Changes a drive's jobs of one kind.
@@ -49,6 +50,8 @@ package struct JobCommand: Message {
             step = unsafe try .retry(RetryJobs(Native(c.pointee.retry)))
         case 10:
             step = unsafe try .drop(DropJobs(Native(c.pointee.drop)))
+        case 60:
+            step = unsafe try .review(ReviewVersion(Native(c.pointee.review)))
         default: throw .missing(field: "JobCommand.step")
         }
     }
@@ -82,6 +85,9 @@ package struct JobCommand: Message {
         case .drop(let value):
             unsafe c.pointee.step_case = .init(rawValue: 10)
             unsafe c.pointee.drop = try value.fill(arena).bound(to: Cairn__DropJobs.self)
+        case .review(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 60)
+            unsafe c.pointee.review = try value.fill(arena).bound(to: Cairn__ReviewVersion.self)
         }
         return unsafe Native(c)
     }
@@ -407,6 +413,7 @@ package enum JobsQueryQuestion: Equatable, Sendable {
     case queues(JobQueuesQuery)
     case drives(JobDrivesQuery)
     case dead(DeadJobsQuery)
+    case quarantine(QuarantineQuery)
 }
 
 package struct JobsQuery: Message {
@@ -427,6 +434,8 @@ package struct JobsQuery: Message {
             question = unsafe try .drives(JobDrivesQuery(Native(c.pointee.drives)))
         case 3:
             question = unsafe try .dead(DeadJobsQuery(Native(c.pointee.dead)))
+        case 60:
+            question = unsafe try .quarantine(QuarantineQuery(Native(c.pointee.quarantine)))
         default: throw .missing(field: "JobsQuery.question")
         }
     }
@@ -443,6 +452,10 @@ package struct JobsQuery: Message {
         case .dead(let value):
             unsafe c.pointee.question_case = .init(rawValue: 3)
             unsafe c.pointee.dead = try value.fill(arena).bound(to: Cairn__DeadJobsQuery.self)
+        case .quarantine(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 60)
+            unsafe c.pointee.quarantine = try value.fill(arena).bound(
+                to: Cairn__QuarantineQuery.self)
         }
         return unsafe Native(c)
     }
@@ -555,15 +568,18 @@ package struct JobsAnswer: Message {
     package var next: UInt64?
     /// At most 1000 items.
     package var dead: [JobInfo]
+    /// At most 1000 items.
+    package var quarantined: [QuarantinedVersion]
 
     package init(
         drives: [DriveJobQueues] = [], cursor: [UInt8]? = nil, next: UInt64? = nil,
-        dead: [JobInfo] = []
+        dead: [JobInfo] = [], quarantined: [QuarantinedVersion] = []
     ) {
         self.drives = drives
         self.cursor = cursor
         self.next = next
         self.dead = dead
+        self.quarantined = quarantined
     }
 
     package static let layout = unsafe Layout(cairn__jobs_answer__init)
@@ -580,6 +596,10 @@ package struct JobsAnswer: Message {
         dead = unsafe try readList(
             c.pointee.dead, count: c.pointee.n_dead, max: 1000, "JobsAnswer.dead"
         ) { item throws(SchemaError) in unsafe try JobInfo(Native(item)) }
+        quarantined = unsafe try readList(
+            c.pointee.quarantined, count: c.pointee.n_quarantined, max: 1000,
+            "JobsAnswer.quarantined"
+        ) { item throws(SchemaError) in unsafe try QuarantinedVersion(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -600,6 +620,11 @@ package struct JobsAnswer: Message {
         unsafe (c.pointee.dead, c.pointee.n_dead) = try arena.list(
             dead, max: 1000, "JobsAnswer.dead"
         ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__JobInfo.self) }
+        unsafe (c.pointee.quarantined, c.pointee.n_quarantined) = try arena.list(
+            quarantined, max: 1000, "JobsAnswer.quarantined"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__QuarantinedVersion.self)
+        }
         return unsafe Native(c)
     }
 }
@@ -609,11 +634,16 @@ package struct DriveJobQueues: Message {
     package var owner: UInt64
     /// At most 32 items.
     package var queues: [JobQueue]
+    /// The number of infected versions; absent if there are none.
+    package var infectedCount: UInt64?
 
-    package init(drive: UInt64, owner: UInt64, queues: [JobQueue] = []) {
+    package init(
+        drive: UInt64, owner: UInt64, queues: [JobQueue] = [], infectedCount: UInt64? = nil
+    ) {
         self.drive = drive
         self.owner = owner
         self.queues = queues
+        self.infectedCount = infectedCount
     }
 
     package static let layout = unsafe Layout(cairn__drive_job_queues__init)
@@ -625,6 +655,7 @@ package struct DriveJobQueues: Message {
         queues = unsafe try readList(
             c.pointee.queues, count: c.pointee.n_queues, max: 32, "DriveJobQueues.queues"
         ) { item throws(SchemaError) in unsafe try JobQueue(Native(item)) }
+        infectedCount = unsafe c.pointee.has_infected_count != 0 ? c.pointee.infected_count : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -634,6 +665,10 @@ package struct DriveJobQueues: Message {
         unsafe (c.pointee.queues, c.pointee.n_queues) = try arena.list(
             queues, max: 32, "DriveJobQueues.queues"
         ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__JobQueue.self)
+        }
+        if let infectedCount {
+            unsafe c.pointee.has_infected_count = 1
+            unsafe c.pointee.infected_count = infectedCount
         }
         return unsafe Native(c)
     }

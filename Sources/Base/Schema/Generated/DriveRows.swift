@@ -189,6 +189,8 @@ package struct DriveRow: Message {
     /// The quota bytes charged for metadata: the sum of the `fee` fields of versions, comments,
     /// details and share links. The charges for items, grants and uploads follow from their counts.
     package var fees: UInt64?
+    /// The number of infected versions; absent if there are none.
+    package var infectedCount: UInt64?
     /// The bytes that uploads stored without ever saving a file, for the owner and for other users.
     package var abandonedByOwner: AbandonedBytes?
     package var abandonedByOthers: AbandonedBytes?
@@ -210,7 +212,7 @@ package struct DriveRow: Message {
         noticeSeen: UInt64? = nil, mutedNotices: MutedNotices? = nil, noticeMailed: UInt64? = nil,
         digestTime: UInt64? = nil, downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil,
         requestCount: UInt64? = nil, changeRaised: UInt64? = nil, deleted: UInt64? = nil,
-        fees: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
+        fees: UInt64? = nil, infectedCount: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
         abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil,
         trimmedTime: UInt64? = nil, jobQueues: [JobQueue] = []
     ) {
@@ -245,6 +247,7 @@ package struct DriveRow: Message {
         self.changeRaised = changeRaised
         self.deleted = deleted
         self.fees = fees
+        self.infectedCount = infectedCount
         self.abandonedByOwner = abandonedByOwner
         self.abandonedByOthers = abandonedByOthers
         self.uploadCheck = uploadCheck
@@ -289,6 +292,7 @@ package struct DriveRow: Message {
         changeRaised = unsafe c.pointee.has_change_raised != 0 ? c.pointee.change_raised : nil
         deleted = unsafe c.pointee.has_deleted != 0 ? c.pointee.deleted : nil
         fees = unsafe c.pointee.has_fees != 0 ? c.pointee.fees : nil
+        infectedCount = unsafe c.pointee.has_infected_count != 0 ? c.pointee.infected_count : nil
         abandonedByOwner =
             unsafe try c.pointee.abandoned_by_owner != nil
             ? AbandonedBytes(Native(c.pointee.abandoned_by_owner)) : nil
@@ -399,6 +403,10 @@ package struct DriveRow: Message {
         if let fees {
             unsafe c.pointee.has_fees = 1
             unsafe c.pointee.fees = fees
+        }
+        if let infectedCount {
+            unsafe c.pointee.has_infected_count = 1
+            unsafe c.pointee.infected_count = infectedCount
         }
         if let abandonedByOwner {
             unsafe c.pointee.abandoned_by_owner = try abandonedByOwner.fill(arena).bound(
@@ -818,6 +826,10 @@ package struct EntryRow: Message {
     package var saved: UInt64?
     /// POSIX permission bits, at most 0777. Absent if no client has stated them.
     package var mode: UInt32?
+    /// The verdict on a file's current version, repeated here for listings.
+    package var scan: ScanState?
+    /// All versions of the file up to this one have their verdicts.
+    package var scannedVersion: UInt64?
     /// The digest of a file's current version, repeated here for listings. Exactly 32 bytes.
     package var digest: FixedBytes<32>?
 
@@ -829,7 +841,7 @@ package struct EntryRow: Message {
         hasAccess: Bool? = nil, blurHash: String? = nil, text: VersionText? = nil,
         textArrival: UInt64? = nil, vectors: VectorsOrigin? = nil, checksum: FixedBytes<32>? = nil,
         hashes: VersionHashes? = nil, saved: UInt64? = nil, mode: UInt32? = nil,
-        digest: FixedBytes<32>? = nil
+        scan: ScanState? = nil, scannedVersion: UInt64? = nil, digest: FixedBytes<32>? = nil
     ) {
         self.item = item
         self.kind = kind
@@ -855,6 +867,8 @@ package struct EntryRow: Message {
         self.hashes = hashes
         self.saved = saved
         self.mode = mode
+        self.scan = scan
+        self.scannedVersion = scannedVersion
         self.digest = digest
     }
 
@@ -895,6 +909,10 @@ package struct EntryRow: Message {
         hashes = unsafe try c.pointee.hashes != nil ? VersionHashes(Native(c.pointee.hashes)) : nil
         saved = unsafe c.pointee.has_saved != 0 ? c.pointee.saved : nil
         mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
+        scan =
+            unsafe try c.pointee.has_scan != 0
+            ? readValue(c.pointee.scan.rawValue, "EntryRow.scan") : nil
+        scannedVersion = unsafe c.pointee.has_scanned_version != 0 ? c.pointee.scanned_version : nil
         digest =
             unsafe try c.pointee.has_digest != 0
             ? readFixedBytes(c.pointee.digest, "EntryRow.digest") : nil
@@ -973,6 +991,14 @@ package struct EntryRow: Message {
         if let mode {
             unsafe c.pointee.has_mode = 1
             unsafe c.pointee.mode = mode
+        }
+        if let scan {
+            unsafe c.pointee.has_scan = 1
+            unsafe c.pointee.scan = Cairn__ScanState(rawValue: scan.rawValue)
+        }
+        if let scannedVersion {
+            unsafe c.pointee.has_scanned_version = 1
+            unsafe c.pointee.scanned_version = scannedVersion
         }
         if let digest {
             unsafe c.pointee.has_digest = 1
@@ -1248,6 +1274,8 @@ package struct VersionRow: Message {
     package var hashes: VersionHashes?
     /// At most 64 items.
     package var headers: [VersionHeader]
+    /// The verdict of the virus scan; absent until it has run.
+    package var scan: VersionScan?
     /// The outcome of text extraction; absent until it has run.
     package var text: VersionText?
 
@@ -1255,7 +1283,8 @@ package struct VersionRow: Message {
         byteCount: UInt64, created: UInt64, user: UInt64, device: UInt64? = nil, modified: UInt64,
         checksum: FixedBytes<32>? = nil, chunks: [UInt8]? = nil, manifest: UInt64? = nil,
         byteCountShared: UInt64? = nil, fee: UInt64? = nil, digest: FixedBytes<32>? = nil,
-        hashes: VersionHashes? = nil, headers: [VersionHeader] = [], text: VersionText? = nil
+        hashes: VersionHashes? = nil, headers: [VersionHeader] = [], scan: VersionScan? = nil,
+        text: VersionText? = nil
     ) {
         self.byteCount = byteCount
         self.created = created
@@ -1270,6 +1299,7 @@ package struct VersionRow: Message {
         self.digest = digest
         self.hashes = hashes
         self.headers = headers
+        self.scan = scan
         self.text = text
     }
 
@@ -1299,6 +1329,7 @@ package struct VersionRow: Message {
         headers = unsafe try readList(
             c.pointee.headers, count: c.pointee.n_headers, max: 64, "VersionRow.headers"
         ) { item throws(SchemaError) in unsafe try VersionHeader(Native(item)) }
+        scan = unsafe try c.pointee.scan != nil ? VersionScan(Native(c.pointee.scan)) : nil
         text = unsafe try c.pointee.text != nil ? VersionText(Native(c.pointee.text)) : nil
     }
 
@@ -1343,6 +1374,9 @@ package struct VersionRow: Message {
             headers, max: 64, "VersionRow.headers"
         ) { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__VersionHeader.self)
+        }
+        if let scan {
+            unsafe c.pointee.scan = try scan.fill(arena).bound(to: Cairn__VersionScan.self)
         }
         if let text {
             unsafe c.pointee.text = try text.fill(arena).bound(to: Cairn__VersionText.self)

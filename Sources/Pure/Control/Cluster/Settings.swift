@@ -10,6 +10,8 @@ package struct Setting: Sendable {
         case flag(default: Bool)
         /// A text of at most `byteCountMax` bytes.
         case text(byteCountMax: Int, default: String)
+        /// One of a few words.
+        case choice([String], default: String)
     }
 
     package let name: String
@@ -46,7 +48,7 @@ package struct Setting: Sendable {
         case .count(_, let value), .byteCount(_, let value), .duration(_, let value):
             SettingValue(number: value)
         case .flag(let value): SettingValue(flag: value)
-        case .text(_, let value): SettingValue(text: value)
+        case .text(_, let value), .choice(_, let value): SettingValue(text: value)
         }
     }
 
@@ -65,6 +67,7 @@ package struct Setting: Sendable {
         case .text(let byteCountMax, _):
             value.text.map { value == SettingValue(text: $0) && $0.utf8.count <= byteCountMax }
                 ?? false
+        case .choice(let words, _): words.contains { value == SettingValue(text: $0) }
         }
     }
 
@@ -79,7 +82,8 @@ package struct Setting: Sendable {
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
         auditTime, clusterTitle, trustedProxies, clusterURL, garbageCollectionInterval,
         linksAllowed, nodeLostTime, pushAllowsPrivate, pushEnabled, repairRate,
-        repairRateBusy, requestsOfAccount, requestsOfAddress, scrubTime, searchEnabled,
+        repairRateBusy, requestsOfAccount, requestsOfAddress, scanMode, scanSizeMax, scrubTime,
+        searchEnabled,
         searchLanguage, automaticShards,
         replicaCount, replicaCountPerNode, shardSettleTime, concurrentMovesMax,
         thumbnailsInAdvance, manualUpgrades,
@@ -147,6 +151,14 @@ package struct Setting: Sendable {
     package static let garbageCollectionInterval = Setting(
         "gc.interval", .duration(60 * second...30 * day, default: 6 * hour),
         "The time between two garbage collection runs.")
+    package static let scanMode = Setting(
+        "scan.mode", .choice(["off", "flag", "hold"], default: "off"), since: 5,
+        "The virus scan: off; flag blocks infected files; hold also blocks new files until they "
+            + "are scanned.")
+    /// The default is clamd's `MaxFileSize` in Debian.
+    package static let scanSizeMax = Setting(
+        "scan.size-max", .byteCount(1...2_000 << 20, default: 25 << 20), since: 5,
+        "Larger files aren't scanned. Must not exceed clamd's MaxFileSize.")
     package static let scrubTime = Setting(
         "scrub.interval", .duration(hour...365 * day, default: 30 * day),
         "The time in which the background scrub reads every chunk once.")

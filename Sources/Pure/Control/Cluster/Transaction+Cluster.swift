@@ -79,8 +79,11 @@ extension Transaction {
         let before = try row(SettingRow.self, at: ControlKeys.setting(put.name))
         try check(put.revision, against: before?.revision ?? 0, name: put.name)
         guard setting.admits(put.value) else { throw refusal(.settingMalformed, name: put.name) }
+        // The hold counts from this time, so setting it again must not release the held files.
+        let isKept = setting.name == Setting.scanMode.name && before?.value == put.value
+        let set = isKept ? before?.set ?? time : time
         try self.put(
-            SettingRow(value: put.value, setBy: actor, set: time, revision: revision),
+            SettingRow(value: put.value, setBy: actor, set: set, revision: revision),
             at: ControlKeys.setting(put.name))
         return try record(.settingSet, name: put.name, value: put.value.number)
     }

@@ -49,7 +49,8 @@ extension Transaction {
             domainDrive: knownDomain.map(SharedWithMeDrives.drive(ofDomain:)),
             token: try query.token.map { (hash) throws(Failure) in try accountToken(hash).item },
             needsSecondFactor: isFactorWanted && !item.row.hasSecondFactor ? true : nil,
-            areLinksForbidden: try value(of: .linksAllowed).flag == false ? true : nil)
+            areLinksForbidden: try value(of: .linksAllowed).flag == false ? true : nil,
+            scan: try scanPolicy())
     }
 
     func accountTokens(_ query: AccountTokensQuery) throws(Failure) -> AccountTokensAnswer {

@@ -72,14 +72,14 @@ extension Transaction {
         guard actor.link == nil else { throw refusal(.forbidden, item: reference.item) }
         let walk = try visible(reference.item)
         if try entry(of: walk).version != reference.version { try require(.editor, on: walk) }
-        let original = try storedVersion(reference.version, of: walk.number)
+        let original = try readableVersion(reference.version, of: walk.number)
         (version.byteCount, version.chunks) = (original.byteCount, original.chunks)
         (version.manifest, version.digest) = (original.manifest, original.digest)
         (version.checksum, version.hashes) = (original.checksum, original.hashes)
         try compare(&version, with: earlier)
         try charge(version.byteCountCharged)
         if let manifest = version.manifest { try share(manifest: manifest) }
-        version.text = original.text
+        (version.text, version.scan) = (original.text, original.scan)
         try shareText(of: version)
     }
 

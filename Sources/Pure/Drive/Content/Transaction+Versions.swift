@@ -45,6 +45,7 @@ extension Transaction {
         }
         if let manifest = version.manifest { try drop(manifest: manifest, of: maker(of: version)) }
         try dropText(of: version)
+        if version.isInfected { try setQuarantined(false, number, of: file) }
         if let checksum = version.checksum { try remove(keys.checksum(checksum, file, number)) }
         try remove(key)
     }
@@ -74,6 +75,11 @@ extension Transaction {
         try replaceText(of: &entry, with: version.text)
         entry.saved = version.created
         entry.blurHash = nil
+        entry.scan = version.scan?.state
+        if !version.needsScan, entry.scannedVersion ?? 0 == number - 1 {
+            entry.scannedVersion = number
+        }
+        if version.isInfected { try setQuarantined(true, number, of: entry.item) }
         let key = keys.version(entry.item, number)
         try put(version, at: key, isNew: true)
         if let checksum = version.checksum {
@@ -102,7 +108,7 @@ extension Transaction {
         guard restore.version != entry.version else {
             return result(walk.number, walk.item.name, entry)
         }
-        var version = try shared(storedVersion(restore.version, of: walk.number))
+        var version = try shared(readableVersion(restore.version, of: walk.number))
         try compare(&version, with: latestVersions(of: entry))
         try chargeRestored(version.byteCountCharged)
         return try setCurrent(version, of: walk, entry)
@@ -131,14 +137,19 @@ extension Transaction {
         guard delete.version != entry.version else {
             throw refusal(.versionCurrent, item: walk.number, value: delete.version)
         }
-        try drop(version: delete.version, of: walk.number)
-        try recharge(walk.number, afterRemoving: [delete.version])
-        try remove(keys.kept(walk.number, delete.version))
+        try remove(version: delete.version, of: walk, entry)
+        return result(walk.number, walk.item.name, entry)
+    }
+
+    /// Deletes a version other than the current one, and records that in the audit trail.
+    func remove(version number: UInt64, of walk: AncestorWalk, _ entry: EntryRow) throws(Failure) {
+        try drop(version: number, of: walk.number)
+        try recharge(walk.number, afterRemoving: [number])
+        try remove(keys.kept(walk.number, number))
         var row = audit(.versionDeleted, walk.number, walk.item)
-        row.number = delete.version
+        row.number = number
         try put(row)
         try updateAging(of: walk, entry)
-        return result(walk.number, walk.item.name, entry)
     }
 
     /// Refuses a guest's change to the content of a symbolic link, because clients would create a
@@ -311,6 +322,9 @@ extension Transaction {
             guard let number = reader.ordered() else { throw damaged("a version", prefix + rest) }
             var version = try decode(VersionRow.self, value, at: prefix + rest)
             version.headers = []  // A page with all headers wouldn't fit into a message.
+            version.scan =
+                version.scan
+                ?? unscannedState(byteCount: version.byteCount).map { VersionScan(state: $0) }
             answer.versions.append(
                 Version(number: number, version: version, isKept: kept.contains(number)))
             return true
@@ -331,7 +345,7 @@ extension Transaction {
         }
         // Invariant 5: viewers see only the current version.
         if number != entry.version { try require(.editor, on: walk) }
-        let version = try storedVersion(number, of: walk.number)
+        let version = try readableVersion(number, of: walk.number)
         var answer = ManifestAnswer(
             version: number, byteCount: version.byteCount, chunks: [], pageCount: 1,
             page: query.page, start: 0, info: info, checksum: version.checksum,

@@ -122,7 +122,8 @@ extension Transaction {
         return WrittenFile(
             parent: item.parent, created: entry.created, modified: entry.modified,
             byteCount: entry.byteCount ?? 0, type: entry.type, checksum: entry.checksum,
-            saved: entry.saved ?? 0, mode: entry.mode, digest: entry.digest, hashes: entry.hashes)
+            saved: entry.saved ?? 0, mode: entry.mode, digest: entry.digest, hashes: entry.hashes,
+            scan: scanState(of: entry))
     }
 }
 

@@ -68,6 +68,9 @@ extension DriveErrorCode {
         case .noLock: "no_lock"
         case .tooManyLocks: "too_many_locks"
         case .noComment: "no_comment"
+        case .infected: "infected"
+        case .scanPending: "scan_pending"
+        case .notInfected: "not_infected"
         case .tooManyDevices: "too_many_devices"
         case .noDevice: "no_device"
         case .searchEmpty: "search_empty"
@@ -116,6 +119,12 @@ extension DriveError: CustomStringConvertible {
         case .noItem: "the file or folder doesn't exist, or you have no access to it"
         case .noReference:
             "operation \(value) has created nothing to refer to; refer to an earlier operation"
+        case .infected:
+            "\(name) contains a virus, and is blocked; delete it, or ask an administrator to "
+                + "release it"
+        case .scanPending: "\(name) hasn't been scanned for viruses yet; try again in a moment"
+        case .notInfected:
+            "version \(value) of \(name) isn't in the quarantine; see `cairn admin quarantine list`"
         case .notAFolder: "the item is a file; choose a folder"
         case .notAFile: "the item is a folder; choose a file"
         case .nameEmpty: "the name is empty; enter one"

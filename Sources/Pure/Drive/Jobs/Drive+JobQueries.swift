@@ -13,6 +13,11 @@ extension Drive {
                 drive: query.drive, actor: Actor(user: 0), time: 0, limits, on: state, nil
             )
             .deadJobs(query)
+        case .quarantine(let query):
+            try Transaction(
+                drive: query.drive, actor: Actor(user: 0), time: 0, limits, on: state, nil
+            )
+            .quarantine(query)
         }
     }
 
@@ -70,7 +75,8 @@ extension Drive {
             even: [.notServed, .unmade, .deleted]
         ).drive
         guard row.isCreated, row.deleted == nil else { return nil }
-        return DriveJobQueues(drive: drive, owner: row.owner, queues: row.jobQueues)
+        return DriveJobQueues(
+            drive: drive, owner: row.owner, queues: row.jobQueues, infectedCount: row.infectedCount)
     }
 
     private func firstKey(in range: KeyRange, _ state: some StoreReader) throws(Failure) -> [UInt8]?

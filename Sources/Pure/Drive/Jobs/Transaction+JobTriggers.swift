@@ -12,12 +12,14 @@ internal import Schema
 extension Transaction {
     /// Whether the file's current version still lacks the result of a job of this kind.
     private func needsJob(_ kind: JobKind, _ entry: EntryRow, name: String) -> Bool {
-        switch kind {
+        guard kind == .scan || entry.scan != .infected else { return false }
+        return switch kind {
+        case .scan: entry.wantsScan
         case .thumbnail: entry.wantsThumbnail
         case .text: entry.wantsText(name: name)
         case .ocr: entry.wantsOCR(name: name)
         case .embed: entry.wantsVectors(of: queue(of: kind).generation, name: name)
-        case .scan, .edit, .mail, .push, .maintenance: false
+        case .edit, .mail, .push, .maintenance: false
         }
     }
 

@@ -31,6 +31,7 @@ extension Transaction {
             }
         case .retry(let retry): answer.count = try retryJobs(kind, only: retry.subject)
         case .drop(let drop): answer.count = try dropJobs(kind, only: drop.subject)
+        case .review(let review): try self.review(review)
         }
         return answer
     }

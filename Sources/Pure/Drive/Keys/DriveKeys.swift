@@ -54,6 +54,7 @@ internal import Schema
 ///    51  queued job | kind (1) | due (8) | subject → nothing
 ///    53  text arrival | time (8) | file          → nothing: the file's text arrived then
 ///    75  vectors | file                          → VectorsRow
+///    60  quarantined | file | number             → nothing: that version is infected
 ///   200  pauses                                  → FeedPauses
 ///
 /// These keys belong to the shard as a whole:
@@ -110,6 +111,7 @@ package struct DriveKeys: Sendable {
         case multipart = 45
         case job = 50
         case queuedJob = 51
+        case quarantined = 60
         case checksum = 130
         case pauses = 200
         case textArrival = 53

@@ -87,7 +87,7 @@ extension Transaction {
         let modified = place.modified ?? original.modified
         var version: VersionRow
         if let number = original.version {
-            version = try shared(storedVersion(number, of: original.item))
+            version = try shared(readableVersion(number, of: original.item))
             version.modified = modified
             try compare(&version, with: latestVersions(of: file))
             // The sweep refunds a discarded source at once, so a file that fits once is accepted.

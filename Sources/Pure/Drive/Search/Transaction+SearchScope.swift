@@ -133,7 +133,7 @@ extension Transaction {
             answer.examinedCount += 1
             guard let item = try item(file.item), item.parent != 0,
                 var info = try found(file.item, item, query.filters),
-                info.entry.textStamp(name: item.name) == file.stamp
+                info.entry.textStamp(name: item.name) == file.stamp, try isReadable(info.entry)
             else { continue }
             if query.wantsPaths { info.path = try path(of: item.parent, &paths) }
             pathByteCount += info.path?.utf8.count ?? 0

@@ -238,7 +238,7 @@ extension Transaction {
         } else if try formerWalk(of: walk, ifDeletedIn: folder) == nil {
             throw gone
         }
-        return try storedVersion(source.version, of: source.item)
+        return try readableVersion(source.version, of: source.item)
     }
 
     // MARK: Deleted files

@@ -61,6 +61,7 @@ extension Transaction {
         var entry = entry
         // Other users' stars are private.
         entry.hasStars = nil
+        entry.scan = scanState(of: entry)
         return ItemInfo(parent: parent, name: name, entry: entry)
     }
 

@@ -92,7 +92,7 @@ extension Transaction {
         if copy.keepsProperties == true { try copyProperties(of: original, to: &entry) }
         try chargeLink(limitingLink()?.token, byteCount: original.byteCount ?? 0, fileCount: 1)
         if let version = original.version {
-            let content = try shared(storedVersion(version, of: original.item))
+            let content = try shared(readableVersion(version, of: original.item))
             try charge(content.byteCount)
             try setCurrent(content, in: &entry)
             entry.modified = original.modified
