@@ -17,19 +17,14 @@ internal import World
 //    holder has missed the deletion.
 // 5. While the replica count grows, the owners in the next placement set the target.
 extension StorageMaintenance {
-    func runAntiEntropy() async {
-        while !isStopped {
-            guard let view = await client.view, await node.diskFailure == nil else {
-                await pause(Self.pollInterval)
-                continue
-            }
-            let isNew = countedView?.hasSameTables(as: view) != true
-            let isQuiet = await compare(view) && !isNew && view.next == nil
-            // Readers get a moment to learn of a new placement before former owners drop chunks.
-            if !isNew { await handOff(view) }
-            let interval = isQuiet ? settings.comparisonInterval : settings.comparisonIntervalShort
-            await pause(interval) { !$0.hasSameTables(as: view) }
-        }
+    func compareReplicas() async -> Next {
+        guard let view = await client.view, await node.diskFailure == nil else { return .poll }
+        let isNew = countedView?.hasSameTables(as: view) != true
+        let isQuiet = await compare(view) && !isNew && view.next == nil
+        // Readers get a moment to learn of a new placement before former owners drop chunks.
+        if !isNew { await handOff(view) }
+        let interval = isQuiet ? settings.comparisonInterval : settings.comparisonIntervalShort
+        return .after(interval, until: { !$0.hasSameTables(as: view) })
     }
 
     /// Compares and repairs this node's partitions. Returns whether all chunks are fully

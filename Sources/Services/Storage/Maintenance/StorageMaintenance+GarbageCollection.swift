@@ -45,43 +45,39 @@ extension StorageMaintenance {
         /// Nodes that are leaving the chunk placement, and didn't answer when this search for
         /// garbage began.
         var silent: Set<UInt64> = []
+        /// The time since the last search.
+        var rested = Duration.zero
     }
 
     /// The maximum number of garbage candidates that are tracked. This many take 50 MB of memory.
     private static let suspectedCountMax = 1_000_000
 
-    func runGarbageCollection() async {
-        while !isStopped {
-            await waitForNextCollection()
-            guard !isStopped, let view = await client.view else { continue }
-            let leaving = view.leavingNodes
-            // Rule 6: garbage collection doesn't wait for unreachable nodes that are leaving.
-            garbage.silent = await leaving.subtracting(client.digests(of: leaving).keys)
-            garbage.found = []
-            await condemnGarbage(view)
-            garbage.suspected = garbage.found
-        }
+    var garbageCheckInterval: Duration { min(settings.garbageCollectionInterval, .seconds(10)) }
+    var deletionInterval: Duration {
+        min(max(settings.condemnedTime / 4, .milliseconds(100)), .seconds(60))
     }
 
-    /// The deletion loop. It runs concurrently with the search for garbage, so that new garbage
-    /// doesn't wait for the deletion of older garbage.
-    func runDeletion() async {
-        while !isStopped {
-            await pause(min(max(settings.condemnedTime / 4, .milliseconds(100)), .seconds(60)))
-            if !garbage.condemned.isEmpty { await deleteGarbage() }
-        }
+    /// Searches when the interval has passed, or earlier if the disk is nearly full.
+    func searchForGarbage() async -> Next {
+        garbage.rested += garbageCheckInterval
+        guard await report().isNearlyFull || garbage.rested >= settings.garbageCollectionInterval
+        else { return .after(garbageCheckInterval) }
+        garbage.rested = .zero
+        guard !isStopped, let view = await client.view else { return .after(garbageCheckInterval) }
+        let leaving = view.leavingNodes
+        // Rule 6: garbage collection doesn't wait for unreachable nodes that are leaving.
+        garbage.silent = await leaving.subtracting(client.digests(of: leaving).keys)
+        garbage.found = []
+        await condemnGarbage(view)
+        garbage.suspected = garbage.found
+        return .after(garbageCheckInterval)
     }
 
-    /// Waits until the next search for garbage is due. Returns early if the disk becomes nearly
-    /// full.
-    private func waitForNextCollection() async {
-        let step = min(settings.garbageCollectionInterval, .seconds(10))
-        var rested = Duration.zero
-        repeat {
-            await pause(step)
-            rested += step
-            if await report().isNearlyFull { return }
-        } while !isStopped && rested < settings.garbageCollectionInterval
+    /// Deletion is a task of its own, so that new garbage doesn't wait for the deletion of older
+    /// garbage.
+    func deleteDueGarbage() async -> Next {
+        if !garbage.condemned.isEmpty { await deleteGarbage() }
+        return .after(deletionInterval)
     }
 
     /// Finds unreferenced chunks and marks them for deletion (rules 1 and 2).
@@ -179,14 +175,12 @@ extension StorageMaintenance {
 
     /// Purges old deleted chunks. They are retained for point-in-time restores while there is
     /// space.
-    func runPurge() async {
-        while !isStopped {
-            await pause(settings.purgeInterval)
-            for age in [settings.deletedTime, .seconds(86_400), .seconds(3_600), .zero] {
-                await purge(olderThan: age)
-                guard await report().isNearlyFull, statistics.deletedCount > 0 else { break }
-            }
+    func purgeOldChunks() async -> Next {
+        for age in [settings.deletedTime, .seconds(86_400), .seconds(3_600), .zero] {
+            await purge(olderThan: age)
+            guard await report().isNearlyFull, statistics.deletedCount > 0 else { break }
         }
+        return .after(settings.purgeInterval)
     }
 
     /// Purges the retained bytes of chunks that were deleted longer ago than `age`. It checks for

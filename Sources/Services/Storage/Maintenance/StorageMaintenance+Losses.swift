@@ -8,7 +8,7 @@ internal import World
 // start with disks that aren't mounted, they agree that nothing is missing.
 //
 // 1. The first owner of a partition searches, once the owners agree.
-// 2. A chunk whose bytes are kept after a deletion isn't lost: `runPurge` brings it back.
+// 2. A chunk whose bytes are kept after a deletion isn't lost: `purgeOldChunks` brings it back.
 // 3. Uploads in progress refer to chunks that are still to come, so they don't count.
 // 4. A node searches as soon as it can after its start, and again when its partitions change. Until
 //    then it is unknown whether chunks are lost.
@@ -19,31 +19,20 @@ extension StorageMaintenance {
     /// chunks or a few, and in both cases this many are enough to alert the operator.
     private static let missingCountMax = 1_000
 
-    func runLossDetection() async {
+    func searchForLosses() async -> Next {
+        guard let view = await client.view, countedView?.hasSameTables(as: view) == true,
+            // Rule 1: search for lost chunks only once all owners hold the same chunks.
+            statistics.belowTargetCount == 0
+        else { return .poll }
+        isSearchDue = false
+        let began = client.lane.time
         let soon = min(Self.intervalWhileMissing, settings.lossInterval)
-        var backoff = Self.pollInterval
-        while !isStopped {
-            guard let view = await client.view, countedView?.hasSameTables(as: view) == true,
-                // Rule 1: search for lost chunks only once all owners hold the same chunks.
-                statistics.belowTargetCount == 0
-            else {
-                await pause(Self.pollInterval)
-                continue
-            }
-            isSearchDue = false
-            let began = client.lane.time
-            guard let found = await findMissing(view) else {
-                await pause(backoff)
-                backoff = min(backoff * 2, soon)
-                continue
-            }
-            (missing, searchedTable, backoff) = (found, view.current, Self.pollInterval)
-            statistics.searched = began
-            await pause(found.isEmpty ? settings.lossInterval : soon) { latest in
-                // Rule 4: search again as soon as this node's partitions change.
-                self.isSearchDue || latest.current != view.current
-            }
-        }
+        guard let found = await findMissing(view) else { return .retry(within: soon) }
+        (missing, searchedTable, statistics.searched) = (found, view.current, began)
+        // Rule 4: search again as soon as this node's partitions change.
+        return .after(
+            found.isEmpty ? settings.lossInterval : soon,
+            until: { self.isSearchDue || $0.current != view.current })
     }
 
     /// Clears the lost mark of chunks that are readable again, or no longer needed (rule 5).

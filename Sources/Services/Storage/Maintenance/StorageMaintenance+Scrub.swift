@@ -14,43 +14,37 @@ extension StorageMaintenance {
         isSearchDue = true
     }
 
-    func runScrub() async {
-        guard var progress = await attempt(.scrubProgress, { try await node.verification() }) else {
-            return
+    /// Verifies one page of chunks.
+    func scrub() async -> Next {
+        if scrubPace == .begin {
+            // On a disk that can't be written, the scrub continues from where it is.
+            _ = await saveScrubProgress(nil, since: 0)
+            scrubPace = .fast
         }
-        while !isStopped {
-            if scrubPace == .begin {
-                try? await node.verified(through: nil, since: progress.began)
-                progress = (try? await node.verification()) ?? progress
-                scrubPace = .fast
-            }
-            guard
-                let page = await attempt(
-                    .scrubListing,
-                    { try await node.list(after: progress.last, countMax: limits.scrubbedCountMax) }
-                )
-            else {
-                await pause(.seconds(60))
-                continue
-            }
-            for (id, byteCount) in page where !isStopped && scrubPace != .begin {
-                await verify(id)
-                await pauseWhileUsual(time(for: byteCount))
-                if scrubPace == .fast, await client.isBusy {
-                    await pace(byteCount, isThrottled: true)
-                }
-            }
-            guard !isStopped, scrubPace != .begin else { continue }
-            if page.isEmpty {
-                statistics.verified = progress.began
-                scrubPace = .usual
-                await pauseWhileUsual(.seconds(60))
-            }
-            await attempt(.scrubProgress) {
-                try await node.verified(through: page.last?.0, since: progress.began)
-            }
-            progress = (try? await node.verification()) ?? progress
+        guard let progress = await attempt(.scrubResuming, { try await node.verification() }),
+            let page = await attempt(
+                .scrubListing,
+                { try await node.list(after: progress.last, countMax: limits.scrubbedCountMax) })
+        else { return .retry() }
+        for (id, byteCount) in page where !isStopped && scrubPace != .begin {
+            await verify(id)
+            await pauseWhileUsual(time(for: byteCount))
+            if scrubPace == .fast, await client.isBusy { await pace(byteCount, isThrottled: true) }
         }
+        guard !isStopped, scrubPace != .begin else { return .after(.zero) }
+        if page.isEmpty {
+            statistics.verified = progress.began
+            scrubPace = .usual
+            await pauseWhileUsual(.seconds(60))
+        }
+        let isSaved = await saveScrubProgress(page.last?.0, since: progress.began)
+        return isSaved ? .after(.zero) : .retry()
+    }
+
+    /// If `last` is nil, a new scrub begins.
+    private func saveScrubProgress(_ last: Digest?, since began: UInt64) async -> Bool {
+        await attempt(.scrubProgress) { try await node.verified(through: last, since: began) }
+            != nil
     }
 
     private func pauseWhileUsual(_ duration: Duration) async {

@@ -4,7 +4,7 @@ internal import Placement
 package import Schema
 internal import World
 
-/// The background tasks of a storage node, each in its own extension:
+/// The background tasks of a storage node. `+Tasks` runs them, and each has its own extension:
 ///
 /// - `+Placement`: fetches the partitions that the next placement assigns to this node, sends owed
 ///   replicas, and hands off chunks that it no longer owns.
@@ -101,6 +101,7 @@ package actor StorageMaintenance {
     var searchedTable: PlacementTable?
     var backlogs: (comparison: Backlog?, placement: Backlog?)
     var garbage = GarbageCollectorState()
+    var checkpointed = Instant(nanoseconds: 0)
     var scrubPace = ScrubPace.usual
     package internal(set) var failures = MaintenanceFailures()
     var failureObserver: (@Sendable (MaintenanceFailures.Step, String) -> Void)?
@@ -108,10 +109,6 @@ package actor StorageMaintenance {
     /// for work that yields to user requests.
     private var budgetsUsedUntil: [Bool: Instant] = [:]
 
-    private static let interval = Duration.seconds(1)
-    /// The polling interval until the first count of replicas or search for lost chunks can begin.
-    /// Status commands wait for both.
-    static let pollInterval = Duration.milliseconds(200)
     private static let checkpointInterval = Duration.seconds(30)
     /// A checkpoint is taken after this many bytes are written. Crash recovery scans this much in a
     /// second or two.
@@ -143,83 +140,23 @@ package actor StorageMaintenance {
 
     package func change(_ body: @Sendable (inout Settings) -> Void) { body(&settings) }
 
-    package func run() async {
-        // The tasks are separate, so that a slow one doesn't block the others.
-        let tasks = [
-            Task(executorPreference: client.lane) { await self.runAntiEntropy() },
-            repeating(every: Self.interval) { await $0.takeOver($1) },
-            repeating(every: Self.interval) { await $0.sendOwedReplicas($1) },
-            repeating(every: settings.comparisonIntervalShort) { await $0.repairDamaged($1) },
-            Task(executorPreference: client.lane) { await self.runScrub() },
-            Task(executorPreference: client.lane) { await self.runGarbageCollection() },
-            Task(executorPreference: client.lane) { await self.runDeletion() },
-            Task(executorPreference: client.lane) { await self.runPurge() },
-            Task(executorPreference: client.lane) { await self.runLossDetection() },
-            repeating(every: settings.comparisonIntervalShort) { maintenance, _ in
-                await maintenance.recheckLostChunks()
-            },
-            repeating(every: Self.interval) { maintenance, _ in await maintenance.node.probeDisk()
-            },
-        ]
-        var checkpointed = await client.now
-        while !isStopped {
-            if let view = latestView { await node.follow(view.epoch) }
-            let byteCount = await node.byteCountUnsaved
-            let time = await client.now - checkpointed
-            if time >= Self.checkpointInterval || byteCount >= Self.byteCountUnsavedMax {
-                await attempt(.checkpoint) { try await node.checkpoint() }
-                checkpointed = await client.now
-            }
-            await pause(untilStep(of: Self.interval))
+    func checkpointIfDue() async -> Next {
+        if let view = latestView { await node.follow(view.epoch) }
+        let byteCount = await node.byteCountUnsaved
+        let time = await client.now - checkpointed
+        if time >= Self.checkpointInterval || byteCount >= Self.byteCountUnsavedMax {
+            await attempt(.checkpoint) { try await node.checkpoint() }
+            checkpointed = await client.now
         }
-        for task in tasks { await task.value }
-    }
-
-    private func repeating(
-        every interval: Duration,
-        _ body: @escaping @Sendable (isolated StorageMaintenance, PlacementView) async -> Void
-    ) -> Task<Void, Never> {
-        Task(executorPreference: client.lane) { await self.runRepeatedly(every: interval, body) }
-    }
-
-    private func runRepeatedly(
-        every interval: Duration,
-        _ body: @Sendable (isolated StorageMaintenance, PlacementView) async -> Void
-    ) async {
-        while !isStopped {
-            if let view = latestView { await body(self, view) }
-            await pause(untilStep(of: interval))
-        }
+        return .every(Self.interval)
     }
 
     /// The client's placement. Both actors share a lane, so reading it needs no suspension.
-    private var latestView: PlacementView? { client.assumeIsolated { $0.view } }
+    var latestView: PlacementView? { client.assumeIsolated { $0.view } }
 
     /// Whether work that was planned with this placement should continue.
     func isCurrent(_ view: PlacementView) async -> Bool {
         await client.view?.epoch == view.epoch && !isStopped
-    }
-
-    /// The time until the clock reaches a multiple of `interval`. The tasks wake at such times, so
-    /// that they share one wake-up of the thread.
-    private func untilStep(of interval: Duration) -> Duration {
-        let step = UInt64(max(interval.nanoseconds, 1))
-        return .nanoseconds(step - client.lane.clock.now().nanoseconds % step)
-    }
-
-    /// Sleeps in short steps, so that a stop needn't wait. Ends early once `isDue` returns true.
-    func pause(_ duration: Duration, until isDue: ((PlacementView) -> Bool)? = nil) async {
-        let clock = client.lane.clock
-        let end = clock.now() + duration
-        while !isStopped {
-            if let isDue, let view = latestView, isDue(view) { return }
-            let now = clock.now()
-            guard now < end else { return }
-            let due = min(end, now + untilStep(of: Self.interval))
-            await withCheckedContinuation { continuation in
-                client.assumeIsolated { $0.ring(at: due) { continuation.resume() } }
-            }
-        }
     }
 
     package func report() async -> StorageReport {
