@@ -129,6 +129,21 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
+    @Test mutating func `a lost text is discarded once, and the file wants its text again`() throws
+    {
+        _ = try shard.done(set(chunk: ContentTests.chunk(9, byteCount: 100)))
+        let lost = try #require(try shard.stat(file)?.info.entry.text).extracted
+        let discard = DriveOperationAction.discardText(DiscardText(item: file, extracted: lost))
+        _ = try shard.done(discard)
+        #expect(try shard.stat(file)?.info.entry.wantsText(name: "a.pdf") == true)
+        #expect(try shard.problems() == [])
+        _ = try shard.done(set("again"))
+        _ = try shard.done(discard)
+        #expect(try text(of: file) == "again")
+        shard.actor = Actor(user: 8)
+        #expect(try shard.refused(discard) == .noDrive)
+    }
+
     @Test mutating func `arrivals of one command come in pages, each once`() throws {
         var limits = Limits()
         limits.pageCountMax = 2

@@ -26,7 +26,7 @@ package struct StorageError: Error, Equatable, Sendable, CustomStringConvertible
     }
 
     /// Whether every node that was asked has answered that it has no good replica.
-    var isLoss: Bool { kind == .refused(.missing) || kind == .refused(.damaged) }
+    package var isLoss: Bool { kind == .refused(.missing) || kind == .refused(.damaged) }
 
     var failure: StorageFailure {
         guard case .refused(let code) = kind else {

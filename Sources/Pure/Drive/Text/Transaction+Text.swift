@@ -10,6 +10,7 @@ internal import Schema
 // 3. Its arrival changes no revision, ETag or feed. Indexers read the log of arrivals, which has at
 //    most one row for each file and so is never trimmed.
 // 4. A position in that log is a time. So a reader's position stays valid after a rollback.
+// 5. A reader that finds a text's chunk lost discards the text, and a job extracts it again.
 extension Transaction {
     func setText(_ set: SetText) throws(Failure) -> DriveResult {
         guard isOwner else { throw refusal(.noDrive) }

@@ -35,15 +35,31 @@ extension Files {
         else { throw ServiceError.unexpectedAnswer }
         let content = try content(page, in: id.drive)
         var text = ""
-        if page.text != nil {
-            let bytes = try await firstBytes(Limits.textByteCountMax, of: content, caller)
-            text = String(decoding: bytes, as: UTF8.self)
+        if let stored = page.text {
+            do {
+                let bytes = try await firstBytes(Limits.textByteCountMax, of: content, caller)
+                text = String(decoding: bytes, as: UTF8.self)
+            } catch let error as StorageError where error.isLoss {
+                try await discardLostText(stored, of: id, for: caller)
+                throw error
+            }
         } else if let source = content.textSource, source.isDecodedDirectly {
             text = try await decodedText(of: content, isHTML: source == .html, for: caller) ?? ""
         }
         return FileText(
             version: content.version, saved: content.saved, stamp: page.text?.extracted ?? 0,
             text: text, hasPages: page.text?.summary.pageCount != nil)
+    }
+
+    /// Makes a job extract the text again. If the file is lost too, the disks may only be unmounted,
+    /// and the text stays.
+    private func discardLostText(_ text: VersionText, of id: ItemID, for caller: Caller)
+        async throws
+    {
+        let file = try await content(of: id, for: caller)
+        _ = try await firstBytes(1, of: file, caller)
+        let discard = DiscardText(item: id.number, extracted: text.extracted)
+        _ = try await change(.discardText(discard), in: id.drive, Caller(actingAsOwnerOf: id.drive))
     }
 
     /// Decodes the beginning of a file as text. Returns nil if the file is binary.
