@@ -295,8 +295,10 @@ let package = Package(
         support(
             "JobWorkers", at: "Simulation/JobWorkers",
             uses: [
-                "Cluster", "Control", "ControlModel", "Drive", "Identity", "Jobs", "Journal",
-                "KeyValue", "Raft", "Replication", "Requests", "Schema", "VirtualWorld", "World",
+                "Cluster", "Control", "ControlModel", "Drive", "Files", "Identity", "Jobs",
+                "Journal",
+                "KeyValue", "Raft", "Replication", "Requests", "Schema", "Storage", "VirtualWorld",
+                "World",
             ]),
         support("Histories", at: "Simulation/Histories"),
         support("RandomDraws", at: "Simulation/RandomDraws"),

@@ -1,5 +1,6 @@
 internal import Cluster
 internal import Drive
+internal import Files
 internal import Identity
 internal import Jobs
 internal import Journal
@@ -8,21 +9,28 @@ internal import Raft
 internal import Replication
 internal import Requests
 internal import Schema
+internal import Storage
 internal import VirtualWorld
 internal import World
 
-/// Three nodes with the control group and two shards. Each runs a `JobWorker`.
+/// Three nodes with the control group and two shards. Each runs a `JobWorker` and a `SearchIndexer`.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class JobCluster: @unchecked Sendable {
     struct Gateway {
         let groups: LocalClient
         let worker: JobWorker
+        let files: Files
+        let indexer: SearchIndexer
         let tasks: ClusterBackgroundTasks
         let lane: any Lane
     }
 
+    /// A copy of all disks.
+    typealias Backup = [(files: VirtualDisk.Image, rows: InMemoryDisk.Image)]
+
     static let shards: [UInt64] = [1, 2]
+    static let kinds: [JobKind] = [.thumbnail, .text, .maintenance]
 
     let simulator: Simulator
     let network: VirtualNetwork
@@ -110,15 +118,60 @@ final class JobCluster: @unchecked Sendable {
         settings.retryInterval = .milliseconds(500)
         settings.sweepInterval = .seconds(10)
         settings.answerTime = .seconds(2)
-        let handlers = [JobKind.thumbnail, .maintenance].map {
+        let handlers = Self.kinds.map {
             SimulatedHandler(kind: $0, cluster: self, groups: groups, lane: lane)
         }
         let worker = JobWorker(handlers, groups, authenticator, notifier, on: lane, settings) {
             [self] _, outcome, _ in
             counts["attempt \("\(outcome)".prefix { $0 != "(" })", default: 0] += 1
         }
-        gateways[place] = Gateway(groups: groups, worker: worker, tasks: tasks, lane: lane)
+        let (own, blocking) = (UInt64(place + 1), process.makeLane("search", mayBlock: true))
+        let storage = StorageClient(
+            own, local: nil, on: lane, over: world.messages, byteCountMax: 1 << 20,
+            peerName: { _ in nil })
+        var files = Files(
+            groups, storage, ChunkHasher(on: [blocking]), authenticator, notifier,
+            clock: world.clock, epoch: 1)
+        // Only the checks search, when all nodes are up.
+        files.askIndex = { [weak self] node, request, _ in
+            await self?.gateways[Int(node) - 1]?.indexer.answer(request)
+        }
+        let indexer = SearchIndexer(files, disk: world.files, byteCountFreeMin: 0, on: blocking)
+        gateways[place] = Gateway(
+            groups: groups, worker: worker, files: files, indexer: indexer, tasks: tasks, lane: lane
+        )
         run(at: place) { await $0.worker.run() }
+        let layout = IndexLayout(
+            gateways: [1, 2, 3], unreachable: [], own: own, language: "english")
+        run(at: place) { await $0.indexer.follow(layout) }
+    }
+
+    /// Cuts the power of all nodes, so that the copy has leased jobs.
+    func backUp() -> Backup {
+        whileDown { zip(machines, devices).map { ($0.disk.image, $1.image) } }
+    }
+
+    /// Some nodes keep their search indexes, which are then ahead of the drives.
+    func restore(_ backup: Backup) {
+        whileDown {
+            for (place, disk) in machines.map(\.disk).enumerated() {
+                func indexPaths() -> [String] { disk.paths.filter { $0.hasPrefix("search/") } }
+                let newer = indexPaths().map { ($0, disk.content(of: $0)) }
+                disk.restore(backup[place].files)
+                devices[place].restore(backup[place].rows)
+                guard !indexPaths().isEmpty else { continue }
+                for path in indexPaths() { disk.setContent(of: path, to: nil) }
+                guard random.chance(0.7) else { continue }
+                for (path, bytes) in newer { disk.setContent(of: path, to: bytes) }
+                counts["index newer than its drive", default: 0] += 1
+            }
+        }
+    }
+
+    private func whileDown<Value>(_ body: () -> Value) -> Value {
+        for machine in machines { machine.crash() }
+        defer { for place in machines.indices { boot(place) } }
+        return body()
     }
 
     /// Runs `body` in a node's process, if the node is up.

@@ -1,5 +1,7 @@
 internal import Cluster
 internal import Drive
+internal import Files
+internal import Identity
 internal import Schema
 internal import VirtualWorld
 internal import World
@@ -8,7 +10,8 @@ internal import World
 //
 // 1. Each acknowledged job has taken effect once, and no other job more often.
 // 2. A schedule has taken effect at most once in each period, and still runs.
-// 3. Each image has the thumbnail of its current version.
+// 3. Each image has the thumbnail of its current version. Each gateway finds exactly the documents,
+//    each with the text of its current version.
 // 4. Only poisoned jobs are dead, no other job is left, and the rows are consistent.
 // 5. Without jobs, the workers send no requests to the shards.
 extension JobSimulation {
@@ -18,10 +21,10 @@ extension JobSimulation {
 
     func check() {
         perform("the effects") { [self] gateway in
-            for place in Self.drives.indices { try await checkEffects(in: place, gateway) }
+            for place in drives.indices { try await checkEffects(in: place, gateway) }
         }
         perform("the dead jobs") { [self] gateway in
-            for drive in Self.drives { try await dropRemainingJobs(in: drive, gateway) }
+            for drive in drives { try await dropRemainingJobs(in: drive, gateway) }
         }
         simulator.run(for: .seconds(8))
         cluster.requests = []
@@ -42,7 +45,8 @@ extension JobSimulation {
 
     func queues(of drive: UInt64, _ gateway: JobCluster.Gateway) async throws -> [JobQueue] {
         let answer = try await gateway.groups.query(
-            drive: drive, by: Self.owner, .driveStat(DriveStatQuery()), until: gateway.deadline)
+            drive: drive, by: Self.owner(of: drive), .driveStat(DriveStatQuery()),
+            until: gateway.deadline)
         guard case .driveStat(let found) = answer else { throw Flaw(description: "\(answer)") }
         return found.drive.jobQueues
     }
@@ -51,13 +55,18 @@ extension JobSimulation {
         let list = ListQuery(
             folder: WellKnownItem.root, order: .name, isDescending: false, countMax: 1_000)
         let answer = try await gateway.groups.query(
-            drive: Self.drives[place], by: Self.owner, .list(list), until: gateway.deadline)
+            drive: drives[place], by: Self.owner(of: drives[place]), .list(list),
+            until: gateway.deadline)
         guard case .list(let page) = answer else { throw Flaw(description: "\(answer)") }
         var times: [UInt64: [UInt64]] = [:]
+        var documents: [String] = []
         for item in page.items {
             if item.entry.kind == .folder, let subject = UInt64(item.name.split(separator: " ")[1])
             {
                 times[subject, default: []].append(item.entry.created)
+            } else if item.entry.type == "application/pdf" {
+                let text = SimulatedHandler.text(ofSize: item.entry.byteCount ?? 0)
+                documents.append("\(item.name): \(text)")
             } else if item.entry.blurHash != "\(item.entry.byteCount ?? 0)" {
                 throw Flaw(
                     description: "\(item.name) has the thumbnail \(item.entry.blurHash ?? "-")")
@@ -78,6 +87,24 @@ extension JobSimulation {
         }
         cluster.counts["jobs checked", default: 0] += times.count
         cluster.counts["scheduled runs", default: 0] += periods.count
+        try await checkSearch(in: DriveID(rawValue: drives[place]), finds: documents)
+    }
+
+    private func checkSearch(in drive: DriveID, finds documents: [String]) async throws {
+        let owner = Caller(account: drive.owner, name: "", drive: drive, quota: 1 << 30)
+        var filter = SearchFilter()
+        filter.text = "document"
+        for gateway in cluster.gateways.compactMap(\.self) {
+            let found = try await gateway.files.searchNamesAndContent(
+                filter, PageRequest(), for: owner)
+            let hits = found.results.map { "\($0.item.name): \($0.passage?.text ?? "")" }
+            guard hits.sorted() == documents.sorted(), found.pendingCount == 0 else {
+                throw Flaw(
+                    description: "a search finds \(hits.sorted()) with \(found.pendingCount) "
+                        + "pending, instead of \(documents.sorted())")
+            }
+            cluster.counts["texts found", default: 0] += hits.count
+        }
     }
 
     private func dropRemainingJobs(in drive: UInt64, _ gateway: JobCluster.Gateway) async throws {

@@ -2,23 +2,25 @@ internal import Cluster
 internal import Control
 internal import ControlModel
 internal import Drive
+internal import Files
+internal import Identity
 internal import Jobs
 internal import Schema
 internal import VirtualWorld
 internal import World
 
-/// Saves images and puts jobs while workers die, stand still and are cut off, and slots move. After
-/// a rest, `+Checks` compares the jobs' effects with what was asked for.
+/// Saves images and documents and puts jobs while workers die, stand still and are cut off, slots
+/// move, and the cluster returns to a backup. After a rest, `+Checks` compares the jobs' effects with
+/// what was asked for.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 package final class JobSimulation: @unchecked Sendable {
-    /// The drives are in different slots. Each has a schedule with subject 0.
-    static let drives = [HashSlots.firstDrive(of: 0) + 1, HashSlots.firstDrive(of: 1) + 1]
-    static let owner = Actor(user: 7)
     static let period: UInt64 = 4_000_000_000
 
     let simulator: Simulator
     let cluster: JobCluster
+    /// The drives are in different slots. Each has a schedule with subject 0.
+    private(set) var drives: [UInt64] = []
     /// For each drive, the subjects of the jobs that were acknowledged.
     private(set) var acknowledged: [[UInt64]] = [[], []]
     /// For each drive, when its schedule was first due.
@@ -42,7 +44,12 @@ package final class JobSimulation: @unchecked Sendable {
         defer { simulator.end() }
         simulator.run(for: .seconds(5))
         perform("the setup") { try await self.setUp($0) }
+        let backupStep = Int.random(in: 20..<130, using: &random)
+        let restoreStep = backupStep + Int.random(in: 30..<60, using: &random)
+        var restore = {}
         for step in 0..<150 where cluster.flaw == nil {
+            if step == backupStep { restore = backUp() }
+            if step == restoreStep { restore() }
             act()
             if random.chance(0.08) { injectFault() }
             if step % 5 == 0 { announceControlChange() }
@@ -62,8 +69,8 @@ package final class JobSimulation: @unchecked Sendable {
         simulator.run(for: .seconds(5))
         perform("the setup") { try await self.setUp($0) }
         announceControlChange()
-        perform("putting jobs") { gateway in
-            for (drive, payload) in zip(Self.drives, [SimulatedHandler.slow, nil]) {
+        perform("putting jobs") { [self] gateway in
+            for (drive, payload) in zip(drives, [SimulatedHandler.slow, nil]) {
                 for subject in 1...40 as ClosedRange<UInt64> {
                     let put = PutJob(subject: subject, payload: payload, delay: 0)
                     try await gateway.send(.put(put), .maintenance, to: drive)
@@ -72,7 +79,7 @@ package final class JobSimulation: @unchecked Sendable {
         }
         simulator.run(for: .seconds(55))
         perform("counting jobs") { [self] gateway in
-            let queues = try await queues(of: Self.drives[1], gateway)
+            let queues = try await queues(of: drives[1], gateway)
             let count = queues.reduce(0) { $0 + $1.count - $1.scheduleCount }
             if count > 0 { cluster.flaw = "\(count) quick jobs still wait" }
         }
@@ -111,8 +118,17 @@ package final class JobSimulation: @unchecked Sendable {
         }
         let open = DriveCommand(body: .openSlots(OpenSlots(first: 0, slotCount: HashSlots.count)))
         _ = try await gateway.groups.command(group: 1, encoded(open), until: gateway.deadline)
-        for drive in Self.drives {
-            let create = CreateDrive(drive: drive, owner: Self.owner.user, byteCountMax: 1 << 30)
+        for name in ["anna", "ben"] {
+            let account = CreateAccount(
+                name: name, displayName: name, email: "\(name)@example.org", isAdministrator: false)
+            try await gateway.send(.createAccount(account))
+            let answer = try await gateway.groups.query(
+                control: .account(AccountQuery(name: name)), by: 0, until: gateway.deadline)
+            guard case .account(let found) = answer else { throw ControlError(code: .noAccount) }
+            let drive = found.drive
+            drives.append(drive)
+            let create = CreateDrive(
+                drive: drive, owner: found.account.account, byteCountMax: 1 << 30)
             try await gateway.send(.createDrive(create), to: drive)
             let schedule = PutJob(subject: 0, delay: Self.period, interval: Self.period)
             try await gateway.send(.put(schedule), .maintenance, to: drive)
@@ -127,7 +143,7 @@ package final class JobSimulation: @unchecked Sendable {
         let (node, place) = (
             Int.random(in: 0..<3, using: &random), Int.random(in: 0..<2, using: &random)
         )
-        let drive = Self.drives[place]
+        let drive = drives[place]
         numberLast += 1
         let number = numberLast
         switch Int.random(in: 0..<100, using: &random) {
@@ -142,31 +158,56 @@ package final class JobSimulation: @unchecked Sendable {
             }
         case 25..<28:
             let move = PlanMoves(
-                slots: [SlotRange(first: UInt32(place), slotCount: 1)],
+                slots: [SlotRange(first: HashSlots.slot(of: drive), slotCount: 1)],
                 to: random.chance(0.5) ? 1 : 2)
             cluster.run(at: node) { [cluster] in
                 try await $0.send(.planMoves(move))
                 cluster.counts["slot move", default: 0] += 1
             }
         case 28..<30:
-            let command = Self.enablingThumbnails(random.chance(0.5))
+            let command = Self.enablingFileJobs(random.chance(0.5))
             cluster.run(at: node) { try await $0.send(command) }
         case 30..<33:
             let schedule = PutJob(subject: 0, delay: 0, interval: Self.period)
             cluster.run(at: node) { try await $0.send(.put(schedule), .maintenance, to: drive) }
+        case 33..<38: loseText(in: place, at: node)
+        case 38: cluster.run(at: node) { try await $0.indexer.rebuild(nil) }
         default: changeFile(in: place, at: node)
         }
+    }
+
+    /// Does what a reader does that finds the chunk of a text lost.
+    private func loseText(in place: Int, at node: Int) {
+        guard let item = files[place].randomElement(using: &random)?.item else { return }
+        cluster.run(at: node) { [cluster, drive = drives[place]] gateway in
+            let answer = try await gateway.groups.query(
+                drive: drive, by: Self.owner(of: drive),
+                .manifest(ManifestQuery(item: item, page: 0, prefersText: true)),
+                until: gateway.deadline)
+            guard case .manifest(let page) = answer, let text = page.text else { return }
+            let discard = DiscardText(item: item, extracted: text.extracted)
+            let transaction = DriveTransaction(
+                drive: drive, actor: Self.owner(of: drive),
+                operations: [DriveOperation(action: .discardText(discard))])
+            try await gateway.send(.transaction(transaction), to: drive)
+            cluster.counts["lost text", default: 0] += 1
+        }
+    }
+
+    static func owner(of drive: UInt64) -> Actor {
+        Actor(user: DriveID(rawValue: drive).owner.rawValue)
     }
 
     private func changeFile(in place: Int, at node: Int) {
         let root = ItemReference(number: WellKnownItem.root)
         let content = Content(
             source: .small(SmallContent(data: Array(repeating: 1, count: Int(numberLast)))))
+        let (suffix, type) = random.chance(0.5) ? ("png", "image/png") : ("pdf", "application/pdf")
         var actions: [DriveOperationAction] = [
             .create(
                 CreateItem(
-                    parent: root, name: "\(numberLast).png", kind: .file, onClash: .rename,
-                    type: "image/png", content: content))
+                    parent: root, name: "\(numberLast).\(suffix)", kind: .file, onClash: .rename,
+                    type: type, content: content))
         ]
         if random.chance(0.6), let file = files[place].suffix(3).randomElement(using: &random) {
             let item = ItemReference(number: file.item)
@@ -179,7 +220,7 @@ package final class JobSimulation: @unchecked Sendable {
                 }
         }
         let transaction = DriveTransaction(
-            drive: Self.drives[place], actor: Self.owner,
+            drive: drives[place], actor: Self.owner(of: drives[place]),
             operations: actions.map { DriveOperation(action: $0) })
         cluster.run(at: node) { [self] gateway in
             let result = try await gateway.send(.transaction(transaction), to: transaction.drive)
@@ -190,7 +231,8 @@ package final class JobSimulation: @unchecked Sendable {
         }
     }
 
-    private static func enablingThumbnails(_ isEnabled: Bool) -> ControlCommandBody {
+    /// The simulated handlers of thumbnails and texts follow one setting.
+    private static func enablingFileJobs(_ isEnabled: Bool) -> ControlCommandBody {
         .putSetting(
             PutSetting(name: Setting.thumbnailsInAdvance.name, value: SettingValue(flag: isEnabled))
         )
@@ -222,15 +264,24 @@ package final class JobSimulation: @unchecked Sendable {
         }
     }
 
+    /// Returns a function that takes the cluster and the users' expectations back to this moment.
+    private func backUp() -> () -> Void {
+        { [self, backup = cluster.backUp(), acknowledged, files] in
+            cluster.restore(backup)
+            (self.acknowledged, self.files) = (acknowledged, files)
+            cluster.counts["restore", default: 0] += 1
+        }
+    }
+
     /// Ends the faults. An operator retries the jobs that they have killed.
     private func heal() {
         cluster.hasFaults = false
         simulator.run(for: .seconds(12))
-        perform("enabling thumbnails") { try await $0.send(Self.enablingThumbnails(true)) }
+        perform("enabling the jobs of files") { try await $0.send(Self.enablingFileJobs(true)) }
         for _ in 0..<3 {
-            perform("retrying") { gateway in
-                for drive in Self.drives {
-                    for kind in [JobKind.thumbnail, .maintenance] {
+            perform("retrying") { [self] gateway in
+                for drive in drives {
+                    for kind in JobCluster.kinds {
                         try await gateway.send(.retry(RetryJobs()), kind, to: drive)
                     }
                 }

@@ -9,8 +9,8 @@ internal import World
 
 /// Runs jobs whose effects show how often they were applied, and to which version.
 ///
-/// A thumbnail's BlurHash is the size of its version. Any other job creates a folder that is named
-/// after its subject, and a second effect would create another one.
+/// A thumbnail's BlurHash and a document's text name the size of their version. Any other job creates
+/// a folder that is named after its subject, and a second effect would create another one.
 struct SimulatedHandler: JobHandler {
     struct Failure: Error {}
 
@@ -24,8 +24,10 @@ struct SimulatedHandler: JobHandler {
     let groups: LocalClient
     let lane: any Lane
 
+    static func text(ofSize byteCount: UInt64) -> String { "document size\(byteCount)" }
+
     func isEnabled(by settings: SettingsAnswer) -> Bool {
-        kind == .thumbnail && settings[.thumbnailsInAdvance].flag == true
+        kind != .maintenance && settings[.thumbnailsInAdvance].flag == true
     }
 
     func obstacle() async -> String? { isFaulty(0.1) ? "a program is missing" : nil }
@@ -56,6 +58,12 @@ struct SimulatedHandler: JobHandler {
             .manifest(ManifestQuery(item: job.subject, version: version, page: 0)),
             until: lane.clock.now() + .seconds(2))
         guard case .manifest(let page) = answer else { throw Failure() }
+        if kind == .text {
+            let set = SetText(
+                file: FileTag(item: job.subject, version: version, saved: page.saved ?? 0),
+                summary: TextSummary(), data: Array(Self.text(ofSize: page.byteCount).utf8))
+            return JobResult([.setText(set)])
+        }
         let set = SetBlurHash(
             item: ItemReference(number: job.subject), version: version,
             blurHash: "\(page.byteCount)")

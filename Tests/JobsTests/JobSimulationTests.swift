@@ -3,10 +3,12 @@ import Testing
 
 @Suite struct JobSimulationTests {
     @Test(arguments: 1...4 as ClosedRange<UInt64>)
-    func `each job and schedule takes effect once, whatever happens to the workers`(seed: UInt64) {
+    func `each job and schedule takes effect once and all text is found, whatever happens`(
+        seed: UInt64
+    ) {
         let run = JobSimulation(seed: seed)
         #expect(run.run() == nil)
-        #expect(run.counts["jobs checked"] ?? 0 > 0)
+        #expect(run.counts["jobs checked"] ?? 0 > 0 && run.counts["texts found"] ?? 0 > 0)
     }
 
     @Test func `a drive's slow jobs don't hold up each job of another drive`() {
