@@ -48,6 +48,7 @@ import Testing
             GET files/{file_id}/pages
             GET files/{file_id}/pages/{number}
             GET files/{file_id}/pages/{number}/text
+            GET files/{file_id}/pages/texts
             GET files/{file_id}/download?redirect=true
             GET files/{file_id}/chunks
             GET files/{file_id}/chunks/{offset}

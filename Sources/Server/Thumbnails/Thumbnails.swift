@@ -47,8 +47,6 @@ package actor Thumbnails {
     /// Only a video's beginning and end are read. Many videos have their index at the end.
     private static let beginningByteCount: UInt64 = 32 << 20
     private static let endByteCount: UInt64 = 16 << 20
-    static let failureLifetime = Duration.seconds(3_600)
-    static let failureCountMax = 10_000
 
     let files: Files
     private let admission: Admission
@@ -57,11 +55,11 @@ package actor Thumbnails {
     var idleRenderers: [ThumbnailRenderer]
     /// The sources that are being rendered, and the requests that wait for each.
     private var waiting: [Source: [CheckedContinuation<Void, Never>]] = [:]
-    private var failures: [Source: Instant] = [:]
+    private var failures = RecentFailures<Source>()
     let documents: DocumentCache
     var isEvictionScheduled = false
     /// The previews of pages that couldn't be rendered, by name.
-    var previewFailures: [String: (error: UnreadableDocument, end: Instant)] = [:]
+    var previewFailures = RecentFailures<String>()
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe lane.asUnownedSerialExecutor()
@@ -101,7 +99,7 @@ package actor Thumbnails {
         let reserveByteCount = files.reserveByteCount(for: content)
         while true {
             if let cached = try await cached(name, for: caller) { return cached }
-            try checkFailure(of: source)
+            try failures.check(source, at: lane.clock.now())
             let (share, reserve) = try await acquireRenderer(and: reserveByteCount, for: caller)
             defer { for lease in [share, reserve] { lease.release() } }
             while waiting[source] != nil {
@@ -113,7 +111,7 @@ package actor Thumbnails {
             waiting[source] = []
             defer { for request in waiting.removeValue(forKey: source) ?? [] { request.resume() } }
             // Another request may have rendered this thumbnail, or failed to, in the meantime.
-            try checkFailure(of: source)
+            try failures.check(source, at: lane.clock.now())
             guard await cache.thumbnail(name) == nil else { continue }
             let output = try await render(content, source, size, reserve, for: caller)
             if let blurHash = output.blurHash {
@@ -140,7 +138,7 @@ package actor Thumbnails {
     func renderInAdvance(_ content: FileContent, for caller: Caller) async throws -> String? {
         do {
             let source = try Self.source(of: content)
-            try checkFailure(of: source)
+            try failures.check(source, at: lane.clock.now())
             let (share, reserve) = try await acquireRenderer(
                 and: files.reserveByteCount(for: content), for: caller)
             defer { for lease in [share, reserve] { lease.release() } }
@@ -228,15 +226,10 @@ package actor Thumbnails {
             }
         }
         guard let output else {
-            if failures.count >= Self.failureCountMax { failures.remove(at: failures.startIndex) }
-            failures[source] = lane.clock.now() + Self.failureLifetime
+            failures.record(Self.unreadable, of: source, at: lane.clock.now())
             throw Self.unreadable
         }
         return output
-    }
-
-    private func checkFailure(of source: Source) throws {
-        if let end = failures[source], lane.clock.now() < end { throw Self.unreadable }
     }
 
     private static let unreadable = noThumbnail(

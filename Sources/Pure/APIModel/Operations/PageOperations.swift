@@ -54,6 +54,32 @@ extension API {
         ]
     }
 
+    package struct ListDocumentPageTexts: APIOperation {
+        package typealias Output = PageTexts
+        package static let definition = OperationDefinition(
+            .get, "files/{file_id}/pages/texts",
+            "Get the text of each page of a document, such as to find the page of a search result.",
+            access: .readOrLink)
+
+        package var id = ""
+        package var version: Int?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .path("file_id", \.id),
+            .optional("version", \.version, in: .query, "Defaults to the current version."),
+        ]
+    }
+
+    package struct PageTexts: APIObject {
+        package var texts: [String] = []
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("texts", \.texts, "Up to 10,000 pages and 2 MiB, without scanned text.")
+        ]
+    }
+
     package struct DocumentPages: APIObject {
         package var count = 0
 

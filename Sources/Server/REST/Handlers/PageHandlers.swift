@@ -7,7 +7,9 @@ internal import Thumbnails
 
 // Handlers that preview the pages of documents.
 extension RESTService {
-    static let pageRoutes = [Route(countPages), Route(responding: getPage), Route(getPageText)]
+    static let pageRoutes = [
+        Route(countPages), Route(responding: getPage), Route(getPageText), Route(listPageTexts),
+    ]
 
     private func countPages(_ input: API.CountDocumentPages, _ call: APICall) async throws
         -> API.DocumentPages
@@ -49,6 +51,14 @@ extension RESTService {
                 }
             }
         }
+    }
+
+    private func listPageTexts(_ input: API.ListDocumentPageTexts, _ call: APICall) async throws
+        -> API.PageTexts
+    {
+        let content = try await document(input.id, input.version, call)
+        let texts = try await thumbnails.pageTexts(of: content, for: call.caller)
+        return API.PageTexts { $0.texts = texts }
     }
 
     private func document(_ id: String, _ version: Int?, _ call: APICall) async throws

@@ -9,6 +9,8 @@ internal import World
 extension Thumbnails {
     private typealias Rendering = @Sendable (Workspace, _ pdf: String) throws -> [UInt8]
 
+    private static let pageTextCountMax = 10_000
+
     /// Identifies the image of a page, in the cache and as an ETag.
     package static func name(of content: FileContent, page: Int) -> String {
         "\(version(of: content))-page-\(page)"
@@ -52,6 +54,19 @@ extension Thumbnails {
         return layout
     }
 
+    /// The text of each page of the preview. An office file's own text doesn't say where its pages
+    /// end, because only the layout decides that.
+    package func pageTexts(of content: FileContent, for caller: Caller) async throws -> [String] {
+        let count = min(try await pageCount(of: content, for: caller), Self.pageTextCountMax)
+        let name = "\(Self.version(of: content))-texts"
+        let text = try await preview(name, of: content, for: caller) { workspace, pdf in
+            Array(try workspace.text(ofPDF: pdf).text.utf8.prefix(SandboxedTool.textByteCountMax))
+        }
+        defer { text.memory.release() }
+        return text.bytes.split(separator: 0x0C, maxSplits: count, omittingEmptySubsequences: false)
+            .prefix(count).map { String(decoding: $0, as: UTF8.self) }
+    }
+
     private func preview(
         _ name: String, ofPage page: Int, with tool: SandboxedTool, _ content: FileContent,
         _ caller: Caller
@@ -73,21 +88,18 @@ extension Thumbnails {
     ) async throws -> Thumbnail {
         try Self.checkPreviewable(content)
         if let cached = try await cached(name, for: caller) { return cached }
-        try checkPreviewFailure(name)
+        try previewFailures.check(name, at: files.clock.now())
         let (share, reserve) = try await acquireRenderer(
             and: files.reserveByteCount(for: content), for: caller)
         defer { for lease in [share, reserve] { lease.release() } }
         // Another request may have rendered it while this one waited.
-        try checkPreviewFailure(name)
+        try previewFailures.check(name, at: files.clock.now())
         var bytes = await cache.thumbnail(name) ?? []
         if bytes.isEmpty {
             do {
                 bytes = try await render(content, reserve, for: caller, rendering)
             } catch let error as UnreadableDocument {
-                if previewFailures.count >= Self.failureCountMax {
-                    previewFailures.remove(at: previewFailures.startIndex)
-                }
-                previewFailures[name] = (error, files.clock.now() + Self.failureLifetime)
+                previewFailures.record(Self.noPreview(error), of: name, at: files.clock.now())
                 throw Self.noPreview(error)
             } catch let error as SandboxFailure {
                 throw Self.noPreview("the server can't render previews now: \(error)")
@@ -154,11 +166,6 @@ extension Thumbnails {
         if let advice = ToolPackage.advice(for: packages) {
             throw noPreview("previews of this type are off; an administrator can \(advice)")
         }
-    }
-
-    private func checkPreviewFailure(_ name: String) throws {
-        guard let failure = previewFailures[name], files.clock.now() < failure.end else { return }
-        throw Self.noPreview(failure.error)
     }
 
     private static func noPreview(_ error: UnreadableDocument) -> ServiceError {

@@ -5,7 +5,7 @@
 import { errorMessage } from "../api/request.js";
 import { h, iconButton } from "../base/dom.js";
 import { extensionOf } from "../base/format.js";
-import { highlightWords, revealRange } from "./highlight.js";
+import { highlightWords, pageOfSnippet, revealRange } from "./highlight.js";
 import { textLayer } from "./text-layer.js";
 
 const pagedExtensions = new Set("doc docx odg odp ods odt pdf ppt pptx rtf xls xlsx".split(" "));
@@ -39,8 +39,9 @@ export class DocumentPages {
     }
 
     // Resolves to the elements for the stage. Call `start` once they are in it.
-    async open(wantedNumber = 1) {
+    async open({ page, snippet }) {
         const { count } = await this.source.get("");
+        const wantedNumber = page ?? (count > 1 ? await this.#findPage(snippet) : 1);
         const shownCount = Math.min(count, pageCountMax);
         const number = this.#current = Math.min(wantedNumber, shownCount);
         this.#start = { number, text: await this.source.get(`/${number}/text`) };
@@ -71,6 +72,13 @@ export class DocumentPages {
         for (const page of this.#pages) observer.observe(page);
         signal.addEventListener("abort", () => observer.disconnect());
         stage.addEventListener("scroll", () => this.#follow(), { passive: true, signal });
+    }
+
+    // A search result in a text document or a spreadsheet has no page, since only its preview has.
+    async #findPage(snippet) {
+        if (this.words.length === 0) return 1;
+        const { texts } = await this.source.get("/texts").catch(() => ({ texts: [] }));
+        return pageOfSnippet(texts, snippet, this.words);
     }
 
     #controls(count) {

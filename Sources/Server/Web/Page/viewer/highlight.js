@@ -13,6 +13,31 @@ export function wordPattern(words) {
     return patterns.length > 0 ? new RegExp(patterns.join("|"), "giu") : null;
 }
 
+// Returns the number of the page that has a search result's `words`, and most of its `snippet`
+// around them. Returns 1 if no page has them.
+export function pageOfSnippet(texts, snippet, words) {
+    const pattern = wordPattern(words);
+    if (!pattern) return 1;
+    // Each match counts by itself, and with each of its neighbours within three words.
+    const contexts = (text) =>
+        [...text.matchAll(pattern)].flatMap(({ index, 0: word }) => {
+            const split = (start, end) => text.slice(Math.max(0, start), end).split(/\s+/);
+            const before = split(index - 100, index).filter(Boolean).reverse().slice(0, 3);
+            const end = index + word.length;
+            const after = split(end, end + 100).filter(Boolean).slice(0, 3);
+            return [
+                word,
+                ...before.map((other, place) => `${other} ${place} ${word}`),
+                ...after.map((other, place) => `${word} ${place} ${other}`),
+            ];
+        });
+    const wanted = new Set(contexts(snippet.toLowerCase()));
+    const scores = texts.map((text) =>
+        new Set(contexts(text.toLowerCase()).filter((found) => wanted.has(found))).size
+    );
+    return Math.max(0, scores.indexOf(Math.max(...scores))) + 1;
+}
+
 // Highlights the matches in an element, and returns the range of the first one.
 export function highlightWords(element, words) {
     const pattern = wordPattern(words);

@@ -234,7 +234,7 @@ customElements.define(
             const pages = new DocumentPages(source, matchedWords(item), this.stage, signal);
             this.#fill(h("p.hint.delayed", { role: "status" }, "Preparing the preview…"));
             try {
-                const parts = await pages.open(item.page);
+                const parts = await pages.open(item);
                 if (signal.aborted) return;
                 this.#fill(...parts);
                 pages.start();
