@@ -82,7 +82,8 @@ let package = Package(
         module(
             "Admin", in: "Tools",
             uses: [
-                "Accounts", "Backup", "Cluster", "CommandLine", "Control", "Crypto", "JSON",
+                "Accounts", "Backup", "Cluster", "CommandLine", "Control", "Crypto", "Embeddings",
+                "JSON",
                 "NativeClient", "Placement", "Platform", "Raft", "Replication", "Requests",
                 "Schema", "World",
             ]),
@@ -134,7 +135,8 @@ let package = Package(
         module(
             "Gateway", in: "Server",
             uses: [
-                "APIModel", "Cluster", "Coding", "Control", "Crypto", "DAV", "Files", "Frontend",
+                "APIModel", "Cluster", "Coding", "Control", "Crypto", "DAV", "Embeddings", "Files",
+                "Frontend",
                 "HTTP", "Identity", "Jobs", "JSON", "Node", "Platform", "Replication", "REST", "S3",
                 "Schema", "Telemetry", "Thumbnails", "Web", "World",
             ]),
@@ -154,6 +156,8 @@ let package = Package(
         module(
             "S3", in: "Server",
             uses: ["Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "World", "XML"]),
+        module(
+            "Embeddings", in: "Server", uses: ["Control", "JSON", "Outbound", "Schema", "World"]),
         module("Frontend", in: "Server", uses: ["Coding", "Files", "HTTP", "Identity", "World"]),
         module(
             "Thumbnails", in: "Server",
@@ -399,6 +403,7 @@ let package = Package(
                 "CommandSequences", "Crypto", "DriveModel", "DriveShards", "KeyValue", "RocksDB",
                 "Schema",
             ]),
+        tests(of: "Embeddings"),
         tests(
             of: "Files",
             uses: [

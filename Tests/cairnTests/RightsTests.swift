@@ -61,6 +61,7 @@ import Testing
             """
             GET files/{file_id}/activity
             GET files/{file_id}/comments
+            GET files/{file_id}/suggested-tags
             GET shares?resource_id={file_id}
             GET shares/{share_id}
             GET search?q=text&folder_id={folder_id}

@@ -8,24 +8,32 @@ package struct IndexedItem: Equatable, Sendable {
     package var version: UInt64
     /// Whether the index has the text of this version.
     package var hasText: Bool
+    /// The model whose vectors of that text the index has.
+    package var model: UInt64?
 
     package init(
-        id: UInt64, parent: UInt64?, isFolder: Bool, version: UInt64 = 0, hasText: Bool = false
+        id: UInt64, parent: UInt64?, isFolder: Bool, version: UInt64 = 0, hasText: Bool = false,
+        model: UInt64? = nil
     ) {
         self.id = id
         self.parent = parent
         self.isFolder = isFolder
         self.version = version
         self.hasText = hasText
+        self.model = model
     }
 }
 
 package enum IndexChange: Equatable, Sendable {
-    /// Adds or moves an item. Its text stays if the version is the same. `hasText` is ignored.
+    /// Adds or moves an item. Its text and vectors stay if the version is the same. `hasText` and
+    /// `model` are ignored.
     case put(IndexedItem)
     /// Sets the text of a file, unless the index has another version of it, or none. The text is
     /// UTF-8, and a form feed ends a page.
     case text(item: UInt64, version: UInt64, [UInt8])
+    /// Sets the vectors of a file, if the index has the text of this version. They have one signed
+    /// byte for each dimension of each passage.
+    case vectors(item: UInt64, version: UInt64, model: UInt64, [UInt8])
     /// Removes one item. The items below it stay, but no search from above reaches them.
     case remove(item: UInt64)
 }

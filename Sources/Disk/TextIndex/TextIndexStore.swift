@@ -111,6 +111,32 @@ package final class TextIndexStore {
         _ query: TextQuery, in drive: UInt64, scope: IndexScope, hitCountMax: Int = 1000,
         timeLimit: Duration = .seconds(1)
     ) throws -> DriveMatches {
+        try withTexts(in: scope, of: drive, timeLimit) {
+            try $0.search(query, among: $1, hitCountMax: max(0, hitCountMax))
+        }
+    }
+
+    /// The texts that are most similar to a meaning, best first. They have the query's phrases and
+    /// none of its exclusions. A search that runs out of time makes the next one faster.
+    package func texts(
+        like meaning: Meaning, _ query: TextQuery, in drive: UInt64, scope: IndexScope,
+        countMax: Int = 1000, timeLimit: Duration = .seconds(1)
+    ) throws -> [SimilarText] {
+        // The other drives share a quarter of the memory that this one may use.
+        var room = VectorCache.byteCountMax / 4
+        for (other, index) in open.reversed() where other != drive {
+            if index.vectorCache.byteCount > room { index.vectorCache = VectorCache() }
+            room -= index.vectorCache.byteCount
+        }
+        return try withTexts(in: scope, of: drive, timeLimit) {
+            try $0.texts(like: meaning, query, among: $1, countMax: max(0, countMax))
+        }
+    }
+
+    private func withTexts<Result>(
+        in scope: IndexScope, of drive: UInt64, _ timeLimit: Duration,
+        _ body: (DriveIndex, ScopedTexts) throws -> Result
+    ) throws -> Result {
         try withIndex(of: drive) { index in
             index.vfs.deadline = clock.now() + min(max(timeLimit, .zero), .seconds(3600))
             defer { index.vfs.deadline = nil }
@@ -122,7 +148,7 @@ package final class TextIndexStore {
                 texts = try index.texts(in: scope)
                 latestScope = (drive, scope, texts)
             }
-            return try index.search(query, among: texts, hitCountMax: max(0, hitCountMax))
+            return try body(index, texts)
         }
     }
 
@@ -187,7 +213,12 @@ package final class TextIndexStore {
     }
 
     private func requireSpace(for changes: [IndexChange]) throws {
-        let addsText = changes.contains { if case .text = $0 { true } else { false } }
+        let addsText = changes.contains {
+            switch $0 {
+            case .text, .vectors: true
+            case .put, .remove: false
+            }
+        }
         guard addsText, byteCountFreeMin > 0,
             let free = try? files.byteCountFree(), free < byteCountFreeMin
         else { return }

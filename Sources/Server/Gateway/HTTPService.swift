@@ -41,11 +41,16 @@ package final class HTTPService: Sendable {
             authenticator, isDrained: { node.readiness.obstacle == Readiness.drained })
         let monitor = RequestMonitor(
             admitter, history, registry: registry, log: log, logsAccess: settings.logsAccess)
-        let files = try Self.files(of: node, authenticator)
-        indexing = try await SearchIndexing(files, authenticator, node: node, folder)
+        var files = try Self.files(of: node, authenticator)
+        let queries = QueryEmbeddings(EmbeddingsHealth(authenticator))
+        files.embedder = queries
+        indexing = try await SearchIndexing(files, queries, authenticator, node: node, folder)
+        let embedding = EmbeddingJobs(
+            files: files, authenticator: authenticator, health: queries.health)
         let (services, handlers) = try Self.services(of: node, files, folder, admitter, history)
         jobs = try BackgroundJobs(
-            handlers, authenticator, node: node, registry: registry, logger: log.logger(for: "jobs")
+            handlers + [embedding], authenticator, node: node, registry: registry,
+            logger: log.logger(for: "jobs")
         )
         let listeners: [(Endpoint, ServiceTable)] =
             settings.listen.map { ($0, services) } + settings.s3Listen.map { ($0, services.onlyS3) }

@@ -6,7 +6,8 @@ internal import Platform
 internal import Schema
 internal import World
 
-/// A node's search indexer, which is told of the cluster's gateways and settings.
+/// A node's search indexer, which is told of the cluster's gateways and settings. The embedder of
+/// queries gets the settings too.
 final class SearchIndexing: Sendable {
     /// Indexes leave this much of the disk to metadata and chunks.
     private static let byteCountFreeMin = 768 << 20
@@ -14,7 +15,10 @@ final class SearchIndexing: Sendable {
     private let indexer: SearchIndexer
     private let watching: Task<Void, Never>
 
-    init(_ files: Files, _ authenticator: Authenticator, node: NodeServer, _ folder: DataFolder)
+    init(
+        _ files: Files, _ queries: QueryEmbeddings, _ authenticator: Authenticator,
+        node: NodeServer, _ folder: DataFolder
+    )
         async throws
     {
         let indexer = SearchIndexer(
@@ -31,7 +35,7 @@ final class SearchIndexing: Sendable {
                     }
                     return await indexer.report()
                 }, problem: { indexer.problem }))
-        watching = Task { await Self.watch(node, authenticator, for: indexer) }
+        watching = Task { await Self.watch(node, authenticator, for: indexer, queries) }
     }
 
     func stop() async {
@@ -41,7 +45,8 @@ final class SearchIndexing: Sendable {
 
     /// While the control group is unreachable, the last settings stay.
     private static func watch(
-        _ node: NodeServer, _ authenticator: Authenticator, for indexer: SearchIndexer
+        _ node: NodeServer, _ authenticator: Authenticator, for indexer: SearchIndexer,
+        _ queries: QueryEmbeddings
     ) async {
         var settings: SettingsAnswer?
         var readAt: UInt64?
@@ -50,6 +55,7 @@ final class SearchIndexing: Sendable {
             let index = await node.replicas.controlIndex
             if index == nil || index != readAt, let latest = try? await authenticator.settings() {
                 (settings, readAt) = (latest, index)
+                queries.follow(latest)
             }
             let gateways = await node.indexingGateways()
             guard let settings, !gateways.all.isEmpty, !Task.isCancelled else { continue }

@@ -52,6 +52,8 @@ package struct Files: Sendable {
     let indexLayout = CurrentIndexLayout()
     /// Sends a request to a node's search indexes, until a deadline.
     package var askIndex: @Sendable (UInt64, [UInt8], Instant) async -> [UInt8]?
+    /// Without it, searches use only words.
+    package var embedder: (any QueryEmbedder)?
     let authenticator: Authenticator
     let notifier: DriveChangeNotifier
     package var clock: any Clock

@@ -11,6 +11,9 @@ package protocol JobHandler: Sendable {
     /// Whether files get jobs of this kind. The answer must be the same on all nodes.
     func isEnabled(by settings: SettingsAnswer) -> Bool
 
+    /// Identifies how results are computed. When it changes, files get such jobs again.
+    func generation(by settings: SettingsAnswer) -> UInt64?
+
     /// Why this node can't run such jobs now, and what an operator should do. The jobs wait.
     func obstacle() async -> String?
 
@@ -23,6 +26,7 @@ package protocol JobHandler: Sendable {
 extension JobHandler {
     package var concurrencyMax: Int { .max }
     package func isEnabled(by settings: SettingsAnswer) -> Bool { true }
+    package func generation(by settings: SettingsAnswer) -> UInt64? { nil }
     package func obstacle() async -> String? { nil }
 }
 

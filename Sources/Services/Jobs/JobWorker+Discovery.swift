@@ -14,6 +14,7 @@ extension JobWorker {
         /// Whether all nodes know jobs, and the settings have been read.
         var isStarted = false
         var isControlStale = true
+        var settings: SettingsAnswer?
         var slots = SlotMap { _ in StateMachineFactory.firstShard }
         var shards: [UInt64] = []
         /// The drives that have the right kinds enabled, and those that have to be checked.
@@ -114,9 +115,17 @@ extension JobWorker {
     }
 
     private func take(_ values: SettingsAnswer) {
-        let wanted = kinds.map { $0.handler.isEnabled(by: values) }
-        guard !discovery.isStarted || wanted != kinds.map(\.isEnabled) else { return }
-        for (kind, isEnabled) in zip(kinds, wanted) { kind.isEnabled = isEnabled }
+        var isChanged = !discovery.isStarted
+        for kind in kinds {
+            let isEnabled = kind.handler.isEnabled(by: values)
+            let generation = isEnabled ? kind.handler.generation(by: values) : nil
+            if (isEnabled, generation) != (kind.isEnabled, kind.generation) { isChanged = true }
+            (kind.isEnabled, kind.generation) = (isEnabled, generation)
+            // An operator may just have removed the obstacle.
+            if kind.obstacle != nil, values != discovery.settings { kind.obstacleCheck = now }
+        }
+        discovery.settings = values
+        guard isChanged else { return }
         discovery.isStarted = true
         discovery.checkedDrives = []
         discovery.sweep = discovery.shards.map { ($0, 0) }
@@ -159,13 +168,13 @@ extension JobWorker {
         let page = try await query(.drives(JobDrivesQuery(first: first, countMax: count)), shard)
         for drive in page.drives where !isStopped {
             func isWrong(_ kind: KindState) -> Bool {
-                kind.isEnabled
-                    != drive.queues.contains { $0.kind == kind.handler.kind && $0.isEnabled }
+                let queue = drive.queues.first { $0.kind == kind.handler.kind && $0.isEnabled }
+                return kind.isEnabled != (queue != nil) || kind.generation != queue?.generation
             }
             // Another node may have read newer settings, whose effect mustn't be undone.
             if kinds.contains(where: isWrong) { take(try await authenticator.settings()) }
             for kind in kinds where isWrong(kind) {
-                let enable = EnableJobs(isEnabled: kind.isEnabled)
+                let enable = EnableJobs(isEnabled: kind.isEnabled, generation: kind.generation)
                 do {
                     try await send(.enable(enable), kind.handler.kind, to: drive.drive)
                 } catch let error as DriveError where error.code == .noDrive {}

@@ -48,6 +48,7 @@ package actor JobWorker {
     final class KindState {
         let handler: any JobHandler
         var isEnabled = false
+        var generation: UInt64?
         var obstacle: String?
         var obstacleCheck = Instant(nanoseconds: 0)
         /// Why a single job was last put back, and until when that is reported.

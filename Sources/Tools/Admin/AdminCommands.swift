@@ -21,7 +21,7 @@ struct AdminCommands {
             UserCommands.command, SettingsCommands.command, AuditCommand.command,
             UpgradeCommands.command, DoctorCommand.command, BackupCommands.command,
             BackupCommands.export, RecoverCommand.command, JobCommands.command,
-            SearchIndexCommands.command,
+            SearchIndexCommands.command, EmbeddingsCommands.command,
         ] + StorageCommands.commands)
 
     let settings: Settings

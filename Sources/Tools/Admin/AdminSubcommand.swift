@@ -22,6 +22,7 @@ package enum AdminSubcommand: Sendable {
     case storageDrain, storageWeight, storageRepair
     case jobs, jobsDead, jobsRetry, jobsDrop
     case searchStatus, searchRebuild
+    case embeddingsSet, embeddingsShow, embeddingsOff
     case recoverQuorum
     case kvGet, kvPut, kvDelete, kvCompareAndSet, kvRange
     case placementSimulate
@@ -69,6 +70,9 @@ package enum AdminSubcommand: Sendable {
             try await JobCommands(admin: AdminCommands(settings)).run(self)
         case .searchStatus: try await SearchIndexCommands(admin: AdminCommands(settings)).status()
         case .searchRebuild: try await SearchIndexCommands(admin: AdminCommands(settings)).rebuild()
+        case .embeddingsSet: try await EmbeddingsCommands(admin: AdminCommands(settings)).set()
+        case .embeddingsShow: try await EmbeddingsCommands(admin: AdminCommands(settings)).show()
+        case .embeddingsOff: try await EmbeddingsCommands(admin: AdminCommands(settings)).turnOff()
         case .recoverQuorum: try await RecoverCommand(settings).run()
         case .kvGet, .kvPut, .kvDelete, .kvCompareAndSet, .kvRange:
             try await KeyValueCommands(settings).run(self)

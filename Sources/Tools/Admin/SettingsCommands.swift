@@ -152,6 +152,7 @@ extension Setting {
             FlagKind<Duration>.duration(.zero ... .seconds(1 << 32)).text(
                 .nanoseconds(Int64(clamping: value.number ?? 0)))
         case .flag: value.flag == true ? "true" : "false"
+        case .text where isSecret: value.text?.isEmpty == false ? "(hidden)" : ""
         case .text, .choice: value.text ?? ""
         }
     }

@@ -10,6 +10,8 @@ struct AnnotationCommands {
         optional: "add", .list(of: .string), help: "The tags to add.", reach: .flag)
     private static let removedTags = Key(
         optional: "remove", .list(of: .string), help: "The tags to remove.", reach: .flag)
+    private static let suggests = Key(
+        flag: "suggest", help: "Show the tags of similar files that this file lacks.")
     private static let message = Key(
         optional: "message", .string, help: "Add a comment with this text.", reach: .flag)
     private static let replyTo = Key(
@@ -31,9 +33,12 @@ struct AnnotationCommands {
             "tag", summary: "Show or change the tags of a file or folder.",
             examples: [
                 Example(
-                    "cairn tag plan.txt --add final,2027 --remove draft", "Prints the new tags.")
+                    "cairn tag plan.txt --add final,2027 --remove draft", "Prints the new tags."),
+                Example("cairn tag plan.txt --suggest", "Prints the tags of similar files."),
             ], arguments: [FileCommands.one],
-            sections: [HelpSection("Options", [addedTags, removedTags]), FileCommands.connection],
+            sections: [
+                HelpSection("Options", [addedTags, removedTags, suggests]), FileCommands.connection,
+            ],
             action: CommandAction { try AnnotationCommands($0).tag() }),
         Command(
             "comment", summary: "List, add or delete the comments on a file or folder.",
@@ -78,7 +83,12 @@ struct AnnotationCommands {
             let kept = (item.tags ?? []).filter { !replaced.contains($0.lowercased()) }
             return try client.call(API.UpdateItem { ($0.id, $0.tags) = (item.id, kept + added) })
         }
-        let tags = item.tags ?? []
+        var tags = item.tags ?? []
+        if settings[Self.suggests] {
+            let suggested = try client.call(API.SuggestTags { $0.id = item.id })
+            tags = suggested.tags
+            if let reason = suggested.reason { Terminal.say(Terminal.escaped(reason) + "\n") }
+        }
         settings.say(tags.map { Terminal.escaped($0) }.joined(separator: "\n"), tags.json)
     }
 

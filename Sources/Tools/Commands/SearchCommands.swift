@@ -135,6 +135,8 @@ struct SearchCommands {
             Terminal.say("There are more than \(limit) results; add words, or raise --limit.\n")
         } else if found.omissions.contains("index_unavailable") {
             Terminal.say("The content of some files couldn't be searched; try again later.\n")
+        } else if found.omissions.contains("meaning_unavailable") {
+            Terminal.say("Search by meaning is unavailable, so only the words were searched.\n")
         } else if found.pendingCount > 0 {
             Terminal.say("Some files are still being indexed, so results may be missing.\n")
         } else if !found.omissions.isEmpty {

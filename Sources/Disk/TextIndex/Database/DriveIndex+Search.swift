@@ -6,6 +6,8 @@ struct ScopedTexts {
     static let countMax = 1_000_000
 
     private(set) var texts: [(item: UInt64, version: UInt64, wordCount: UInt32)] = []
+    /// For each of `texts`, the model whose vectors the index has.
+    private(set) var models: [UInt64?] = []
     /// The index into `texts` for the number of each text.
     private(set) var places: [Int64: Int32] = [:]
     private(set) var wordCount: UInt64 = 0
@@ -15,6 +17,7 @@ struct ScopedTexts {
         let length = UInt32(clamping: row.wordCount)
         places[row.text] = Int32(texts.count)
         texts.append((row.item.id, row.item.version, length))
+        models.append(row.item.model)
         wordCount += UInt64(length)
     }
 }
@@ -80,7 +83,7 @@ extension DriveIndex {
     }
 
     /// How often the term occurs in each of the texts.
-    private func occurrences(of term: TextQuery.Term, among scoped: ScopedTexts) throws -> [UInt8] {
+    func occurrences(of term: TextQuery.Term, among scoped: ScopedTexts) throws -> [UInt8] {
         var counts = [UInt8](repeating: 0, count: scoped.texts.count)
         guard !counts.isEmpty else { return counts }
         // Matching a phrase in cached pages takes time, but SQLite doesn't look at the clock then.

@@ -4,16 +4,18 @@ internal import SQLite
 /// computed here, because FTS5's own statistics always cover the whole drive.
 final class DriveIndex {
     /// Raise this when the tables or the rules for words change. All indexes are then rebuilt.
-    private static let formatVersion = 1
+    private static let formatVersion = 2
 
     /// A text gets a new number each time, because FTS5 is fast only for ascending rows. The number
     /// 0 means no text. FTS5's blocks are smaller than usual, to fit beside a page's checksum.
     private static let schema = """
         CREATE TABLE state (format TEXT, cursor BLOB, last_text, item_count, text_count);
-        CREATE TABLE items (id INTEGER PRIMARY KEY, parent, is_folder, version, text, word_count);
-        CREATE INDEX children ON items (parent, is_folder, version, text, word_count)
+        CREATE TABLE items (
+            id INTEGER PRIMARY KEY, parent, is_folder, version, text, word_count, model);
+        CREATE INDEX children ON items (parent, is_folder, version, text, word_count, model)
             WHERE is_folder OR text > 0;
         CREATE TABLE texts (number INTEGER PRIMARY KEY, content BLOB);
+        CREATE TABLE vectors (item INTEGER PRIMARY KEY, content BLOB);
         CREATE VIRTUAL TABLE words USING fts5 (stems, content = '', columnsize = 0, tokenize = ascii);
         INSERT INTO words (words, rank) VALUES ('pgsz', 4000);
         """
@@ -27,6 +29,7 @@ final class DriveIndex {
     let vfs: IndexVFS
     let database: SQLiteDatabase
     private let codec: TextCodec
+    var vectorCache = VectorCache()
     private(set) var cursor: [UInt8]?
     private var lastText: Int64 = 0
     private var itemCount: Int64 = 0
@@ -101,6 +104,8 @@ final class DriveIndex {
             switch change {
             case .put(let item): try put(item, &batch)
             case .text(let id, let version, let text): try setText(text, id, version, &batch)
+            case .vectors(let id, let version, let model, let values):
+                try setVectors(values, of: model, id, version)
             case .remove(let id): try remove(id, &batch)
             }
         }
@@ -122,10 +127,13 @@ final class DriveIndex {
     private func put(_ item: IndexedItem, _ batch: inout Batch) throws {
         guard var row = try row(of: item.id) else {
             itemCount += 1
-            return try write(Row(item: item, text: 0, wordCount: 0))
+            var row = Row(item: item, text: 0, wordCount: 0)
+            row.item.model = nil
+            return try write(row)
         }
-        if row.item.version != item.version || item.isFolder { dropText(of: &row, &batch) }
-        row.item = item
+        if row.item.version != item.version || item.isFolder { try dropText(of: &row, &batch) }
+        (row.item.parent, row.item.isFolder) = (item.parent, item.isFolder)
+        row.item.version = item.version
         try write(row)
     }
 
@@ -135,7 +143,7 @@ final class DriveIndex {
         guard var row = try row(of: id), row.item.version == version, !row.item.isFolder else {
             return
         }
-        dropText(of: &row, &batch)
+        try dropText(of: &row, &batch)
         let content = [UInt8](text.prefix(TextIndexStore.textByteCountMax))
         let stems = codec.stemmer.stems(of: content)
         lastText += 1
@@ -145,15 +153,31 @@ final class DriveIndex {
         try write(row)
     }
 
+    private func setVectors(_ values: [UInt8], of model: UInt64, _ id: UInt64, _ version: UInt64)
+        throws
+    {
+        guard var row = try row(of: id), row.item.version == version, row.item.hasText else {
+            return
+        }
+        vectorCache.remove(id)
+        try database.run("INSERT OR REPLACE INTO vectors VALUES (?, ?)", [.id(id), .blob(values)])
+        row.item.model = model
+        try write(row)
+    }
+
     private func remove(_ id: UInt64, _ batch: inout Batch) throws {
         guard var row = try row(of: id) else { return }
-        dropText(of: &row, &batch)
+        try dropText(of: &row, &batch)
         itemCount -= 1
         try database.run("DELETE FROM items WHERE id = ?", [.id(id)])
     }
 
-    private func dropText(of row: inout Row, _ batch: inout Batch) {
+    private func dropText(of row: inout Row, _ batch: inout Batch) throws {
         guard row.text > 0 else { return }
+        if row.item.model.take() != nil {
+            vectorCache.remove(row.item.id)
+            try database.run("DELETE FROM vectors WHERE item = ?", [.id(row.item.id)])
+        }
         if batch.added.removeValue(forKey: row.text) == nil { batch.removed.append(row.text) }
         textCount -= 1
         (row.text, row.wordCount) = (0, 0)
@@ -162,11 +186,11 @@ final class DriveIndex {
     private func write(_ row: Row) throws {
         let item = row.item
         try database.run(
-            "INSERT OR REPLACE INTO items VALUES (?, ?, ?, ?, ?, ?)",
+            "INSERT OR REPLACE INTO items VALUES (?, ?, ?, ?, ?, ?, ?)",
             [
                 .id(item.id), item.parent.map { .id($0) } ?? .null, .integer(item.isFolder ? 1 : 0),
                 .integer(Int64(bitPattern: item.version)), .integer(row.text),
-                .integer(row.wordCount),
+                .integer(row.wordCount), item.model.map { .id($0) } ?? .null,
             ])
     }
 
@@ -197,7 +221,8 @@ extension DriveIndex.Row {
             item: IndexedItem(
                 id: row.id(0), parent: row.isNull(1) ? nil : row.id(1),
                 isFolder: row.integer(2) != 0, version: UInt64(bitPattern: row.integer(3)),
-                hasText: text > 0), text: text, wordCount: row.integer(5))
+                hasText: text > 0, model: row.isNull(6) ? nil : row.id(6)), text: text,
+            wordCount: row.integer(5))
     }
 }
 

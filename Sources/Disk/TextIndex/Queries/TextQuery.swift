@@ -32,6 +32,12 @@ package struct TextQuery: Equatable, Sendable {
     /// Whether there is nothing to look for. Exclusions alone find nothing.
     package var isEmpty: Bool { terms.isEmpty }
 
+    /// The text without its exclusions and quotes, whose meaning is searched for.
+    package var wantedText: String {
+        Self.parts(of: text).filter { !$0.isExcluded && !$0.bytes.isEmpty }
+            .map { String(decoding: $0.bytes, as: UTF8.self) }.joined(separator: " ")
+    }
+
     package init(_ text: String, language: String = "english") {
         self.text = text
         let stemmer = Stemmer(language: language)

@@ -41,6 +41,20 @@ package enum TextRanking {
         let full = checked.filter(\.hasAllWords)
         return full.count < fullHitCountMin ? checked : full
     }
+
+    /// Merges rankings by reciprocal rank fusion, with scores of up to 1 from each. Earlier rankings
+    /// win ties. Pass only hits that the user may read, or the scores would reveal the others.
+    package static func fused<ID: Hashable>(_ rankings: [[ID]]) -> [(id: ID, score: Double)] {
+        var scores: [ID: (score: Double, order: Int)] = [:]
+        for ranking in rankings {
+            for (place, id) in ranking.enumerated() {
+                let order = scores.count
+                scores[id, default: (0, order)].score += 61 / Double(61 + place)
+            }
+        }
+        return scores.sorted { ($1.value.score, $0.value.order) < ($0.value.score, $1.value.order) }
+            .map { ($0.key, $0.value.score) }
+    }
 }
 
 /// Okapi BM25 with the usual parameters. Any statistics give finite scores, as they may come from

@@ -77,8 +77,31 @@ extension API {
                 "The changes and texts that aren't indexed yet. Another user's drive counts as 1."),
             .defaulted(
                 "partial", \.omissions,
-                "Why results may be missing: `index_unavailable`, `too_many_drives` or "
-                    + "`too_many_hits`."),
+                "Why results may be missing: `index_unavailable`, `meaning_unavailable`, "
+                    + "`too_many_drives` or `too_many_hits`."),
+        ]
+    }
+
+    package struct SuggestTags: APIOperation {
+        package typealias Output = SuggestedTags
+        package static let definition = OperationDefinition(
+            .get, "files/{file_id}/suggested-tags",
+            "List the tags that a file lacks, and that similar files have.", access: .read)
+
+        package var id = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("file_id", \.id)]
+    }
+
+    package struct SuggestedTags: APIObject {
+        package var tags: [String] = []
+        package var reason: String?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("tags", \.tags, "At most five tags, the best one first."),
+            .optional("reason", \.reason, "Why files couldn't be compared, as a sentence."),
         ]
     }
 

@@ -20,6 +20,8 @@ package struct Setting: Sendable {
     package let summary: String
     /// The first format version that has the setting.
     package let version: UInt32
+    /// Commands never show the value of a secret.
+    package let isSecret: Bool
     /// The default before `shardsVersion`, if it was another.
     private let formerDefault: UInt64?
 
@@ -32,8 +34,9 @@ package struct Setting: Sendable {
 
     init(
         _ name: String, _ kind: Kind, since version: UInt32 = 0, formerDefault: UInt64? = nil,
-        _ summary: String
+        isSecret: Bool = false, _ summary: String
     ) {
+        self.isSecret = isSecret
         self.version = version
         self.formerDefault = formerDefault
         self.name = name
@@ -80,7 +83,9 @@ package struct Setting: Sendable {
     /// All settings, sorted by name.
     package static let all = [
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
-        auditTime, clusterTitle, trustedProxies, clusterURL, garbageCollectionInterval,
+        auditTime, clusterTitle, trustedProxies, clusterURL, embeddingsAPIKey, embeddingsDimensions,
+        embeddingsSimilarityMin, embeddingsModel, embeddingsQueryRate, embeddingsQueryTime,
+        embeddingsURL, garbageCollectionInterval,
         linksAllowed, nodeLostTime, pushAllowsPrivate, pushEnabled, repairRate,
         repairRateBusy, requestsOfAccount, requestsOfAddress, scanMode, scanSizeMax, scrubTime,
         searchEnabled,
@@ -122,6 +127,27 @@ package struct Setting: Sendable {
     package static let clusterURL = Setting(
         "cluster.url", .text(byteCountMax: 255, default: ""),
         "The public address of the web page, such as https://cairn.example.org.")
+    package static let embeddingsAPIKey = Setting(
+        "embeddings.api-key", .text(byteCountMax: 1_024, default: ""), since: searchVersion,
+        isSecret: true, "The key for the embeddings server.")
+    package static let embeddingsDimensions = Setting(
+        "embeddings.dimensions", .count(0...4_096, default: 0), since: searchVersion,
+        "The length of the model's vectors. `cairn admin embeddings set` measures it.")
+    package static let embeddingsSimilarityMin = Setting(
+        "embeddings.min-similarity", .count(0...100, default: 30), since: searchVersion,
+        "The cosine, in percent, from which a file is a hit by meaning.")
+    package static let embeddingsModel = Setting(
+        "embeddings.model", .text(byteCountMax: 255, default: ""), since: searchVersion,
+        "The model for search by meaning. After a change, all texts are embedded again.")
+    package static let embeddingsQueryRate = Setting(
+        "embeddings.queries-per-minute", .count(1...100_000, default: 60), since: searchVersion,
+        "How often each account may search by meaning on each node. Other searches use only words.")
+    package static let embeddingsQueryTime = Setting(
+        "embeddings.query-timeout", .duration(second / 100...30 * second, default: second * 3 / 10),
+        since: searchVersion, "How long a search waits for the embeddings server.")
+    package static let embeddingsURL = Setting(
+        "embeddings.url", .text(byteCountMax: 1_024, default: ""), since: searchVersion,
+        "The server that gets texts and searches, for search by meaning. Empty if that is off.")
     package static let linksAllowed = Setting(
         "links.allowed", .flag(default: true),
         "Whether files may be shared with anyone who has a link.")

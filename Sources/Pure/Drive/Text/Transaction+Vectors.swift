@@ -34,7 +34,8 @@ extension Transaction {
         let entry = try entry(of: walk)
         guard entry.kind == .file else { throw refusal(.notAFile, item: walk.number) }
         var answer = VectorsAnswer(stamp: entry.textStamp(name: walk.item.name))
-        if entry.embeddingModel(name: walk.item.name) != nil {
+        let isAllowed = try isOwner ? true : isReadable(entry)
+        if isAllowed, entry.embeddingModel(name: walk.item.name) != nil {
             answer.vectors = try row(at: keys.vectors(walk.number))
         }
         return answer

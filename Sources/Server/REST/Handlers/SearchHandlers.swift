@@ -2,9 +2,11 @@ internal import APIModel
 internal import Files
 internal import Identity
 
-// Handlers for search, starred items and recent files.
+// Handlers for search, suggested tags, starred items and recent files.
 extension RESTService {
-    static let searchRoutes = [Route(search), Route(listStarred), Route(listRecent)]
+    static let searchRoutes = [
+        Route(search), Route(suggestTags), Route(listStarred), Route(listRecent),
+    ]
 
     private func search(_ input: API.Search, _ call: APICall) async throws -> API.SearchResults {
         var filter = SearchFilter()
@@ -65,6 +67,13 @@ extension RESTService {
         return described
     }
 
+    private func suggestTags(_ input: API.SuggestTags, _ call: APICall) async throws
+        -> API.SuggestedTags
+    {
+        let found = try await files.suggestedTags(for: call.item(input.id), for: call.caller)
+        return API.SuggestedTags { ($0.tags, $0.reason) = (found.tags, found.reason) }
+    }
+
     private func listStarred(_ input: API.ListStarred, _ call: APICall) async throws
         -> API.ResultPage<API.Item>
     {
@@ -87,6 +96,7 @@ extension RankedResults.Omission {
     fileprivate var code: String {
         switch self {
         case .indexUnavailable: "index_unavailable"
+        case .meaningUnavailable: "meaning_unavailable"
         case .tooManyDrives: "too_many_drives"
         case .tooManyHits: "too_many_hits"
         }

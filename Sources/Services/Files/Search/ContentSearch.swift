@@ -12,12 +12,16 @@ internal import World
 /// 3. If an index can't limit itself to readable files, all its hits are checked before the ranking,
 ///    and replace its statistics. Otherwise a hidden hit would show by displacing another one.
 /// 4. An index that fails or is late is left out, and the results say so.
+/// 5. Each index also returns the texts whose vectors are closest to the query's. These hits are
+///    checked in the same way, and only then do they get the ranks that are fused with the words'.
 struct ContentSearch {
     struct Hit: Sendable {
         /// The item has no path yet.
         let item: Item
         let stamp: UInt64
         let isNameMatch: Bool
+        /// Only a search for tags has them.
+        let tags: [String]
         var score = 0.0
     }
 
@@ -31,12 +35,17 @@ struct ContentSearch {
     static let hitCountMax = 1_000
     private static let driveCountMax = 100
     private static let hitCountAtOnce = 100
+    /// The number of similar texts that are checked, and that are added to the hits.
+    private static let similarCandidateCountMax = 200
+    private static let similarHitCountMax = 50
 
     /// The checked hits, best first.
     private(set) var hits: [Hit] = []
     private(set) var pendingCount = 0
     private(set) var omissions: Set<RankedResults.Omission> = []
     private var answers: [DriveAnswer] = []
+    private var meaning: IndexMeaning?
+    private var wantsTags = false
     private let text: String
     private let folder: ItemID?
     private let owner: AccountID?
@@ -58,11 +67,51 @@ struct ContentSearch {
 
     // MARK: Finding
 
-    mutating func findHits() async throws {
+    /// Whether the hits include those by meaning.
+    var hasMeaning: Bool { meaning != nil }
+
+    mutating func findHits(usesMeaning: Bool) async throws {
         guard let layout = files.indexLayout.value.withLock({ $0 }) else {
             return omissions = [.indexUnavailable]
         }
-        if layout.gateways.isEmpty || TextQuery(text, language: layout.language).isEmpty { return }
+        let query = TextQuery(text, language: layout.language)
+        if layout.gateways.isEmpty || query.isEmpty { return }
+        if let embedder = files.embedder, let model = embedder.model {
+            if usesMeaning,
+                let vector = await embedder.vector(
+                    of: query.wantedText, by: model, for: caller.client)
+            {
+                meaning = IndexMeaning(vector, by: model)
+            } else {
+                omissions.insert(.meaningUnavailable)
+            }
+        }
+        try await askIndexes(layout)
+        try await rankByWords()
+        let similar = try await similarHits().prefix(Self.similarHitCountMax)
+        guard !similar.isEmpty else { return }
+        let byID = Dictionary((hits + similar).map { ($0.item.id, $0) }) { first, _ in first }
+        hits = TextRanking.fused([hits.map(\.item.id), similar.map(\.item.id)]).compactMap {
+            fused in
+            var hit = byID[fused.id]
+            hit?.score = fused.score
+            return hit
+        }
+    }
+
+    /// The files with tags among the most similar ones, best first.
+    mutating func taggedFiles(like vector: [UInt8], by model: EmbeddingModel) async throws -> [Hit]
+    {
+        guard let layout = files.indexLayout.value.withLock({ $0 }) else {
+            omissions = [.indexUnavailable]
+            return []
+        }
+        (meaning, wantsTags) = (IndexMeaning(vector, by: model), true)
+        try await askIndexes(layout)
+        return try await similarHits().filter { !$0.tags.isEmpty }
+    }
+
+    private mutating func askIndexes(_ layout: IndexLayout) async throws {
         let questions = try await questions()
         let deadline = files.clock.now() + files.settings.indexAnswerTime
         answers = try await concurrently(questions) { [self] in
@@ -70,6 +119,36 @@ struct ContentSearch {
         }.compactMap(\.self)
         if answers.count < questions.count { omissions.insert(.indexUnavailable) }
         pendingCount = answers.reduce(0) { $0 + Int(min($1.matches.pendingCount, 1 << 40)) }
+        if answers.contains(where: { $0.matches.lacksSimilar == true }) {
+            omissions.insert(.meaningUnavailable)
+        }
+    }
+
+    /// The checked hits by meaning, best first. Each score is a cosine.
+    private func similarHits() async throws -> [Hit] {
+        guard meaning != nil else { return [] }
+        let readable = try await concurrently(answers) { [self] answer in
+            var similar = answer.matches.similar
+            if !answer.matches.isExact {
+                let passed = try await check(
+                    similar.map(\.file), in: answer.drive, wantsPaths: false)
+                let numbers = Set(passed.map(\.item.id.number))
+                similar.removeAll { !numbers.contains($0.file.item) }
+            }
+            return similar.map { (id: ItemID(drive: answer.drive, number: $0.file.item), text: $0) }
+        }
+        // The sort is stable, so ties keep the order of the drives and of their indexes.
+        let best = readable.joined().sorted { $0.text.similarity > $1.text.similarity }
+            .prefix(Self.similarCandidateCountMax)
+        let checked = try await check(best.map { ($0.id, $0.text.file.stamp) }, wantsPaths: false)
+        return best.compactMap { candidate in
+            var hit = checked[candidate.id]
+            hit?.score = Double(candidate.text.similarity) / 1e6
+            return hit
+        }
+    }
+
+    private mutating func rankByWords() async throws {
         var matches = try await readableMatches()
         let ranked = TextRanking.rank(matches)
         let best = ranked.prefix(Self.hitCountMax).map { (id: $0.id, stamp: $0.version) }
@@ -139,7 +218,8 @@ struct ContentSearch {
             if let link = caller.link, link.drive == drive { items.append(link.item) }
             let question = IndexMatchesQuery(
                 actor: caller.actor, folder: folder?.number,
-                sharedItems: items.map { ItemNumber(item: $0) }, hitCountMax: UInt32(hitCountMax))
+                sharedItems: items.map { ItemNumber(item: $0) }, hitCountMax: UInt32(hitCountMax),
+                meaning: meaning)
             return (drive, question)
         }
     }
@@ -192,7 +272,8 @@ struct ContentSearch {
         var (rest, passed) = (stamped[...], [Hit]())
         while !rest.isEmpty {
             let question = CheckHitsQuery(
-                files: Array(rest), filters: filters, wantsPaths: wantsPaths)
+                files: Array(rest), filters: filters, wantsPaths: wantsPaths,
+                wantsTags: wantsTags ? true : nil)
             let answer: DriveQueryAnswerAnswer
             do {
                 answer = try await files.query(.checkHits(question), in: drive, caller)
@@ -203,7 +284,7 @@ struct ContentSearch {
             passed += page.hits.map { hit in
                 Hit(
                     item: Item(found: hit.info, in: drive), stamp: stamps[hit.info.entry.item] ?? 0,
-                    isNameMatch: hit.isNameMatch)
+                    isNameMatch: hit.isNameMatch, tags: hit.tags)
             }
             rest = rest.dropFirst(max(1, Int(page.examinedCount)))
         }
@@ -256,6 +337,12 @@ struct ContentSearch {
             }
         }
         return Dictionary(found.joined()) { first, _ in first }
+    }
+}
+
+extension IndexMeaning {
+    fileprivate init(_ vector: [UInt8], by model: EmbeddingModel) {
+        self.init(model: model.id, vector: vector, similarityMin: model.similarityMin)
     }
 }
 

@@ -25,7 +25,8 @@ extension Files {
         }
         var content = try await ContentSearch(
             text, nameText: nameQuery.text, filter, self, for: caller)
-        try await content.findHits()
+        try await content.findHits(usesMeaning: place.usesMeaning)
+        place.usesMeaning = content.hasMeaning
         let others = content.hits.filter { !$0.isNameMatch }
         let shown = try await content.itemsWithPaths(
             of: others.dropFirst(place.contentOffset ?? .max).prefix(page.limit - names.count))
@@ -105,24 +106,27 @@ private struct RankedPosition {
     var namesCursor: String?
     /// The number of hits in content that earlier pages have covered. Nil while names are listed.
     var contentOffset: Int?
+    /// If one page did without meaning, so do the next ones. Otherwise their order would differ.
+    var usesMeaning = true
 
     var bytes: [UInt8] {
         [UInt8](fixed: UInt64(count)) + [UInt8](fixed: UInt64(contentOffset ?? 0))
-            + (namesCursor ?? "").utf8
+            + [UInt8](fixed: usesMeaning ? 1 : 0) + (namesCursor ?? "").utf8
     }
 }
 
 extension RankedPosition {
     init(_ bytes: [UInt8]) throws {
         var reader = KeyReader(bytes[...])
-        guard let count = reader.fixed(), let offset = reader.fixed() else {
+        guard let count = reader.fixed(), let offset = reader.fixed(), let meaning = reader.fixed()
+        else {
             throw DriveError(code: .cursorInvalid)
         }
-        self.init(count: Int(clamping: count))
+        self.init(count: Int(clamping: count), usesMeaning: meaning != 0)
         if reader.isAtEnd {
             contentOffset = Int(clamping: offset)
         } else {
-            namesCursor = String(decoding: bytes.dropFirst(16), as: UTF8.self)
+            namesCursor = String(decoding: bytes.dropFirst(24), as: UTF8.self)
         }
     }
 }

@@ -5,7 +5,8 @@ internal import World
 package struct RankedResults: Sendable {
     package struct Result: Sendable {
         package let item: Item
-        /// The BM25 score of the file's text. Nil if only the name matches.
+        /// The BM25 score of the file's text, or its fused score if there are hits by meaning.
+        /// Nil if only the name matches.
         package internal(set) var score: Double?
         package internal(set) var passage: Passage?
     }
@@ -21,7 +22,7 @@ package struct RankedResults: Sendable {
 
     /// A reason why results may be missing.
     package enum Omission: CaseIterable, Sendable {
-        case indexUnavailable, tooManyDrives, tooManyHits
+        case indexUnavailable, meaningUnavailable, tooManyDrives, tooManyHits
     }
 
     package internal(set) var results: [Result] = []

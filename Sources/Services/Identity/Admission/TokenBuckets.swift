@@ -1,15 +1,15 @@
-internal import World
+package import World
 
 /// A token bucket for each key, in bounded memory.
-struct TokenBuckets<Key: Hashable & Sendable>: Sendable {
+package struct TokenBuckets<Key: Hashable & Sendable>: Sendable {
     /// The time at which each bucket is full again. A key without an entry has a full bucket.
     private var fullAt: [Key: Instant] = [:]
     private let countMax: Int
 
-    init(countMax: Int) { self.countMax = countMax }
+    package init(countMax: Int) { self.countMax = countMax }
 
     /// Takes a token if there is one. The bucket holds `size` tokens, and gains one per `interval`.
-    mutating func take(_ key: Key, size: Int, interval: Duration, at now: Instant) -> Bool {
+    package mutating func take(_ key: Key, size: Int, interval: Duration, at now: Instant) -> Bool {
         let next = max(fullAt[key] ?? now, now) + interval
         guard next - now <= interval * size else { return false }
         if fullAt[key] == nil, fullAt.count >= countMax { forgetFullest(at: now) }

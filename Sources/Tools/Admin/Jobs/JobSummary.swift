@@ -78,10 +78,14 @@ struct JobSummary: Sendable {
         }
     }
 
-    /// The lines for `cairn admin status`. An obstacle matters only once a job waits for it.
+    /// The lines for `cairn admin status`. An obstacle matters only once a job waits for it, unless
+    /// it affects searches too.
     var advice: [String] {
         var advice =
             waitingCount + backfillCount == 0 ? [] : obstacles.map { "\(kind) jobs wait; \($0)" }
+        if kind == .embed, !workers.isEmpty {
+            advice = obstacles.map { "search by meaning is paused; \($0)" }
+        }
         if deadCount > 0 {
             advice.append(
                 "\(deadCount) \(kind) \(deadCount == 1 ? "job has" : "jobs have") failed too "

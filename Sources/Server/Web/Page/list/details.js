@@ -5,6 +5,7 @@ import { errorMessage } from "../api/request.js";
 import { defineCommands, run } from "../base/commands.js";
 import { countText, fullTimeText, kindOf, sizeText, timeText } from "../base/format.js";
 import { isSymbolicLink } from "./rows.js";
+import { tagsSection } from "./tags.js";
 import { versionsSection } from "./versions.js";
 import { announce, showError } from "../base/toasts.js";
 import { hasRoute } from "../api/routes.js";
@@ -112,6 +113,7 @@ async function loadDetails(id) {
             access && accessSection(access),
             propertiesSection(item),
             descriptionSection(item),
+            tagsSection(item),
             versions && versionsSection(item, versions, () => showDetails(true)),
             comments && commentsSection(item, comments.items),
             activity?.items.length > 0 && activitySection(item, activity.items),

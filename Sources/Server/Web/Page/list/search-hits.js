@@ -4,6 +4,7 @@
 const leadLengthMax = 40;
 const partialReasons = {
     index_unavailable: "The content of some files couldn't be searched right now.",
+    meaning_unavailable: "Search by meaning is unavailable right now.",
     too_many_drives: "Some shared folders weren't searched. Open one to search in it.",
     too_many_hits: "Only the best matches are shown. Add a word or a filter.",
 };

@@ -35,6 +35,19 @@ extension DriveMatches {
     }
 }
 
+extension Meaning {
+    init(_ asked: IndexMeaning) {
+        self.init(model: asked.model, vector: asked.vector, similarityMin: asked.similarityMin)
+    }
+}
+
+extension IndexSimilarText {
+    init(_ text: SimilarText) {
+        self.init(
+            file: StampedItem(item: text.item, stamp: text.version), similarity: text.similarity)
+    }
+}
+
 extension TextStatistics {
     /// The statistics of a drive that has no other texts than these hits.
     init(of hits: [TextHit]) {

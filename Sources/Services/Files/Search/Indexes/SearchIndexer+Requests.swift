@@ -74,14 +74,22 @@ extension SearchIndexer {
         if scope.pendingCount > 0 || scope.sequenceLast != cursor.position.feed.sequence {
             schedule(drive)
         }
-        let found = try charging(asked.actor.user) {
-            try store.search(
-                query, in: drive.rawValue,
-                scope: IndexScope(
-                    roots: scope.roots.map(\.item), excluded: scope.excluded.map(\.item)),
-                hitCountMax: Int(asked.hitCountMax), timeLimit: deadline - now)
+        let texts = IndexScope(roots: scope.roots.map(\.item), excluded: scope.excluded.map(\.item))
+        let countMax = Int(asked.hitCountMax)
+        var matches = try charging(asked.actor.user) {
+            var matches = IndexMatches(
+                try store.search(
+                    query, in: drive.rawValue, scope: texts, hitCountMax: countMax,
+                    timeLimit: deadline - now))
+            guard let meaning = asked.meaning else { return matches }
+            // The hits by words must arrive in time, even if the vectors take too long.
+            let similar = try? store.texts(
+                like: Meaning(meaning), query, in: drive.rawValue, scope: texts, countMax: countMax,
+                timeLimit: (deadline - now) / 2)
+            matches.similar = (similar ?? []).map { IndexSimilarText($0) }
+            if similar == nil { matches.lacksSimilar = true }
+            return matches
         }
-        var matches = IndexMatches(found)
         let isOwner = asked.actor.user == drive.owner.rawValue
         // The scope says nothing about rows that are older than the feed, or newer than the scope.
         let isCovered = !cursor.isStale && cursor.position.head.sequence <= scope.sequenceLast

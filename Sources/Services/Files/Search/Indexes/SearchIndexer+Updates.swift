@@ -139,6 +139,7 @@ extension SearchIndexer {
     /// Brings the items' rows and texts up to date. The caller commits the last of the changes.
     private func apply(_ entries: [IndexEntry], to update: inout Update) async throws {
         var unread: ArraySlice<IndexEntry> = []
+        var embedded: ArraySlice<IndexEntry> = []
         for entry in entries {
             let known = try store?.item(entry.item, of: update.drive.rawValue)
             guard let parent = entry.parent else {
@@ -149,13 +150,16 @@ extension SearchIndexer {
             }
             let item = IndexedItem(
                 id: entry.item, parent: parent, isFolder: entry.stamp == nil,
-                version: entry.stamp ?? 0, hasText: known?.hasText ?? false)
+                version: entry.stamp ?? 0, hasText: known?.hasText ?? false, model: known?.model)
             if item != known {
                 let dropsText = item.hasText && item.version != known?.version
                 try await add(.put(item), dropsText: dropsText, to: &update)
             }
             if !item.isFolder, item.version != known?.version || !item.hasText {
                 unread.append(entry)
+            }
+            if entry.model != nil, entry.model != item.model || item.version != known?.version {
+                embedded.append(entry)
             }
         }
         var byteCount = 0
@@ -174,6 +178,36 @@ extension SearchIndexer {
                 byteCount = 0
                 await Task.yield()
             }
+        }
+        try await addVectors(of: embedded, to: &update)
+    }
+
+    /// Vectors come after the texts, because the index keeps them only with their text.
+    private func addVectors(of entries: ArraySlice<IndexEntry>, to update: inout Update)
+        async throws
+    {
+        var (rest, byteCount) = (entries, 0)
+        while !rest.isEmpty {
+            let batch = Array(rest.prefix(Self.textCountAtOnce))
+            rest = rest.dropFirst(batch.count)
+            let rows = try await concurrently(batch) { [files, drive = update.drive] entry in
+                do {
+                    let id = ItemID(drive: drive, number: entry.item)
+                    return try await files.vectors(of: id, for: Caller(indexing: drive)).vectors
+                } catch let error as DriveError where [.noItem, .notAFile].contains(error.code) {
+                    return VectorsRow?.none
+                }
+            }
+            for case (let entry, let row?) in zip(batch, rows) {
+                let origin = row.origin
+                update.changes.append(
+                    .vectors(
+                        item: entry.item, version: origin.stamp, model: origin.model, row.values))
+                byteCount += row.values.count
+            }
+            guard byteCount >= Self.commitByteCount else { continue }
+            try commit(&update)
+            byteCount = 0
         }
     }
 
