@@ -5,6 +5,7 @@ import http.client
 import json
 import os
 import shlex
+import shutil
 import ssl
 import subprocess
 import threading
@@ -114,3 +115,32 @@ class User:
                 yield from self.walk(item["file_id"], f"{here}/")
             else:
                 yield here, item["file_id"]
+
+
+class SmallCluster:
+    """A cluster of one node, on the ports of a fourth node, that can go back to a backup."""
+
+    def __init__(self, folder, make_user=User):
+        self.make_user = make_user
+        self.folder, self.backups = folder / "cluster", str(folder / "backups")
+        self.variables = {"LOCAL_FOLDER": str(self.folder), "LOCAL_PORT": str(PORT + 30)}
+
+    def run(self, *words):
+        return cluster(*words, **self.variables)
+
+    def start(self):
+        self.run("up", "1")
+        self.user = self.make_user("anna", **self.variables)
+
+    def back_up(self):
+        self.run("cairn", "admin", "backup", "create", "--backups", self.backups, "--new")
+
+    def restore(self, *computers):
+        self.run("down")
+        data = self.folder / "1/data"
+        shutil.rmtree(data)
+        output = self.run("cairn", "admin", "backup", "restore", "--backups", self.backups, "--data", data, "--json")
+        (self.folder / "token").write_text(json.loads(output)["token"])
+        self.start()
+        for computer in computers:
+            computer.log_in(self.user)

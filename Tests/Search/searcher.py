@@ -14,9 +14,9 @@ CAIRN = os.environ["CAIRN"]
 SECONDS_MAX = 300
 
 
-def eventually(look):
+def eventually(look, seconds=SECONDS_MAX):
     """Returns the first true result of a function."""
-    end = time.monotonic() + SECONDS_MAX
+    end = time.monotonic() + seconds
     while not (result := look()):
         assert time.monotonic() < end, "the expected state was not reached"
         time.sleep(0.2)
@@ -37,8 +37,8 @@ def names(answer):
 
 
 class Searcher(User):
-    def __init__(self):
-        super().__init__(f"user-{uuid.uuid4().hex[:8]}")
+    def __init__(self, name=None, **variables):
+        super().__init__(name or f"user-{uuid.uuid4().hex[:8]}", **variables)
 
     def search(self, text, node=1, **parameters):
         """Sends one request, whatever the state of the indexes."""

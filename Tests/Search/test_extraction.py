@@ -38,6 +38,7 @@ def test_a_pdf_is_found_at_its_page_which_guests_can_see(anna, ben):
     file = put(anna, "a.pdf", pdf(COVER, "Your lease is terminated\nat the end of March"))
     assert page_of(anna, "lease") == 2 and outcome(anna, file) == SEARCHABLE
     assert anna.api("GET", f"files/{file}/pages") == {"count": 2}
+    assert ["lease" in text for text in anna.api("GET", f"files/{file}/pages/texts")["texts"]] == [False, True]
     page = anna.api("GET", f"files/{file}/pages/2/text")
     assert (page["text"], page["width"], page["height"]) == ("Your lease is terminated\nat the end of March\n", 600, 800)
     assert page["words"][0]["text"] == "Your" and page["words"][0]["x"] == 1000 and 1000 < page["words"][0]["y"] < 1200
@@ -45,7 +46,7 @@ def test_a_pdf_is_found_at_its_page_which_guests_can_see(anna, ben):
     assert as_guest(f"files/{file}/pages/2", code).read().startswith(b"\xff\xd8")
     assert [as_guest(f"files/{file}/pages/{number}", code).status for number in (0, 3, 2**62)] == [404] * 3
     limited = anna.api("POST", "shares/public", {"resource_id": file, "download_limit": 1})["short_code"]
-    for path in "pages", "pages/2", "pages/2/text":
+    for path in "pages", "pages/2", "pages/2/text", "pages/texts":
         assert b"no_preview" in as_guest(f"files/{file}/{path}", limited).read()
         with pytest.raises(AssertionError, match="404"):
             ben.api("GET", f"files/{file}/{path}")

@@ -1,11 +1,8 @@
 """A folder, a state or the whole cluster comes back from a backup. No newer file is lost."""
 
-import json
-import shutil
-
 import pytest
 from computers import converge, needs_fuse, wait_until
-from local_cluster import PORT, User, cluster
+from local_cluster import SmallCluster
 
 BEFORE = "echo old | tee edited deleted kept; touch -d '1 hour ago' edited"
 AFTER = "echo new | tee edited created; rm deleted"
@@ -48,34 +45,6 @@ def test_a_folder_that_is_restored_under_a_watching_client_undoes_no_change(lapt
     laptop.settle()
     desktop.sync()
     assert desktop.files() == laptop.files() == REJOINED
-
-
-class SmallCluster:
-    """A cluster of one node, on the ports of a fourth node, that can go back to a backup."""
-
-    def __init__(self, folder):
-        self.folder, self.backups = folder / "cluster", str(folder / "backups")
-        self.variables = {"LOCAL_FOLDER": str(self.folder), "LOCAL_PORT": str(PORT + 30)}
-
-    def run(self, *words):
-        return cluster(*words, **self.variables)
-
-    def start(self):
-        self.run("up", "1")
-        self.user = User("anna", **self.variables)
-
-    def back_up(self):
-        self.run("cairn", "admin", "backup", "create", "--backups", self.backups, "--new")
-
-    def restore(self, *computers):
-        self.run("down")
-        data = self.folder / "1/data"
-        shutil.rmtree(data)
-        output = self.run("cairn", "admin", "backup", "restore", "--backups", self.backups, "--data", data, "--json")
-        (self.folder / "token").write_text(json.loads(output)["token"])
-        self.start()
-        for computer in computers:
-            computer.log_in(self.user)
 
 
 @pytest.fixture

@@ -1,7 +1,10 @@
 """Files are found by their content, and the viewer shows all pages of a document."""
 
+import io
 import re
+import shutil
 import uuid
+import zipfile
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
@@ -74,6 +77,28 @@ def test_a_word_in_a_pdf_is_found_and_opens_at_its_page(open_page, report, word)
     assert requested <= {16, 17, 18, 19}
     page.reload()
     expect_picture(page, 17)
+
+
+@pytest.mark.skipif(not shutil.which("soffice"), reason="LibreOffice is not installed")
+def test_a_word_in_a_text_document_opens_at_its_page(open_page, anna, folder, word):
+    # The file has no page breaks. Only the layout puts the word on a later page.
+    lines = [f"Line {number}" for number in range(200)] + [f"The {word} is here."] + ["More lines"] * 100
+    kind, space = "application/vnd.oasis.opendocument.text", "urn:oasis:names:tc:opendocument:xmlns:"
+    odt = io.BytesIO()
+    with zipfile.ZipFile(odt, "w") as archive:
+        archive.writestr("mimetype", kind)
+        archive.writestr("META-INF/manifest.xml", (
+            f'<m:manifest xmlns:m="{space}manifest:1.0"><m:file-entry m:full-path="/" m:media-type="{kind}"/>'
+            '<m:file-entry m:full-path="content.xml" m:media-type="text/xml"/></m:manifest>'))
+        archive.writestr("content.xml", (
+            f'<o:document-content xmlns:o="{space}office:1.0" xmlns:t="{space}text:1.0"><o:body><o:text>'
+            + "".join(f"<t:p>{line}</t:p>" for line in lines) + "</o:text></o:body></o:document-content>"))
+    anna.put(folder, "letter.odt", odt.getvalue(), kind)
+    page = open_page(f"/drive/search?q={word}")
+    expect(row(page, "letter.odt").locator("mark")).to_have_text(word, timeout=60_000)
+    row(page, "letter.odt").dblclick()
+    expect(page.locator(".text-layer").get_by_text(word)).to_be_in_viewport(timeout=120_000)
+    assert int(page.get_by_role("textbox", name="Page").input_value()) > 2
 
 
 def test_pages_are_reached_by_keyboard_and_their_text_can_be_copied(open_page, folder, report):

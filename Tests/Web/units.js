@@ -16,7 +16,7 @@ import { PhotoListing } from "../../Sources/Server/Web/Page/photos/photo-listing
 import { placeOf } from "../../Sources/Server/Web/Page/navigation/places.js";
 import { searchFiltersOf } from "../../Sources/Server/Web/Page/navigation/search-filters.js";
 import { incompleteText, snippetParts } from "../../Sources/Server/Web/Page/list/search-hits.js";
-import { wordPattern } from "../../Sources/Server/Web/Page/viewer/highlight.js";
+import { pageOfSnippet, wordPattern } from "../../Sources/Server/Web/Page/viewer/highlight.js";
 import { thumbnailURL } from "../../Sources/Server/Web/Page/api/client.js";
 import { batchFiles } from "../../Sources/Server/Web/Page/uploads/send-files.js";
 import { uniqueName } from "../../Sources/Server/Web/Page/uploads/remote-folders.js";
@@ -469,6 +469,14 @@ Deno.test("highlights are whole words, and never a pattern", () => {
     assertEqual("在東京都".match(wordPattern(["東京"])), ["東京"]);
     assertEqual("aaa a".match(wordPattern(["(a+)+["])), ["a"]);
     assertEqual(wordPattern([".*"]), null);
+});
+
+Deno.test("a result opens at the page that has its word among the same neighbours", () => {
+    const texts = ["Contents: the lease", "When it comes to an end, the", "Lease is\nrenewed.", ""];
+    assertEqual(pageOfSnippet(texts, "…comes to an end, the Lease is renewed.", ["Lease"]), 3);
+    assertEqual(pageOfSnippet(["京都", "在東京都", "東京"], "在東京都", ["東京"]), 2);
+    assertEqual(pageOfSnippet(texts, "only in a comment", ["comment"]), 1);
+    assertEqual(pageOfSnippet([], "the lease", ["lease"]), 1);
 });
 
 Deno.test("filters sum the subtypes of images, and keep a choice that has no results", () => {
