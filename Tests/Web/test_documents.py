@@ -162,6 +162,21 @@ def test_a_damaged_pdf_says_why_it_has_no_preview_and_cannot_be_searched(open_pa
     expect(page.locator(".properties")).to_contain_text("damaged")
 
 
+def test_a_click_applies_a_suggested_tag_and_another_removes_it(open_page, anna, folder):
+    file = anna.put(folder, "lease.txt", b"The lease ends in March.")
+    anna.api("PATCH", f"files/{file}", {"tags": ["2027"]})
+    page = open_page(f"/drive/folder/{folder}")
+    # Tests/Search covers the suggestions themselves. The service worker would bypass a route of the page.
+    page.context.route("**/suggested-tags", lambda route: route.fulfill(json={"tags": ["housing", MARKUP]}))
+    row(page, "lease.txt").click()
+    page.get_by_role("button", name="Details").click()
+    page.get_by_role("button", name="Add tag housing").click()
+    expect(page.locator(".tag")).to_have_text(["2027", "housing", MARKUP])
+    page.get_by_role("button", name="Remove tag 2027").click()
+    expect(page.locator(".tag:not(.suggested)")).to_have_text(["housing"])
+    assert anna.api("GET", f"files/{file}")["tags"] == ["housing"]
+
+
 def test_a_text_opens_at_its_match(open_page, anna, folder, word):
     anna.put(folder, "long.txt", ("filler\n" * 500 + f"😀 {word.upper()} at last").encode())
     page = open_page(f"/drive/search?q={word}")
