@@ -138,7 +138,7 @@ let package = Package(
                 "APIModel", "Cluster", "Coding", "Control", "Crypto", "DAV", "Embeddings", "Files",
                 "Frontend",
                 "HTTP", "Identity", "Jobs", "JSON", "Node", "Platform", "Replication", "REST", "S3",
-                "Schema", "Telemetry", "Thumbnails", "Web", "World",
+                "Scanner", "Schema", "Telemetry", "Thumbnails", "Web", "World",
             ]),
         // A protocol only translates. It can't import the state machines or their schema.
         module(
@@ -159,6 +159,12 @@ let package = Package(
         module(
             "Embeddings", in: "Server", uses: ["Control", "JSON", "Outbound", "Schema", "World"]),
         module("Frontend", in: "Server", uses: ["Coding", "Files", "HTTP", "Identity", "World"]),
+        module(
+            "Scanner", in: "Server",
+            uses: [
+                "Control", "Descriptors", "Files", "Identity", "Jobs", "KeyValue", "Schema",
+                "World",
+            ]),
         module(
             "Thumbnails", in: "Server",
             uses: [

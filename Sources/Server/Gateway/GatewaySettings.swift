@@ -18,6 +18,8 @@ package struct GatewaySettings: Sendable {
     package var http = ServerSettings()
     /// A source folder of the web page, which replaces the embedded one.
     package var webFolder: String?
+    /// The path of the virus scanner's socket.
+    package var clamdSocket: String?
 
     package init(listen: [Endpoint]) { self.listen = listen }
 

@@ -10,6 +10,7 @@ package import Platform
 internal import Replication
 internal import REST
 internal import S3
+internal import Scanner
 internal import Schema
 package import Telemetry
 internal import Thumbnails
@@ -48,8 +49,9 @@ package final class HTTPService: Sendable {
         let embedding = EmbeddingJobs(
             files: files, authenticator: authenticator, health: queries.health)
         let (services, handlers) = try Self.services(of: node, files, folder, admitter, history)
+        let scanner = ScanJobs(socket: settings.clamdSocket, files, authenticator)
         jobs = try BackgroundJobs(
-            handlers + [embedding], authenticator, node: node, registry: registry,
+            [scanner] + handlers + [embedding], authenticator, node: node, registry: registry,
             logger: log.logger(for: "jobs")
         )
         let listeners: [(Endpoint, ServiceTable)] =

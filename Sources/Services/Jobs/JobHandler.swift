@@ -53,6 +53,7 @@ package struct Job: Sendable {
         var caller = Caller(
             account: AccountID(rawValue: owner), name: "", drive: self.drive, quota: 0)
         caller.isBackground = true
+        caller.actor.ignoresScan = true
         self.owner = caller
         subject = info.subject
         version = info.row.version

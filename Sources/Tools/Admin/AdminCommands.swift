@@ -21,6 +21,7 @@ struct AdminCommands {
             UserCommands.command, SettingsCommands.command, AuditCommand.command,
             UpgradeCommands.command, DoctorCommand.command, BackupCommands.command,
             BackupCommands.export, RecoverCommand.command, JobCommands.command,
+            QuarantineCommands.command,
             SearchIndexCommands.command, EmbeddingsCommands.command,
         ] + StorageCommands.commands)
 

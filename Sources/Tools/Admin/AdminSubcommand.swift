@@ -21,6 +21,7 @@ package enum AdminSubcommand: Sendable {
     case storageStatus, storageList, storageVerify, storageGarbage, chunkLocate
     case storageDrain, storageWeight, storageRepair
     case jobs, jobsDead, jobsRetry, jobsDrop
+    case quarantineList, quarantineRelease, quarantineDelete, quarantineRescan
     case searchStatus, searchRebuild
     case embeddingsSet, embeddingsShow, embeddingsOff
     case recoverQuorum
@@ -68,6 +69,8 @@ package enum AdminSubcommand: Sendable {
             try await StorageCommands(admin: AdminCommands(settings)).run(self)
         case .jobs, .jobsDead, .jobsRetry, .jobsDrop:
             try await JobCommands(admin: AdminCommands(settings)).run(self)
+        case .quarantineList, .quarantineRelease, .quarantineDelete, .quarantineRescan:
+            try await QuarantineCommands(admin: AdminCommands(settings)).run(self)
         case .searchStatus: try await SearchIndexCommands(admin: AdminCommands(settings)).status()
         case .searchRebuild: try await SearchIndexCommands(admin: AdminCommands(settings)).rebuild()
         case .embeddingsSet: try await EmbeddingsCommands(admin: AdminCommands(settings)).set()

@@ -21,6 +21,8 @@ package final class APIClient: @unchecked Sendable {
     /// The error from an outage that `refreshGateways` ran into. The next request fails with it,
     /// instead of waiting as long again.
     private var knownOutage: Refused?
+    /// How many more seconds this client waits for virus scans. Many held files share them.
+    private var scanWaitCount = 10
     /// If set, requests follow these limits and give up soon, for a caller that retries by itself.
     package var supervision: Supervision?
     /// The cached result of `sharedItems`.
@@ -146,7 +148,8 @@ package final class APIClient: @unchecked Sendable {
             }
             switch result {
             // The gateway has no leader, or is about to stop.
-            case .success(let response) where response.status != 503 || isLast:
+            case .success(let response)
+            where response.status != 503 || isLast || Self.awaitsScan(response):
                 // A gateway is down, perhaps permanently, and new gateways may have been added.
                 if attempt > 1, !isLearning { fetchGateways() }
                 return try Self.checked(response)
@@ -195,14 +198,26 @@ package final class APIClient: @unchecked Sendable {
     ) throws(HTTPConnection.Failure) -> HTTPConnection.Response {
         var response = try connection.send(request, to: sink)
         for _ in 0..<120 {
-            guard response.status == 429,
-                let code = (try? Self.value(of: response))?["error"]?["code"]?.string,
-                ["too_many_requests", "too_many_uploads"].contains(code)
-            else { break }
+            if scanWaitCount > 0, Self.awaitsScan(response) {
+                scanWaitCount -= 1
+            } else {
+                guard response.status == 429,
+                    ["too_many_requests", "too_many_uploads"].contains(Self.code(of: response))
+                else { break }
+            }
             usleep(1_000_000)
             response = try connection.send(request, to: sink)
         }
         return response
+    }
+
+    private static func code(of response: HTTPConnection.Response) -> String? {
+        (try? value(of: response))?["error"]?["code"]?.string
+    }
+
+    /// Whether a file is held until its virus scan. Every gateway would answer the same.
+    static func awaitsScan(_ response: HTTPConnection.Response) -> Bool {
+        response.status == 503 && code(of: response) == "scan_pending"
     }
 
     static func newIdempotencyKey() -> String {

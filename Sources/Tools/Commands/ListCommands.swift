@@ -89,7 +89,9 @@ struct ListCommands {
         }
         var table = Table(["mode", "size", "modified", "name"])
         for entry in entries {
-            table.add([entry.item.modeText, entry.item.sizeText, entry.item.modified, entry.label])
+            let item = entry.item
+            let note = item.metadata.scan == .infected ? " (infected)" : ""
+            table.add([item.modeText, item.sizeText, item.modified, entry.label + note])
         }
         Terminal.put(table.text + "\n")
     }
@@ -168,6 +170,7 @@ struct ListCommands {
             ("Mode", item.mode == nil ? nil : item.modeText),
             ("Version", item.isFolder ? nil : "\(item.version)"),
             ("SHA-256", metadata.checksum?.hex),
+            ("Virus scan", metadata.scan?.text),
             ("Created", isKnown ? secondsText(metadata.created.preciseText) : nil),
             ("Modified", isKnown ? item.modified : nil), ("Modified by", metadata.modifiedByName),
             ("Deleted", metadata.trashed.map { secondsText($0.preciseText) }),

@@ -67,13 +67,20 @@ enum VersionsCommand {
     }
 
     private static func list(_ versions: [API.Version], _ settings: Settings) {
-        var table = Table(["version", "size", "quota", "modified", "kept"])
+        let hasScans = versions.contains { $0.scan != nil }
+        var table = Table(
+            ["version", "size", "quota", "modified", "kept"] + (hasScans ? ["scan"] : []))
         for version in versions {
-            table.add([
-                version.id, shortByteCount(version.size), shortByteCount(version.quotaUsed),
-                secondsText(version.saved.preciseText), version.isKept ? "forever" : "",
-            ])
+            table.add(
+                [
+                    version.id, shortByteCount(version.size), shortByteCount(version.quotaUsed),
+                    secondsText(version.saved.preciseText), version.isKept ? "forever" : "",
+                ] + (hasScans ? [version.scan?.text ?? ""] : []))
         }
         settings.say(table.text, object([("versions", array(versions.map(\.json)))]))
     }
+}
+
+extension API.ScanState {
+    var text: String { self == .notScanned ? "not scanned" : rawValue }
 }

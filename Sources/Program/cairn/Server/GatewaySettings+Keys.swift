@@ -26,6 +26,7 @@ extension GatewaySettings {
         metricsListen = settings[ServerConfigKeys.metricsListen]
         logsAccess = settings[ServerConfigKeys.accessLog]
         webFolder = settings[ServerConfigKeys.web]
+        clamdSocket = settings[ServerConfigKeys.clamd]
     }
 
     /// The gateway's TLS certificate, or nil if it serves plain HTTP.

@@ -32,6 +32,7 @@ enum ServerConfigKeys {
                 connectionsMax, requestHeaderMax, requestBodyMax, idleTimeout, uploadRateMin,
                 transferMemory, clientMemoryMax, clientRequestsMax, clientWatchersMax,
             ]),
+        HelpSection("Virus scan", [clamd]),
         HelpSection("Web page", [web]),
         HelpSection("Logging", [logLevel, logLevels, accessLog, slowAfter]),
         HelpSection("Tracing", [otlpEndpoint, traceEvery]),
@@ -192,6 +193,11 @@ enum ServerConfigKeys {
         "client-watchers-max", .integer(1...65_536),
         default: Admission.Settings().watchersPerClient,
         help: "Long polls and WebSockets of one account.")
+
+    static let clamd = Key(
+        optional: "clamd", .path,
+        help: "The socket of ClamAV's daemon, such as /run/clamav/clamd.ctl. The setting scan.mode "
+            + "turns scanning on.")
 
     static let web = Key(
         optional: "web", .path,

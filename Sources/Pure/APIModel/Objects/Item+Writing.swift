@@ -26,6 +26,7 @@ extension API.Item {
         writer.member("child_count", unlessNil: childCount)
         writer.member("mode", unlessNil: mode)
         writer.member("blur_hash", unlessNil: blurHash)
+        writer.member("scan", unlessNil: scan)
         writer.member("is_shared", isShared)
         writer.member("starred", isStarred)
         writer.member("comment_count", commentCount)

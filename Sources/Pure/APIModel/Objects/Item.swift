@@ -7,6 +7,13 @@ extension API {
     /// A level of access. Each includes the ones before it.
     package enum Permission: String, APIEnumeration { case read, comment, write, owner }
 
+    package enum ScanState: String, APIEnumeration {
+        case pending, clean, infected
+        case notScanned = "not_scanned"
+
+        static let summary = "The result of the virus scan. Absent while scanning is off."
+    }
+
     /// A file or folder. List responses omit `description` and the fields that are declared after
     /// it.
     package struct Item: APIObject {
@@ -30,6 +37,7 @@ extension API {
         package var childCount: Int?
         package var mode: Mode?
         package var blurHash: String?
+        package var scan: ScanState?
         package var isShared = false
         package var isStarred = false
         package var commentCount = 0
@@ -66,6 +74,7 @@ extension API {
                 "version_created_at", \.versionCreated, "When the cluster saved the version."),
             .optional("child_count", \.childCount), .optional("mode", \.mode),
             .optional("blur_hash", \.blurHash, "A placeholder for an image: https://blurha.sh"),
+            .optional("scan", \.scan, ScanState.summary),
             .required("is_shared", \.isShared, "Whether the item has shares of its own."),
             .required("starred", \.isStarred), .required("comment_count", \.commentCount),
             .optional("path", \.path, "From the topmost folder that you can see, with the name."),

@@ -17,6 +17,7 @@ extension API {
         package var modified = WallTime.zero
         package var device: String?
         package var deviceName: String?
+        package var scan: ScanState?
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -32,6 +33,7 @@ extension API {
             .optional("digest", \.digest, SyncedItem.digestSummary),
             .optional("device_id", \.device, "The device that saved the version."),
             .optional("device_name", \.deviceName),
+            .optional("scan", \.scan, ScanState.summary),
         ]
     }
 

@@ -91,7 +91,7 @@ extension Transaction {
         }
         let mark = try query.upload.map { (number) throws(Failure) in try upload(number).1 }
         let replaced = try latestVersions(of: editableFile(numbered: mark?.replaced))
-            .suffix(Self.replacedVersionCount)
+            .suffix(Self.replacedVersionCount).filter { obstacle(to: $0) == nil }[...]
         var known: [UInt8] = []
         var rowCountLeft = limits.searchedRowCountMax
         for start in stride(from: 0, to: query.chunks.count, by: ChunkList.idByteCount) {
@@ -144,10 +144,20 @@ extension Transaction {
         try scan(prefix) { (rest, _) throws(Failure) in
             var reader = KeyReader(rest)
             switch reader.byte().flatMap({ DriveKeys.Table(rawValue: $0) }) {
-            case .version: isSaved = true
+            case .version where !mayBeBlocked: isSaved = true
+            case .version:
+                guard let file = reader.ordered(), let number = reader.ordered() else {
+                    throw damaged("a reference", prefix)
+                }
+                isSaved = try obstacle(to: storedVersion(number, of: file)) == nil
             case .page:
                 guard let number = reader.ordered() else { throw damaged("a reference", prefix) }
-                isSaved = try manifest(number).versionCount > 0
+                let manifest = try manifest(number)
+                isSaved = manifest.versionCount > 0
+                // A manifest doesn't know its versions, so its only chunk might be a blocked one.
+                if isSaved, mayBeBlocked, manifest.pageCount == 1 {
+                    isSaved = try page(0, of: number).count > 1
+                }
             default: break
             }
             rowCountLeft -= 1

@@ -54,6 +54,7 @@ extension Transaction {
         switch change.step {
         case .add(var notice):
             (notice.time, notice.hasOwnMail) = (time, nil)
+            if notice.kind == .infected, try !isNewInfection(notice) { break }
             try notify(notice)
         case .mute(let mute):
             let muted = MutedNotices(

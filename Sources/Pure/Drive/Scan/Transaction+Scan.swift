@@ -10,6 +10,8 @@ internal import Schema
 //    `readableVersion`. A copy inherits the verdict.
 // 4. A file's job covers all its versions, so saving over a version doesn't save it from the scan.
 // 5. A verdict changes no revision, ETag or feed. Only a rescan or a release replaces it.
+// 6. The digest of a short file is the hash of its only chunk, and listings show it. So an upload
+//    can't use such a chunk without sending it, unless the actor may read it.
 extension Transaction {
     // MARK: Reading
 
@@ -42,6 +44,9 @@ extension Transaction {
         }
     }
 
+    /// Whether the scan might keep the actor from any version in the drive.
+    var mayBeBlocked: Bool { drive.infectedCount != nil || actor.scan?.heldSince != nil }
+
     /// The state that answers show for a file.
     func scanState(of entry: EntryRow) -> ScanState? {
         guard entry.version != nil else { return nil }
@@ -67,7 +72,10 @@ extension Transaction {
                 let version = try row(VersionRow.self, at: keys.version(set.item, verdict.version)),
                 version.needsScan
             else { continue }
-            let scan = VersionScan(state: verdict.scan.state, signature: verdict.scan.signature)
+            // A rescan that couldn't read the version doesn't release it.
+            var scan = verdict.scan
+            if version.isInfected, scan.state == .notScanned { scan = version.scan ?? scan }
+            scan.isOutdated = nil
             try replaceScan(of: version, verdict.version, in: &entry, with: scan)
             guard scan.state == .infected, version.scan?.state != .infected else { continue }
             var notice = NoticeRow(
@@ -82,6 +90,18 @@ extension Transaction {
         if finishedJob?.kind == .scan { try restartJobIfNeeded(.scan, of: entry) }
         return result(walk.number, walk.item.name, entry)
     }
+
+    /// Whether to tell the owner of a virus in another drive. A job may repeat its report, and a
+    /// flood of them must not displace an administrator's other notifications.
+    func isNewInfection(_ notice: NoticeRow) throws(Failure) -> Bool {
+        let unseen = try latestNotices(after: drive.noticeSeen ?? 0).map(\.row).filter {
+            $0.kind == .infected && $0.drive != nil
+        }
+        return unseen.count < Self.unseenInfectionCountMax
+            && !unseen.contains { $0.drive == notice.drive && $0.item == notice.item }
+    }
+
+    private static let unseenInfectionCountMax = 20
 
     /// The caller persists the changed entry.
     func replaceScan(

@@ -63,7 +63,8 @@ struct DAVError: Error {
     var response: Response {
         // This name makes the desktop apps end their run and try again soon. With any other name,
         // they would skip the file for ever longer times.
-        let exception = status == 503 ? #"Sabre\DAV\Exception\ServiceUnavailable"# : code
+        let isOutage = status == 503 && code != "scan_pending"
+        let exception = isOutage ? #"Sabre\DAV\Exception\ServiceUnavailable"# : code
         return .xml(status: status, headers: responseHeaders) { xml in
             xml.markup(#"<d:error xmlns:d="DAV:" xmlns:s="http://sabredav.org/ns">"#)
             if let condition { xml.prefixed(condition) }

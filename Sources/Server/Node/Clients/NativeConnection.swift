@@ -262,8 +262,12 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
             .noAccess, "this group can't be accessed directly; use a gateway")
         do throws(SchemaError) {
             switch body {
-            case .command(let command) where !isOpen(command.group):
-                return Self.managesJobs(command.operation) ? .success(body) : .failure(refusal)
+            case .command(var command) where !isOpen(command.group):
+                guard let allowed = Self.jobCommand(command.operation, by: account) else {
+                    return .failure(refusal)
+                }
+                command.operation = try allowed.encoded()
+                return .success(.command(command))
             case .read(let read) where !isOpen(read.group):
                 return Self.listsJobs(read.query) ? .success(body) : .failure(refusal)
             case .command(var command):
@@ -295,15 +299,20 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
         }
     }
 
-    /// Whether a shard's command only retries or drops dead jobs. Files stay out of reach.
-    static func managesJobs(_ operation: [UInt8]) -> Bool {
-        guard case .job(let job)? = (try? DriveCommand(decoding: operation))?.body else {
-            return false
+    /// Returns a shard's command if it only manages dead jobs or the quarantine. The content of
+    /// files stays out of reach.
+    static func jobCommand(_ operation: [UInt8], by account: UInt64) -> DriveCommand? {
+        guard case .job(var job)? = (try? DriveCommand(decoding: operation))?.body else {
+            return nil
         }
         switch job.step {
-        case .retry, .drop: return true
-        default: return false
+        case .retry, .drop: break
+        case .review(var review):
+            review.administrator = account
+            job.step = .review(review)
+        default: return nil
         }
+        return DriveCommand(body: .job(job))
     }
 
     static func listsJobs(_ query: [UInt8]) -> Bool {

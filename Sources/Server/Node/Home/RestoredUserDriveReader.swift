@@ -86,7 +86,8 @@ struct RestoredUserDriveReader {
         _ question: DriveQueryQuestion, _ applier: isolated Applier
     ) throws -> DriveQueryAnswerAnswer {
         let query = DriveQuery(
-            drive: SharedWithMeDrives.drive(ofAccount: owner), actor: Actor(user: owner),
+            drive: SharedWithMeDrives.drive(ofAccount: owner),
+            actor: Actor(user: owner, ignoresScan: true),
             time: time,
             question: question)
         let bytes = try applier.ask(shard, encoded(ShardQuery(question: .drive(query))))

@@ -49,6 +49,7 @@ extension API.Item {
             digest = file.digest
             versionCreated = file.saved
             blurHash = file.blurHash
+            scan = file.scan.map { API.ScanState($0) }
         } else {
             childCount = item.childCount
         }
@@ -71,6 +72,18 @@ extension API.Item {
         ancestors = item.ancestors?.map { folder in
             API.Ancestor { ($0.id, $0.name) = ("\(folder.id)", folder.name) }
         }
+    }
+}
+
+extension API.ScanState {
+    init(_ status: ScanStatus) {
+        self =
+            switch status {
+            case .pending: .pending
+            case .clean: .clean
+            case .infected: .infected
+            case .notScanned: .notScanned
+            }
     }
 }
 

@@ -94,6 +94,14 @@ struct ZipArchive {
         return bytes
     }
 
+    /// Returns all bytes of a short text file.
+    mutating func add(_ header: Header, text: String) -> [UInt8] {
+        let bytes = Array(text.utf8)
+        var checksum = CRC32()
+        unsafe checksum.update(bytes.span.bytes)
+        return begin(header) + bytes + end(checksum.value, byteCount: UInt64(bytes.count))
+    }
+
     /// Returns the next part of the central directory, or nil after the last.
     mutating func nextDirectoryPart(_ header: (_ id: Int) throws -> Header) rethrows -> [UInt8]? {
         var bytes: [UInt8] = []

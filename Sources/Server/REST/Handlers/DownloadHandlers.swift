@@ -53,7 +53,7 @@ extension RESTService {
     }
 
     /// Streams a ZIP archive. A failure after the HTTP status was sent closes the connection before
-    /// the archive's central directory.
+    /// the archive's central directory. A note takes the place of a file that the virus scan blocks.
     private func downloadZip(_ input: API.DownloadZip, _ call: APICall) async throws -> Response {
         let caller = call.caller
         let tree = try await files.tree(of: input.ids.map(call.item), for: caller)
@@ -69,11 +69,22 @@ extension RESTService {
         }
         return .stream(headers: headers + [HeaderField.privateCaching]) { [self] writer in
             var archive = ZipArchive()
+            var blocked: Set<Int> = []
+            func header(_ index: Int) throws -> ZipArchive.Header {
+                try ZipArchive.Header(tree, index, isBlocked: blocked.contains(index))
+            }
             for (index, entry) in tree.entries.enumerated() {
-                let header = try ZipArchive.Header(tree, index)
+                let content: FileContent?
+                do { content = entry.isFolder ? nil : try await lookUp(index) } catch {
+                    guard let refusal = ServiceError(error), refusal.isFromScan else { throw error }
+                    blocked.insert(index)
+                    try await writer.write(archive.add(header(index), text: "\(refusal)\n"))
+                    continue
+                }
+                let header = try header(index)
                 if entry.isFolder {
                     try await writer.write(archive.begin(header))
-                } else if let content = try await lookUp(index) {
+                } else if let content {
                     try await writer.write(archive.begin(header))
                     var checksum = CRC32()
                     try await files.read(content, 0..<content.byteCount, for: caller) {
@@ -85,7 +96,7 @@ extension RESTService {
                         archive.end(checksum.value, byteCount: content.byteCount))
                 }
             }
-            while let bytes = try archive.nextDirectoryPart({ try ZipArchive.Header(tree, $0) }) {
+            while let bytes = try archive.nextDirectoryPart(header) {
                 try await writer.write(bytes)
             }
             try await writer.write(archive.finish())
@@ -157,10 +168,12 @@ extension RESTService {
 }
 
 extension ZipArchive.Header {
-    fileprivate init(_ tree: ItemTree, _ index: Int) throws {
+    fileprivate init(_ tree: ItemTree, _ index: Int, isBlocked: Bool) throws {
         let entry = tree.entries[index]
         self.init(
-            id: index, path: try tree.path(at: index), modified: entry.modified,
-            permissions: entry.mode, isFolder: entry.isFolder, isSymlink: entry.isSymlink)
+            id: index, path: try tree.path(at: index) + (isBlocked ? ".blocked.txt" : ""),
+            modified: entry.modified,
+            permissions: isBlocked ? nil : entry.mode, isFolder: entry.isFolder,
+            isSymlink: entry.isSymlink && !isBlocked)
     }
 }

@@ -31,6 +31,7 @@ extension RESTService {
                 $0.modified = version.modified
                 $0.device = version.device.map { String($0.id, radix: 16) }
                 $0.deviceName = version.device?.name
+                $0.scan = version.scan.map { API.ScanState($0) }
             }
         }
         return output

@@ -88,7 +88,7 @@ extension S3Service {
     }
 
     func getACL(_ call: S3Call) async throws -> Response {
-        _ = try await files.object(call.objectKey, for: call.caller)
+        _ = try await files.objectMetadata(call.objectKey, for: call.caller)
         return .xml("AccessControlPolicy") { xml in
             xml.element("Owner") { $0.account(call.caller) }
             xml.markup("<AccessControlList><Grant>")
@@ -103,7 +103,7 @@ extension S3Service {
     /// Accepts only the list that everything has already: clients set it again after a copy.
     func putACL(_ call: S3Call) async throws -> Response {
         let policy = try await readXML(call, byteCountMax: Self.settingsByteCountMax)
-        _ = try await files.object(call.objectKey, for: call.caller)
+        _ = try await files.objectMetadata(call.objectKey, for: call.caller)
         let grantees = (policy?.child(local: "AccessControlList")?.children ?? []).map {
             $0.child(local: "Grantee")?.child(local: "ID")?.trimmedText
         }

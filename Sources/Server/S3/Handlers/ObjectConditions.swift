@@ -56,7 +56,7 @@ extension S3Service {
             precondition.ifNoneMatch = .any
         }
         guard let list = call.header("if-match") else { return precondition }
-        let object = try await files.object(call.objectKey, for: call.caller)
+        let object = try await files.objectMetadata(call.objectKey, for: call.caller)
         guard object.info.tag.isAmong(list) else { throw S3Error.conditionFailed }
         precondition.ifMatch =
             object.content.flatMap { list == "*" ? nil : .tags([$0.tag]) } ?? .any

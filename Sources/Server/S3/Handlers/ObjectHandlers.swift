@@ -17,7 +17,10 @@ extension S3Service {
         guard try call.number("partNumber") ?? 1 == 1 else {
             throw S3Error(.invalidPartNumber, "objects have one part here; request a range instead")
         }
-        let object = try await files.object(call.objectKey, for: call.caller)
+        let object =
+            try await call.request.method == "HEAD"
+            ? files.objectMetadata(call.objectKey, for: call.caller)
+            : files.object(call.objectKey, for: call.caller)
         let conditions = ObjectConditions(of: call)
         guard conditions.isExpected(object.info) else { throw S3Error.conditionFailed }
         let tag = object.info.tag.description

@@ -137,9 +137,12 @@ extension Files {
         var hashes: [Digest] = []
         for index in tree.entries.indices.lazy.filter({ !tree.entries[$0].isFolder }).prefix(100) {
             guard hashes.count < Self.checkedChunkCountMax else { break }
-            guard let content = try await content(at: index, of: tree, for: caller) else {
-                continue
-            }
+            let content: FileContent?
+            do { content = try await self.content(at: index, of: tree, for: caller) } catch let
+                error
+                as DriveError where error.isFromScan
+            { continue }
+            guard let content else { continue }
             let chunks = content.firstPage.fileChunks
             if first == nil, !chunks.isEmpty { first = content }
             hashes += chunks.map(\.hash)

@@ -18,6 +18,8 @@ package struct Item: Sendable {
         package let digest: Digest?
         package let saved: WallTime
         package let blurHash: String?
+        /// Nil if the version has no verdict, and scanning is off.
+        package let scan: ScanStatus?
         let text: VersionText?
     }
 
@@ -124,7 +126,8 @@ extension Item.File {
             checksum: entry.checksum.map { Digest(bytes: $0.bytes) },
             hashes: ContentHashes(entry.hashes),
             digest: entry.digest.map { Digest(bytes: $0.bytes) },
-            saved: WallTime(stored: tag.saved), blurHash: entry.blurHash, text: entry.text)
+            saved: WallTime(stored: tag.saved), blurHash: entry.blurHash,
+            scan: entry.scan.map(ScanStatus.init), text: entry.text)
     }
 }
 

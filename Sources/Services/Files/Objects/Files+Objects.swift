@@ -6,6 +6,21 @@ internal import World
 // Buckets and single objects. `Transaction+Objects` says how they correspond to folders and files.
 // An object is put like any file, with the target `object`.
 extension Files {
+    /// Looks up an object whose bytes won't be read, so the virus scan doesn't refuse it. Clients do
+    /// that before they replace or delete an object.
+    package func objectMetadata(_ key: ObjectKey, for caller: Caller) async throws -> StoredObject {
+        do { return try await object(key, for: caller) } catch let error as DriveError
+            where error.isFromScan
+        {
+            var caller = caller
+            caller.actor.ignoresScan = true
+            let found = try await object(key, for: caller)
+            guard var page = found.content?.firstPage else { return found }
+            (page.chunks, page.data) = ([], nil)
+            return StoredObject(info: found.info, content: try content(page, in: caller.drive))
+        }
+    }
+
     package func object(_ key: ObjectKey, for caller: Caller) async throws -> StoredObject {
         try key.checkBucket()
         guard key.isPossible else { throw Self.noObject }

@@ -77,6 +77,7 @@ extension Files {
     ) async throws -> Digest {
         if let known { return Digest(bytes: known.bytes) }
         var hasher = SHA256()
+        var caller = caller
         var (offset, byteCount) = (0 as UInt64, version == 0 ? 0 : UInt64.max)
         while offset < byteCount {
             try Task.checkCancellation()
@@ -87,6 +88,10 @@ extension Files {
                 error as DriveError where [.noItem, .noVersion, .forbidden].contains(error.code)
             {
                 throw ServiceError.changedWhileListed
+            } catch let error as DriveError where error.isFromScan {
+                // A blocked file is listed like any other, and only its digest leaves the gateway.
+                caller.actor.ignoresScan = true
+                continue
             }
             if let data = page.data { return unsafe SHA256.digest(of: data.span.bytes) }
             let chunks = page.fileChunks

@@ -148,12 +148,13 @@ package struct SavedFile: Sendable {
             item = nil
             return
         }
-        let entry = EntryRow(
+        var entry = EntryRow(
             item: number, kind: .file, created: file.created, modified: file.modified,
             user: caller.account.rawValue, revision: result.revision ?? 0,
             byteCount: file.byteCount, version: result.version, type: file.type,
             checksum: file.checksum, hashes: file.hashes, saved: file.saved, mode: file.mode,
             digest: file.digest)
+        entry.scan = file.scan
         // Batch uploads don't ask the shard for each saved item's metadata, so that the answer
         // stays small.
         var saved =

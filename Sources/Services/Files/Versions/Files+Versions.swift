@@ -22,6 +22,7 @@ package struct FileVersion: Sendable {
     package let device: (id: UInt64, name: String?)?
     /// Whether the version is exempt from the retention policy.
     package let isKept: Bool
+    package let scan: ScanStatus?
 
     fileprivate init(_ stored: Version, of file: ItemID, digest: Digest, deviceName: String?) {
         let row = stored.version
@@ -36,6 +37,7 @@ package struct FileVersion: Sendable {
         self.digest = digest
         device = row.device.map { ($0, deviceName) }
         isKept = stored.isKept
+        scan = row.scan.map { ScanStatus($0.state) }
     }
 }
 

@@ -65,6 +65,7 @@ package struct Caller: Sendable {
         self.isReadOnly = isReadOnly
         actor.groups = answer.groups.map { ActorGroup(group: $0.group) }
         actor.domain = answer.domain
+        actor.scan = answer.scan
         actor.address = address
     }
 

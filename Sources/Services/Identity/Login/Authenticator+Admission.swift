@@ -129,6 +129,7 @@ extension Authenticator {
             caller.credential = code.text
         }
         caller.actor.link = link.actor
+        caller.actor.scan = link.scan
         caller.link = Caller.Link(
             drive: DriveID(rawValue: code.drive), item: row.item,
             isUploadOnly: row.isUploadOnly == true, hasDownloadLimit: row.downloadCountMax != nil)

@@ -19,6 +19,7 @@ extension Authenticator {
         /// The link as it is sent to the drive's shard. It includes the password if the request
         /// proved that it knows it.
         var actor: ActorLink
+        let scan: ScanPolicy?
     }
 
     /// Authenticates a public link. Returns nil if the link has a password and the request lacks
@@ -34,7 +35,7 @@ extension Authenticator {
         else { throw Self.noLink }
         link.groups = maker.groups.map { ActorGroup(group: $0.group) }
         link.domain = maker.domain
-        return Link(code: code, row: row, actor: link)
+        return Link(code: code, row: row, actor: link, scan: maker.scan)
     }
 
     /// Looks up a public link. This happens for each request, so revocation takes effect at once
@@ -66,6 +67,7 @@ extension Authenticator {
         let guest = try await link(code, row, key: key).map { link in
             var guest = Caller(guestFrom: address)
             guest.actor.link = link.actor
+            guest.actor.scan = link.scan
             return guest
         }
         return (DriveID(rawValue: code.drive), row, guest)

@@ -217,6 +217,8 @@ package struct ServerError: Error, Hashable, Sendable, CustomStringConvertible {
         case notFound, forbidden
         /// A WebDAV client has locked the item or a folder around it. The lock will end.
         case locked
+        /// The virus scan blocks the version, or hasn't examined it yet.
+        case infected, scanPending
         /// The quota or the cluster's disks are full.
         case noSpace
         /// The server refuses the request, for example a name. Repeating it won't help.

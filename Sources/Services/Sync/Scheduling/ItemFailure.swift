@@ -92,6 +92,14 @@ struct ItemFailure: Error, Equatable {
                 remedy = advice.prefix(1).uppercased() + advice.dropFirst() + "."
                 reason = String(reason[..<separator.lowerBound])
             }
+        case .infected:
+            reason = "the server has found a virus in it"
+            remedy = "Delete it on the server, or ask an administrator to release it."
+        case .scanPending:
+            // Most scans end within the quick attempts.
+            kind = .remoteRace
+            reason = "the server hasn't scanned it for viruses yet"
+            remedy = "Sync again later."
         case .invalid: remedy = "Rename or move it, or add it to .cairnignore."
         case .conflict, .notFound, .unavailable, .unauthenticated, .folderGone, .rewound, .resync:
             kind = .remoteRace

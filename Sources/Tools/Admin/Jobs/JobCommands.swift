@@ -77,12 +77,12 @@ struct JobCommands {
     }
 
     private func listDead(_ summaries: [JobSummary]) async throws {
-        let (slots, limit) = (try await slots(), admin.settings[Self.limit])
+        let (slots, limit) = (try await admin.cluster.slots(), admin.settings[Self.limit])
         var table = Table(["kind", "user", "subject", "created", "error"])
         var items: [JSONValue] = []
         for summary in summaries {
             for (drive, queue) in summary.drives where queue.deadCount > 0 && items.count < limit {
-                let user = await owner(of: drive)
+                let user = await admin.cluster.owner(of: drive)
                 var query = DeadJobsQuery(drive: drive, kind: summary.kind)
                 repeat {
                     let page = try await admin.cluster.jobs(
@@ -108,7 +108,7 @@ struct JobCommands {
             let count = summaries.reduce(0) { $0 + $1.deadCount }
             return admin.plan(["\(isRetry ? "retry" : "drop") \(Self.jobs(count))"])
         }
-        let slots = try await slots()
+        let slots = try await admin.cluster.slots()
         let step: JobCommandStep = isRetry ? .retry(RetryJobs()) : .drop(DropJobs())
         var total: UInt64 = 0
         for summary in summaries {
@@ -133,9 +133,11 @@ struct JobCommands {
     private static func jobs(_ count: UInt64) -> String {
         "\(count) dead \(count == 1 ? "job" : "jobs")"
     }
+}
 
-    private func slots() async throws -> SlotMap {
-        guard case .slots(let answer) = try await admin.cluster.control(.slots(SlotsQuery())) else {
+extension ClusterConnection {
+    func slots() async throws -> SlotMap {
+        guard case .slots(let answer) = try await control(.slots(SlotsQuery())) else {
             throw ControlError(code: .malformed)
         }
         var slots = SlotMap { _ in StateMachineFactory.firstShard }
@@ -143,9 +145,9 @@ struct JobCommands {
         return slots
     }
 
-    private func owner(of drive: UInt64) async -> String {
+    func owner(of drive: UInt64) async -> String {
         let query = AccountQuery(account: SharedWithMeDrives.account(ofDrive: drive))
-        guard case .account(let found)? = try? await admin.cluster.ask(.account(query)) else {
+        guard case .account(let found)? = try? await ask(.account(query)) else {
             return "drive \(drive)"
         }
         return found.account.row.name

@@ -79,12 +79,15 @@ struct JobSummary: Sendable {
     }
 
     /// The lines for `cairn admin status`. An obstacle matters only once a job waits for it, unless
-    /// it affects searches too.
+    /// it affects searches too, or stops the virus scan.
     var advice: [String] {
         var advice =
             waitingCount + backfillCount == 0 ? [] : obstacles.map { "\(kind) jobs wait; \($0)" }
         if kind == .embed, !workers.isEmpty {
             advice = obstacles.map { "search by meaning is paused; \($0)" }
+        }
+        if kind == .scan, !workers.isEmpty, workers.allSatisfy({ $0.report.obstacle != nil }) {
+            advice = obstacles.map { "no node can scan for viruses; \($0)" }
         }
         if deadCount > 0 {
             advice.append(

@@ -89,6 +89,7 @@ struct ClusterStatus: Sendable {
     let caveat: String?
     /// Only `cairn admin status` asks the shards for their jobs.
     var jobs: [JobSummary] = []
+    var infectedCount: UInt64 = 0
 
     static func take(_ cluster: ClusterConnection, withMetrics: Bool = false) async throws -> Self {
         var triesLeft = 5
@@ -280,6 +281,11 @@ struct ClusterStatus: Sendable {
         }
         advice += storage.advice
         advice += jobs.flatMap(\.advice)
+        if infectedCount > 0 {
+            advice.append(
+                "\(infectedCount) \(infectedCount == 1 ? "version contains" : "versions contain") "
+                    + "a virus: see `cairn admin quarantine list`")
+        }
         let newest = nodes.map(\.node.row.versionMax).max() ?? 0
         let laggards = UpgradeStatus.laggards(nodes.map(\.node), behind: newest)
         if !laggards.isEmpty {

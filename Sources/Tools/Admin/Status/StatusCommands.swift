@@ -1,5 +1,7 @@
 internal import JSON
 internal import CommandLine
+internal import Control
+internal import Schema
 internal import Platform
 internal import World
 
@@ -30,6 +32,14 @@ struct StatusCommands {
         // A cluster in trouble might not answer, and its jobs matter least.
         if look.isServing {
             look.jobs = (try? await JobSummary.all(in: look, isComplete: false)) ?? []
+            // Counting reads the row of every drive, so it is done only while scanning is on.
+            if case .settings(let settings)? = try? await admin.cluster.control(
+                .settings(SettingsQuery())),
+                settings[.scanMode].text != "off"
+            {
+                let counts = try? await admin.cluster.infectedCounts(in: look)
+                look.infectedCount = counts?.values.reduce(0, &+) ?? 0
+            }
         }
         admin.say(look.text, look.json)
         if !look.isWell { Terminal.exit(.failed) }

@@ -28,7 +28,8 @@ extension APIClient {
                 try connection.send(request)
             }
             switch result {
-            case .success(let response) where ![429, 502, 503, 504].contains(response.status):
+            case .success(let response)
+            where ![429, 502, 503, 504].contains(response.status) || Self.awaitsScan(response):
                 if response.status < 300 { checkGateways(hasFailedOver: !dead.isEmpty) }
                 return try Self.checked(response)
             case .success: break

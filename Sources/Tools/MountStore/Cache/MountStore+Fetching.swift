@@ -281,9 +281,10 @@ extension MountStore {
 
     private func noteFailure(_ error: any Error, for data: FileData) {
         let kind = (error as? ServerError)?.kind
+        let isBlocked = kind == .infected || kind == .scanPending
         data.download.chunks = nil
         data.download.failure = Download.Failure(
-            error: Errno(Errno(error).code == ENOSPC ? ENOSPC : EIO),
+            error: Errno(isBlocked ? EACCES : Errno(error).code == ENOSPC ? ENOSPC : EIO),
             reason: kind == .unavailable ? "the server is unavailable (\(error))" : "\(error)",
             time: clock.now(), isTransient: kind == .unavailable, isLost: kind == .notFound)
     }

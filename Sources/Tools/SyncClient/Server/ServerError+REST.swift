@@ -59,6 +59,8 @@ extension ServerError {
         case (409, "name_taken"), (409, "cycle"), (412, "changed"), (412, "changed_below"):
             .conflict
         case (423, _): .locked
+        case (403, "infected"): .infected
+        case (503, "scan_pending"): .scanPending
         case (400, _), (413, _), (422, _), (409, "ambiguous"): .invalid
         default: .unavailable
         }

@@ -251,5 +251,6 @@ extension Caller {
     fileprivate init(indexing drive: DriveID) {
         self.init(actingAsOwnerOf: drive)
         isBackground = true
+        actor.ignoresScan = true
     }
 }
