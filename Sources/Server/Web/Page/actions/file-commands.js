@@ -14,7 +14,7 @@ import { countText, itemsText } from "../base/format.js";
 import { pickFolder } from "./folder-picker.js";
 import { pickFiles } from "../uploads/collect-files.js";
 import { showError, showToast, undoLast } from "../base/toasts.js";
-import { api, downloadURL, zipURL } from "../api/client.js";
+import { api, downloadURL, scanRefusal, zipURL } from "../api/client.js";
 import { hasRoute } from "../api/routes.js";
 import { startUpload } from "../uploads/uploads.js";
 import { state, update } from "../base/state.js";
@@ -42,9 +42,11 @@ const hasDownloadableItems = (items) =>
 const folderName = () => document.querySelector("main").dataset.dropName;
 
 // Several items, or a folder, are downloaded as one ZIP file.
-export function download(items) {
+export async function download(items) {
     const [first] = items;
     const isZip = items.length > 1 || first.type === "folder";
+    const refusal = !isZip && first.scan && await scanRefusal(first);
+    if (refusal) return showToast(refusal, null, true);
     const name = items.length > 1 ? folderName() : first.name;
     const link = h("a", {
         href: isZip ? zipURL(items) : downloadURL(first),

@@ -70,6 +70,14 @@ export function downloadURL(item, version) {
     return `/api/v1/files/${item.file_id}/download${query && "?"}${query}`;
 }
 
+// Returns why the virus scan blocks a file, if it does. A listing's state may be outdated.
+export async function scanRefusal(item) {
+    if (!["pending", "infected"].includes(item.scan)) return;
+    const { status } = await fetch(downloadURL(item), { method: "HEAD" }).catch(() => ({}));
+    if (status === 403) return "This file contains a virus and is blocked.";
+    if (status === 503) return "This file is being scanned for viruses. Try again in a moment.";
+}
+
 // The items of "Shared with me" have no `version`, and get the thumbnail of the current one.
 export function thumbnailURL(item) {
     const query = ["size=medium", item.version && `version=${item.version}`, state.access];

@@ -146,6 +146,13 @@ function searchText({ state, reason = "" }) {
     return `${state === "searchable" ? "By name and content." : "By name only."} ${reason}`;
 }
 
+const scanTexts = {
+    pending: "Not scanned yet",
+    clean: "No virus found",
+    infected: "Virus found. The file is blocked.",
+    not_scanned: "Not scanned",
+};
+
 function propertiesSection(item) {
     const isOwn = item.modified_by === state.user?.user_id;
     const properties = {
@@ -155,6 +162,7 @@ function propertiesSection(item) {
         Modified: `${fullTimeText(item.modified_at)}${isOwn ? " by you" : ""}`,
         Created: fullTimeText(item.created_at),
         ...(item.text && { Search: searchText(item.text) }),
+        ...(item.scan && { "Virus scan": scanTexts[item.scan] }),
     };
     return h(
         "dl.properties",

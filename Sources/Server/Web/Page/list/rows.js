@@ -38,6 +38,13 @@ function indicators(item) {
             h("span.visually-hidden", {}, "symbolic link"),
         ),
         item.type === "folder" && h("span.visually-hidden", {}, "folder"),
+        item.scan === "infected" &&
+        h(
+            "span.indicator",
+            { title: "Virus found" },
+            icon("warning"),
+            h("span.visually-hidden", {}, "virus found"),
+        ),
         item.starred &&
         h(
             "span.indicator",

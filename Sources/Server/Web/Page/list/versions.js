@@ -39,6 +39,7 @@ function versionRow(item, version, reload) {
     const time = fullTimeText(version.modified_at);
     const isCurrent = Number(version.version_id) >= item.version;
     const isOwner = item.permissions.includes("owner");
+    const isInfected = version.scan === "infected";
     const restore = async () => {
         try {
             updateInListings(item.file_id, await api("POST", `${path}/restore`));
@@ -73,6 +74,7 @@ function versionRow(item, version, reload) {
         sizeText(version.size),
         isCurrent && "current version",
         version.keep_forever && "kept forever",
+        isInfected && "virus found",
     ];
     return h(
         "li",
@@ -83,10 +85,10 @@ function versionRow(item, version, reload) {
             h("p", { title: time }, timeText(version.modified_at)),
             h("p.hint", {}, notes.filter(Boolean).join(", ")),
         ),
-        !isCurrent && iconButton("undo", `Restore version from ${time}`, restore),
+        !isCurrent && !isInfected && iconButton("undo", `Restore version from ${time}`, restore),
         !isCurrent && isOwner && iconButton("trash", `Delete version from ${time}`, remove),
         !state.access && (isOwner || !version.keep_forever) && keepButton,
-        h("a.icon-button", {
+        !isInfected && h("a.icon-button", {
             href: downloadURL(item, version.version_id),
             download: item.name,
             title: "Download this version",

@@ -11,7 +11,7 @@ import { compareItems, Listing } from "../list/listing.js";
 const photoKinds = ["image", "video"];
 const cachedPhotoCountMax = 1000;
 // A change to one of these fields requires rendering again.
-const shownFields = ["name", "version", "modified_at", "path", "starred", "is_shared"];
+const shownFields = ["name", "version", "modified_at", "path", "starred", "is_shared", "scan"];
 const latestFirst = compareItems({ by: "time", isDescending: true, time: "modified_at" });
 
 export class PhotoListing extends Listing {

@@ -7,7 +7,7 @@ import { requestWithRetry } from "../api/request.js";
 import { showLoadError } from "../api/connection.js";
 import { announce, showError } from "../base/toasts.js";
 import { urlOf } from "../navigation/places.js";
-import { api, downloadURL, pagesPath, pagesURL } from "../api/client.js";
+import { api, downloadURL, pagesPath, pagesURL, scanRefusal } from "../api/client.js";
 import { accessRequest } from "../sharing/share-dialog.js";
 import { state } from "../base/state.js";
 
@@ -40,6 +40,7 @@ export async function view(item, onclose = () => {}) {
             return state.isConnected;
         },
         urlOf: downloadURL,
+        scanRefusal,
         pagesOf: (shown) => ({
             get: (below) => api("GET", pagesPath(shown, below)),
             urlOf: (below) => pagesURL(shown, below),

@@ -2,7 +2,7 @@
 //
 // `viewer.host` is { items, start, api, isConnected(), urlOf(item), pagesOf(item), canWrite,
 // announce(text), onchange(item), onsaved(item), save(item, body, etag), download(item),
-// remove(item) }. `remove` is null if the user may not delete.
+// scanRefusal(item), remove(item) }. `remove` is null if the user may not delete.
 import { errorMessage } from "../api/request.js";
 import { h, icon, iconButton } from "../base/dom.js";
 import { extensionOf, kindOf, sizeText } from "../base/format.js";
@@ -160,7 +160,10 @@ customElements.define(
             );
             const kind = kindOf(item);
             const source = host.urlOf(item);
-            if (kind === "image" && item.mime_type !== "image/svg+xml") {
+            const refusal = item.scan && await host.scanRefusal(item);
+            if (this.item !== item) return;
+            if (refusal) this.#fill(h("div.viewer-none", {}, icon("warning"), h("p", {}, refusal)));
+            else if (kind === "image" && item.mime_type !== "image/svg+xml") {
                 const image = h("img", {
                     src: source,
                     alt: item.name,
