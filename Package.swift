@@ -84,7 +84,8 @@ let package = Package(
             uses: [
                 "Accounts", "Backup", "Cluster", "CommandLine", "Control", "Crypto", "Embeddings",
                 "JSON",
-                "NativeClient", "Placement", "Platform", "Raft", "Replication", "Requests",
+                "NativeClient", "Outbound", "Placement", "Platform", "Raft", "Replication",
+                "Requests",
                 "Schema", "World",
             ]),
         module(
@@ -137,7 +138,8 @@ let package = Package(
             uses: [
                 "APIModel", "Cluster", "Coding", "Control", "Crypto", "DAV", "Embeddings", "Files",
                 "Frontend",
-                "HTTP", "Identity", "Jobs", "JSON", "Node", "Platform", "Replication", "REST", "S3",
+                "HTTP", "Identity", "Jobs", "JSON", "Mail", "Node", "Platform", "Replication",
+                "REST", "S3",
                 "Scanner", "Schema", "Telemetry", "Thumbnails", "Web", "World",
             ]),
         // A protocol only translates. It can't import the state machines or their schema.
@@ -159,6 +161,12 @@ let package = Package(
         module(
             "Embeddings", in: "Server", uses: ["Control", "JSON", "Outbound", "Schema", "World"]),
         module("Frontend", in: "Server", uses: ["Coding", "Files", "HTTP", "Identity", "World"]),
+        module(
+            "Mail", in: "Server",
+            uses: [
+                "Coding", "Control", "Crypto", "Drive", "Files", "Identity", "Jobs", "Outbound",
+                "Platform", "Schema", "Telemetry", "World",
+            ]),
         module(
             "Scanner", in: "Server",
             uses: [
@@ -201,8 +209,8 @@ let package = Package(
         module(
             "Identity", in: "Services",
             uses: [
-                "Accounts", "Cluster", "Coding", "Control", "Crypto", "KeyValue", "Replication",
-                "Schema", "World",
+                "Accounts", "Cluster", "Coding", "Control", "Crypto", "Drive", "KeyValue",
+                "Replication", "Schema", "World",
             ]),
         module(
             "Sync", in: "Services",
@@ -250,7 +258,7 @@ let package = Package(
         module(
             "RocksDB", in: "System", uses: ["Coding", "CRocksDB", "CRocksDBFailures", "KeyValue"]),
         module("OfficeText", in: "System", uses: ["CArchive", "CExpat"]),
-        module("Outbound", in: "System", uses: ["CCurl"]),
+        module("Outbound", in: "System", uses: ["CCurl", "Coding", "World"]),
         module("SQLite", in: "System", uses: ["CSQLite"]),
         module("Telemetry", in: "System", uses: ["World"]),
         module("XML", in: "System", uses: ["CExpat", "CombiningMarks"]),
@@ -436,6 +444,7 @@ let package = Package(
             of: "MountStore",
             uses: ["Chunking", "Crypto", "Platform", "Reconcile", "Sync", "World"]),
         tests(of: "Names"),
+        tests(of: "Outbound", uses: ["World"]),
         tests(of: "Placement"),
         tests(of: "Reconcile", uses: ["Crypto", "Names", "World"]),
         tests(of: "Platform", uses: ["TestCertificates", "World"]),

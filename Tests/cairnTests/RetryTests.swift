@@ -102,6 +102,9 @@ import Testing
         Case(before: link, send: "DELETE admin/links/{share_id}"),
         Case(send: device, between: "DELETE devices/{device_id}"),
         Case(before: device, send: "DELETE devices/{device_id}"),
+        Case(
+            send: #"PATCH me/notification-settings {"mail":["shared"]}"#,
+            between: #"PATCH me/notification-settings {"mail":["quota"]}"#),
         Case(send: #"POST notifications/read {"notification_id":"0"}"#),
         Case(send: #"POST access-requests {"resource_id":"{file_id}"}"#),
         Case(send: token),
@@ -411,7 +414,8 @@ import Testing
         /// Every change of a file, comment or share is the drive's latest activity.
         func state() throws -> [String] {
             try [
-                "activity?limit=1", "me", "me/tokens", "devices", "notifications", "admin/users",
+                "activity?limit=1", "me", "me/tokens", "devices", "notifications",
+                "me/notification-settings", "admin/users",
                 "admin/groups", "admin/domains",
             ].map { path in
                 let answer = try send("GET " + path)

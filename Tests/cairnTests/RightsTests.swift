@@ -168,6 +168,8 @@ import Testing
             GET devices
             POST devices/register {"device_name":"phone"}
             GET notifications
+            GET me/notification-settings
+            PATCH me/notification-settings {"mail":["shared"]}
             POST notifications/read {"notification_id":"0"}
             POST access-requests {"resource_id":"{file_id}"}
             POST logout

@@ -5,6 +5,7 @@ internal import Frontend
 package import HTTP
 internal import Identity
 internal import Jobs
+internal import Mail
 package import Node
 package import Platform
 internal import Replication
@@ -50,8 +51,12 @@ package final class HTTPService: Sendable {
             files: files, authenticator: authenticator, health: queries.health)
         let (services, handlers) = try Self.services(of: node, files, folder, admitter, history)
         let scanner = ScanJobs(socket: settings.clamdSocket, files, authenticator)
+        let mailer = Mailer(authenticator)
+        node.mail.setService { try await mailer.answer($0) }
+        let mailJobs = MailJobs(mailer, files, logger: log.logger(for: "mail"))
         jobs = try BackgroundJobs(
-            [scanner] + handlers + [embedding], authenticator, node: node, registry: registry,
+            [scanner] + handlers + [embedding, mailJobs], authenticator, node: node,
+            registry: registry,
             logger: log.logger(for: "jobs")
         )
         let listeners: [(Endpoint, ServiceTable)] =
@@ -151,6 +156,7 @@ package final class HTTPService: Sendable {
         of node: NodeServer, _ admission: Admission, _ logger: Logger
     ) throws -> Authenticator {
         var options = Authenticator.Options()
+        options.notifiesOwners = true
         options.onFailedLogin = { login in
             logger.warning(
                 "login failed",

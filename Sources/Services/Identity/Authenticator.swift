@@ -24,6 +24,8 @@ package final class Authenticator: Sendable {
         package var recentLoginTime = Duration.seconds(600)
         /// Called for each wrong password or code, for the log.
         package var onFailedLogin: @Sendable (FailedLogin) -> Void = { _ in }
+        /// Whether changes of credentials are reported in the account's drive. That needs shards.
+        package var notifiesOwners = false
         /// Answers the cluster's own queries about accounts, settings and keys in place of the
         /// control group. The simulator uses it for clusters that consist of shards only.
         package var directory: (any ControlClient)?
@@ -63,6 +65,9 @@ package final class Authenticator: Sendable {
 
     var deadline: Instant { clock.now() + .seconds(10) }
     var now: UInt64 { clock.wallTime().stored }
+
+    /// The time that the groups have agreed on.
+    package func clusterTime() async -> WallTime { WallTime(stored: await groups.timeAgreed()) }
 
     /// Returns a `TokenEncryptor` that encrypts with a key that all gateways share. The first gateway that
     /// needs the key creates it.

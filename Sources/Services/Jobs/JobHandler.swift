@@ -44,7 +44,7 @@ package struct Job: Sendable {
     /// The number of attempts that have failed.
     package let attemptCount: Int
     /// When the job was created, in nanoseconds since 1970.
-    let created: UInt64
+    package let created: UInt64
     let lease: JobLease
 
     package init(_ kind: JobKind, _ info: JobInfo, in drive: UInt64, of owner: UInt64) {
@@ -87,4 +87,11 @@ package struct JobPaused: Error {
         self.reason = reason
         self.pausesKind = pausesKind
     }
+}
+
+/// Returns a job to its queue without counting an attempt, because its time hasn't come yet.
+package struct JobPostponed: Error {
+    let nanoseconds: UInt64
+
+    package init(by nanoseconds: UInt64) { self.nanoseconds = nanoseconds }
 }

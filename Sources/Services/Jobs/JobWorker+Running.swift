@@ -59,6 +59,10 @@ extension JobWorker {
         } catch let pause as JobPaused {
             await putBack(job, pause)
             outcome = .paused(pause.reason)
+        } catch let postponed as JobPostponed {
+            let release = ReleaseJob(lease: job.lease, delay: postponed.nanoseconds)
+            _ = try? await send(.release(release), job.kind, to: job.drive.rawValue)
+            outcome = .paused("the job isn't due yet")
         } catch {
             outcome = work.isCancelled ? .abandoned : await fail(job, error)
         }

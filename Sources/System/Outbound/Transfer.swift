@@ -10,8 +10,8 @@ internal import Synchronization
 @safe final class Transfer: @unchecked Sendable {
     /// The response's body.
     private(set) var received: [UInt8] = []
-    /// The last header line of HTTP, or the last reply line of SMTP, cut to 512 bytes.
-    private(set) var lastLine = ""
+    /// The header lines of HTTP, or the reply lines of SMTP, each cut to 512 bytes.
+    private(set) var headerLines: [String] = []
     /// The last status of HTTP or reply code of SMTP; 0 if there was none.
     var status: Int { unsafe cairn_status(handle) }
 
@@ -55,7 +55,7 @@ internal import Synchronization
     deinit {
         unsafe curl_multi_cleanup(multi)
         unsafe curl_easy_cleanup(handle)
-        for unsafelist in unsafe lists { unsafe curl_slist_free_all(list) }
+        while let list = unsafe lists.popLast() { unsafe curl_slist_free_all(list) }
     }
 
     // MARK: Options
@@ -128,7 +128,7 @@ internal import Synchronization
         unsafe _ = cairn_set_transfer(handle, CURLOPT_HEADERFUNCTION) { buffer, _, count, context in
             let transfer = unsafe Transfer.from(context)
             let line = unsafe Array(UnsafeRawBufferPointer(start: buffer, count: min(count, 512)))
-            transfer.lastLine = String(decoding: line.filter { $0 >= 0x20 }, as: UTF8.self)
+            transfer.headerLines.append(String(decoding: line.filter { $0 >= 0x20 }, as: UTF8.self))
             return transfer.accept(count)
         }
     }

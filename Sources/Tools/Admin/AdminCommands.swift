@@ -22,7 +22,7 @@ struct AdminCommands {
             UpgradeCommands.command, DoctorCommand.command, BackupCommands.command,
             BackupCommands.export, RecoverCommand.command, JobCommands.command,
             QuarantineCommands.command,
-            SearchIndexCommands.command, EmbeddingsCommands.command,
+            SearchIndexCommands.command, EmbeddingsCommands.command, MailCommands.command,
         ] + StorageCommands.commands)
 
     let settings: Settings

@@ -16,6 +16,7 @@ package enum AdminSubcommand: Sendable {
     case userGroupList, userGroupAdd, userGroupRemove, userGroupJoin, userGroupLeave
     case domainList, domainAdd, domainRemove
     case settingsGet, settingsSet, settingsReset
+    case mailSet, mailTest, mailShow, mailOff
     case upgradeStatus, upgradeFinish
     case backupCreate, backupList, backupVerify, backupRemove, backupRestore, backupExport
     case storageStatus, storageList, storageVerify, storageGarbage, chunkLocate
@@ -59,6 +60,8 @@ package enum AdminSubcommand: Sendable {
             try await UserGroupCommands(admin: AdminCommands(settings)).run(self)
         case .settingsGet, .settingsSet, .settingsReset:
             try await SettingsCommands(admin: AdminCommands(settings)).run(self)
+        case .mailSet, .mailTest, .mailShow, .mailOff:
+            try await MailCommands(admin: AdminCommands(settings)).run(self)
         case .upgradeStatus, .upgradeFinish:
             try await UpgradeCommands(admin: AdminCommands(settings)).run(self)
         case .backupCreate, .backupList, .backupVerify, .backupRemove, .backupRestore,

@@ -251,7 +251,7 @@ final class ClusterConnection: ControlClient {
         try await ask([endpoint], body, isAlone: true, timeout: .seconds(5))
     }
 
-    private func ask(
+    func ask(
         _ addresses: [Endpoint], _ body: ClientRequestBody, isAlone: Bool, timeout: Duration,
         silenceMax: Duration = .seconds(3)
     ) async throws -> ClientAnswerBody {

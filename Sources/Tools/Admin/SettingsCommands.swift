@@ -3,6 +3,7 @@ internal import JSON
 internal import CommandLine
 internal import struct CommandLine.Kind
 internal import struct CommandLine.Refusal
+internal import Outbound
 internal import Platform
 internal import Schema
 internal import World
@@ -193,6 +194,12 @@ extension Setting {
     private func checkSyntax(of text: String) throws(Refusal) {
         if name == Self.clusterURL.name, !text.isEmpty, WebOrigin(text) == nil {
             throw Refusal("must be a URL without a path, such as https://cairn.example.org")
+        }
+        if [Self.mailServer.name, Self.mailCredentials.name].contains(name) {
+            throw Refusal("must be set with `cairn admin mail set`")
+        }
+        if name == Self.mailSender.name, MailAddress(text) == nil {
+            throw Refusal("must be an address, such as cairn@example.org")
         }
         if name == Self.trustedProxies.name, IPNetwork.list(text) == nil {
             throw Refusal("must be IP addresses or networks, such as 127.0.0.1,10.0.0.0/8")

@@ -220,19 +220,20 @@ struct UserCommands {
             byteCountMax: settings[Self.quota].map { UInt64($0) })
         guard let answer = try await admin.change(.createAccount(create), "create account \(name)")
         else { return }
-        say(password, of: answer.number ?? 0, at: page, "Created the account \(name).")
+        await say(password, of: answer.number ?? 0, at: page, "Created the account \(name).")
     }
 
-    /// Prints the password for the first login.
+    /// Prints the password for the first login, and mails its link if the account has an address.
     private func say(
         _ password: String, of account: UInt64, at page: String?, _ text: String
-    ) {
+    ) async {
+        let address = await MailCommands(admin: admin).sendLoginLink(with: password, to: account)
         let end = date(TemporaryPassword.end(of: password))
         let link = page.map { LoginLink(account: account, password: password).address(at: $0) }
         var text = "\(text)\n\n"
         if let link {
-            text +=
-                "Send the user this link, where they set their password. It works once, until \(end):\n\n"
+            text += address.map { "A mail to \($0) will have" } ?? "Send the user"
+            text += " this link, where they set their password. It works once, until \(end):\n\n"
             text += "    \(link)\n\n"
         }
         text += "Without a browser, they can run `cairn login` with this temporary password:\n\n"
@@ -247,6 +248,7 @@ struct UserCommands {
             object([
                 ("account", number(account)), ("login_link", link.map { .string($0) } ?? .null),
                 ("password", .string(password)), ("expires", .string(end)),
+                ("mailed_to", address.map { .string($0) } ?? .null),
             ]))
     }
 
@@ -274,7 +276,7 @@ struct UserCommands {
         let step =
             "\(found.row.name) gets a new password, and its sessions and API tokens are revoked"
         guard try await admin.change(.setPassword(set), step) != nil else { return }
-        say(password, of: found.account, at: page, "Reset the password of \(found.row.name).")
+        await say(password, of: found.account, at: page, "Reset the password of \(found.row.name).")
     }
 
     private func set() async throws {

@@ -41,6 +41,12 @@ struct SearchCommands {
     private static let item = Key(
         optional: "path", .path, help: "A file or folder. Defaults to your whole drive.")
     private static let marksRead = Key(flag: "mark-read", help: "Mark the notifications as read.")
+    private static let mailKinds = Key(
+        optional: "mail", .list(of: .string), help: "The types to send by email, or all or none.",
+        reach: .flag)
+    private static let pushKinds = Key(
+        optional: "push", .list(of: .string),
+        help: "The types to send to browsers, or all or none.", reach: .flag)
 
     static let commands: [Command<CommandAction>] = [
         Command(
@@ -73,6 +79,16 @@ struct SearchCommands {
             "notifications", summary: "List your notifications, newest first.",
             sections: [HelpSection("Options", [marksRead, limit]), FileCommands.connection],
             action: CommandAction { try SearchCommands($0).listNotifications() }),
+        Command(
+            "notification-settings", summary: "Show or choose which notifications are sent to you.",
+            discussion: "Security alerts are always sent by email.",
+            examples: [
+                Example(
+                    "cairn notification-settings --mail shared,commented --push none",
+                    "Sends only shares and comments, and only by email.")
+            ],
+            sections: [HelpSection("Options", [mailKinds, pushKinds]), FileCommands.connection],
+            action: CommandAction { try SearchCommands($0).chooseNotifications() }),
     ].map { $0.listed(under: "File commands") }
 
     private let settings: Settings
@@ -189,13 +205,46 @@ struct SearchCommands {
                 table.add([
                     secondsText(notification.time.preciseText),
                     notification.isRead ? "read" : "unread",
-                    notification.sentence,
+                    notification.text ?? "\(notification.kind.rawValue) \(notification.name ?? "")",
                 ])
             }
             return table.text
         }
         if settings[Self.marksRead], let newest = notifications.first {
             try client.call(API.MarkNotificationsRead { $0.notification = newest.id })
+        }
+    }
+
+    private func chooseNotifications() throws {
+        var update = API.UpdateNotificationSettings()
+        update.mail = try settings[Self.mailKinds].map(Self.kinds)
+        update.push = try settings[Self.pushKinds].map(Self.kinds)
+        if update.mail != nil || update.push != nil { try client.call(update) }
+        let chosen = try client.call(API.GetNotificationSettings())
+        var table = Table(["type", "mail", "push"])
+        for kind in API.Notification.Kind.allCases {
+            table.add(
+                [kind.rawValue]
+                    + [chosen.mail, chosen.push].map { $0.contains(kind) ? "on" : "off" }
+            )
+        }
+        let note =
+            chosen.sendsMail
+            ? chosen.email.map { "Mail goes to \($0)." }
+                ?? "Your account has no email address; an administrator can add one."
+            : "This cluster doesn't send mail."
+        settings.say("\(table.text)\n\n\(note)", chosen.json)
+    }
+
+    private static func kinds(_ words: [String]) throws -> [API.Notification.Kind] {
+        if words == ["all"] { return API.Notification.Kind.allCases }
+        return try words.filter { $0 != "none" }.map { word in
+            guard let kind = API.Notification.Kind(rawValue: word) else {
+                throw UsageError(
+                    description: "there is no type \(word); `cairn notification-settings` lists "
+                        + "the types")
+            }
+            return kind
         }
     }
 
@@ -224,22 +273,6 @@ struct SearchCommands {
             return Terminal.escaped(
                 item.id.hasPrefix(ownDrive)
                     ? path : "id:\(item.id)  \(path.dropFirst()) (owned by \(owner))")
-        }
-    }
-}
-
-extension API.Notification {
-    fileprivate var sentence: String {
-        let (user, item) = (userName ?? "A user", "\"\(name ?? "")\"")
-        return switch kind {
-        case .shared: "\(user) shared \(item) with you"
-        case .commented: "\(user) commented on \(item)"
-        case .conflict: "\(item) was saved as a conflicted copy"
-        case .quota: "Your storage is 90% full"
-        case .accessRequested: "\(user) requests access to \(item)"
-        case .infected: "A virus was found in \(item)"
-        case .security: "Your account's credentials were changed"
-        case .linkUpload: "Files were uploaded to \(item) through a link"
         }
     }
 }

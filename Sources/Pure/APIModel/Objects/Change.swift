@@ -113,6 +113,7 @@ extension API {
         package var isRead = false
         package var userName: String?
         package var shareWith: String?
+        package var text: String?
         package var item: String?
         package var name: String?
 
@@ -123,6 +124,22 @@ extension API {
             .required("is_read", \.isRead), .optional("user_name", \.userName),
             .optional("share_with", \.shareWith, "For an access request: the name to share with."),
             .optional("file_id", \.item), .optional("name", \.name),
+            .optional("text", \.text, "The notification as an English sentence."),
+        ]
+    }
+
+    package struct NotificationSettings: APIObject {
+        package var mail: [Notification.Kind] = []
+        package var push: [Notification.Kind] = []
+        package var email: String?
+        package var sendsMail = false
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("mail", \.mail, "The types that are sent by email."),
+            .required("push", \.push, "The types that are sent to subscribed browsers."),
+            .nullable("email", \.email, "Your address, which an administrator sets."),
+            .required("sends_mail", \.sendsMail, "Whether the cluster has a mail server."),
         ]
     }
 }

@@ -227,6 +227,7 @@ extension API {
         package var id = ""
         package var name: String?
         package var loginLink: String?
+        package var mailedTo: String?
         package var password: String?
         package var expires: WallTime?
 
@@ -236,6 +237,7 @@ extension API {
             .optional("name", \.name),
             .optional(
                 "login_link", \.loginLink, "Opens the page where the user chooses a password."),
+            .optional("mailed_to", \.mailedTo, "The address to which the link is being mailed."),
             .optional("password", \.password, "A temporary password, for use without a browser."),
             .optional("expires_at", \.expires, "The expiry of the link and the password."),
         ]

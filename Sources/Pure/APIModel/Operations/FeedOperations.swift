@@ -174,6 +174,32 @@ extension API {
         package static let fields: [Field<Self>] = [.required("notification_id", \.notification)]
     }
 
+    package struct GetNotificationSettings: APIOperation {
+        package typealias Output = NotificationSettings
+        package static let definition = OperationDefinition(
+            .get, "me/notification-settings", "Show which notifications are sent to you.",
+            access: .read)
+
+        package init() {}
+        package static let fields: [Field<Self>] = []
+    }
+
+    package struct UpdateNotificationSettings: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .patch, "me/notification-settings", "Choose which notifications are sent to you.",
+            access: .write)
+
+        package var mail: [Notification.Kind]?
+        package var push: [Notification.Kind]?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .optional("mail", \.mail, "The types to send by email. `security` is always sent."),
+            .optional("push", \.push, "The types to send to subscribed browsers."),
+        ]
+    }
+
     package struct RequestAccess: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(

@@ -31,6 +31,8 @@ package struct Setting: Sendable {
     package static let searchVersion = FormatVersion.jobs
     /// The format version from which sessions can subscribe to web push.
     package static let pushVersion = FormatVersion.jobs
+    /// The format version from which notifications are sent, and users choose their kinds.
+    package static let mailVersion = FormatVersion.jobs
 
     init(
         _ name: String, _ kind: Kind, since version: UInt32 = 0, formerDefault: UInt64? = nil,
@@ -86,7 +88,8 @@ package struct Setting: Sendable {
         auditTime, clusterTitle, trustedProxies, clusterURL, embeddingsAPIKey, embeddingsDimensions,
         embeddingsSimilarityMin, embeddingsModel, embeddingsQueryRate, embeddingsQueryTime,
         embeddingsURL, garbageCollectionInterval,
-        linksAllowed, nodeLostTime, pushAllowsPrivate, pushEnabled, repairRate,
+        linksAllowed, mailCredentials, mailDelay, mailSender, mailInterval, mailServer,
+        nodeLostTime, pushAllowsPrivate, pushEnabled, repairRate,
         repairRateBusy, requestsOfAccount, requestsOfAddress, scanMode, scanSizeMax, scrubTime,
         searchEnabled,
         searchLanguage, automaticShards,
@@ -151,6 +154,21 @@ package struct Setting: Sendable {
     package static let linksAllowed = Setting(
         "links.allowed", .flag(default: true),
         "Whether files may be shared with anyone who has a link.")
+    package static let mailCredentials = Setting(
+        "mail.credentials", .text(byteCountMax: 1_024, default: ""), since: mailVersion,
+        isSecret: true, "The encrypted login for the mail server, from `cairn admin mail set`.")
+    package static let mailDelay = Setting(
+        "mail.delay", .duration(second...day, default: 5 * 60 * second), since: mailVersion,
+        "How long a notification stays unseen before it is mailed.")
+    package static let mailSender = Setting(
+        "mail.from", .text(byteCountMax: 254, default: ""), since: mailVersion,
+        "The sender's address of all mail.")
+    package static let mailInterval = Setting(
+        "mail.interval", .duration(second...7 * day, default: 15 * 60 * second), since: mailVersion,
+        "The shortest time between two mails with a user's notifications.")
+    package static let mailServer = Setting(
+        "mail.server", .text(byteCountMax: 255, default: ""), since: mailVersion,
+        "The SMTP server, from `cairn admin mail set`. Without one, no mail is sent.")
     package static let nodeLostTime = Setting(
         "node.lost-timeout", .duration(60 * second...30 * day, default: 15 * 60 * second),
         "How long a node may be down before its replicas and chunks are rebuilt elsewhere.")
@@ -221,6 +239,8 @@ package struct Setting: Sendable {
 }
 
 extension SettingsAnswer {
+    package var sendsMail: Bool { self[.mailServer].text != "" }
+
     /// Returns a setting's value, or its default if the cluster doesn't have the setting yet.
     package subscript(setting: Setting) -> SettingValue {
         settings.first { $0.name == setting.name }?.value ?? setting.defaultValue

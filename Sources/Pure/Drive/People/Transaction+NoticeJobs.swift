@@ -17,7 +17,7 @@ package enum MailSubject {
 // 4. A full queue drops the job, and never fails the command that caused the notification.
 extension Transaction {
     private static let ownMailCountMax = 10
-    private static let hour = 3_600 * JobLimits.second
+    static let hour = 3_600 * JobLimits.second
     /// A new drive gets its first notifications before a worker has enabled any kind in it.
     private static let catchUpTime = 600 * JobLimits.second
 

@@ -26,6 +26,25 @@ extension Transaction {
         try notify(NoticeRow(kind: .quota, time: time))
     }
 
+    /// Notifies the owner of a file that came through a link. Within an hour, a folder gets one
+    /// unseen notification and the drive `requestCountMax`, so that guests can't displace others.
+    func notifyOfLinkUpload(into folder: AncestorWalk) throws(Failure) {
+        // Only a drive with job queues is sure to be at a format version that has this kind.
+        guard actor.link != nil, actor.user != drive.owner, !drive.jobQueues.isEmpty else { return }
+        let last = (drive.noticeNext ?? 1) - 1
+        var count = 0
+        for back in 0..<min(last - min(last, drive.noticeSeen ?? 0), Self.searchedNoticeCount) {
+            guard let row = try row(NoticeRow.self, at: keys.notice(last - back)),
+                age(of: row) < Self.hour
+            else { break }
+            guard row.kind == .linkUpload else { continue }
+            count += 1
+            if row.item == folder.number || count == Self.requestCountMax { return }
+        }
+        try notify(
+            NoticeRow(kind: .linkUpload, time: time, item: folder.number, name: folder.item.name))
+    }
+
     /// The limit on one account's unseen access requests among the last `searchedNoticeCount`
     /// notifications.
     private static let requestCountMax = 10

@@ -20,6 +20,7 @@ extension Transaction {
             guard create.kind == .file else { throw refusal(.notAFile, item: entry.item) }
             try setCurrent(version(of: content, modified: entry.modified), in: &entry)
         }
+        if create.kind == .file { try notifyOfLinkUpload(into: parent) }
         return try add(ItemRow(parent: parent.number, name: name), entry)
     }
 

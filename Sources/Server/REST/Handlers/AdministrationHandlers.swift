@@ -151,6 +151,7 @@ extension API.Invitation {
         self.init()
         id = "\(invitation.account)"
         loginLink = invitation.link(at: origin.url)
+        mailedTo = invitation.mailedTo
         password = invitation.password
         expires = invitation.expires
     }

@@ -12,7 +12,7 @@ extension RESTService {
         Route(listChanges), Route(waitForChanges), Route(responding: openEvents),
         Route(listActivity), Route(listItemActivity), Route(registerDevice), Route(listDevices),
         Route(removeDevice), Route(listNotifications), Route(markNotificationsRead),
-        Route(requestAccess),
+        Route(getNotificationSettings), Route(updateNotificationSettings), Route(requestAccess),
     ]
 
     private func listChanges(_ input: API.ListChanges, _ call: APICall) async throws -> API.Changes
@@ -139,6 +139,30 @@ extension RESTService {
         return API.NoContent()
     }
 
+    private func getNotificationSettings(_: API.GetNotificationSettings, _ call: APICall)
+        async throws -> API.NotificationSettings
+    {
+        let email = try await authenticator.account(for: call.caller).email
+        let chosen = try await files.notificationSettings(for: call.caller)
+        var settings = API.NotificationSettings()
+        settings.mail = chosen.mail.map { .init($0) }
+        settings.push = chosen.push.map { .init($0) }
+        settings.email = email
+        settings.sendsMail = try await authenticator.sendsMail()
+        return settings
+    }
+
+    private func updateNotificationSettings(
+        _ input: API.UpdateNotificationSettings, _ call: APICall
+    ) async throws -> API.NoContent {
+        func kinds(_ named: [API.Notification.Kind]) -> [UserNotification.Kind] {
+            UserNotification.Kind.allCases.filter { named.contains(.init($0)) }
+        }
+        try await files.setNotificationKinds(
+            mail: input.mail.map(kinds), push: input.push.map(kinds), for: call.caller)
+        return API.NoContent()
+    }
+
     private func requestAccess(_ input: API.RequestAccess, _ call: APICall) async throws
         -> API.NoContent
     {
@@ -212,8 +236,20 @@ extension API.Notification {
     fileprivate init(_ notification: UserNotification) {
         self.init()
         id = notification.id
-        kind =
-            switch notification.kind {
+        kind = Kind(notification.kind)
+        text = notification.text
+        time = notification.time
+        isRead = notification.isRead
+        shareWith = notification.requester
+        item = notification.item?.id.description
+        name = notification.item?.name
+    }
+}
+
+extension API.Notification.Kind {
+    fileprivate init(_ kind: UserNotification.Kind) {
+        self =
+            switch kind {
             case .shared: .shared
             case .commented: .commented
             case .conflict: .conflict
@@ -223,10 +259,5 @@ extension API.Notification {
             case .security: .security
             case .linkUpload: .linkUpload
             }
-        time = notification.time
-        isRead = notification.isRead
-        shareWith = notification.requester
-        item = notification.item?.id.description
-        name = notification.item?.name
     }
 }

@@ -1,5 +1,5 @@
 package import Identity
-internal import Schema
+package import Schema
 package import World
 
 package struct UserNotification: Sendable {
@@ -16,9 +16,10 @@ package struct UserNotification: Sendable {
     /// The user name of the account that requests access, if this is an access request and that
     /// account is active.
     package let requester: String?
+    package let text: String
 }
 
-// A user's notifications: shares, comments, conflicts, quota warnings and access requests.
+// A user's notifications, such as of shares, comments and access requests.
 extension Files {
     /// Lists the caller's notifications, newest first.
     package func notifications(_ page: PageRequest, for caller: Caller) async throws -> ResultPage<
@@ -48,7 +49,8 @@ extension Files {
                     time: WallTime(stored: row.time), isRead: notice.sequence <= found.seen,
                     user: row.user.map { AccountID(rawValue: $0) },
                     item: row.item.map { (ItemID(drive: drive, number: $0), row.name ?? "") },
-                    requester: requester.flatMap { requesters[$0] ?? nil }))
+                    requester: requester.flatMap { requesters[$0] ?? nil },
+                    text: await sentence(for: row)))
         }
         let hasMore = after > 0 && found.notices.first?.sequence == after + 1
         return ResultPage(
@@ -79,7 +81,7 @@ extension Files {
         } catch let error as DriveError where error.code == .noDrive {}
     }
 
-    private func notices(_ question: NoticesQuery, _ caller: Caller) async throws -> NoticesAnswer {
+    package func notices(_ question: NoticesQuery, _ caller: Caller) async throws -> NoticesAnswer {
         guard
             case .notices(let page) = try await query(.notices(question), in: caller.drive, caller)
         else { throw ServiceError.unexpectedAnswer }
@@ -97,7 +99,7 @@ extension Files {
 }
 
 extension UserNotification.Kind {
-    fileprivate init(_ stored: NoticeKind) {
+    init(_ stored: NoticeKind) {
         self =
             switch stored {
             case .shared: .shared

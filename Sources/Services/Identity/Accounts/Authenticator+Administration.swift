@@ -31,6 +31,8 @@ package struct AccountChange: Sendable {
 package struct Invitation: Sendable {
     package let account: AccountID
     package let password: String
+    /// The address to which the link is being mailed, if any.
+    package var mailedTo: String?
 
     package var expires: WallTime { WallTime(stored: TemporaryPassword.end(of: password)) }
 
@@ -73,7 +75,7 @@ extension Authenticator {
                     isAdministrator: new.isAdministrator, password: verifier,
                     byteCountMax: new.quota))
         }
-        return Invitation(account: AccountID(rawValue: account ?? 0), password: password)
+        return await invitation(for: AccountID(rawValue: account ?? 0), with: password)
     }
 
     /// Updates an account. A password reset requires the caller to authenticate again, and returns
@@ -107,7 +109,15 @@ extension Authenticator {
                 account: id.rawValue, password: verifier, revokesTokens: true)
             return .changeAccount(parts)
         }
-        return Invitation(account: id, password: password)
+        await report(.passwordReset, to: id, by: caller)
+        return await invitation(for: id, with: password)
+    }
+
+    /// If the mail can't be queued, the administrator still has to get the link.
+    private func invitation(for id: AccountID, with password: String) async -> Invitation {
+        Invitation(
+            account: id, password: password,
+            mailedTo: try? await mailLoginLink(with: password, to: id))
     }
 
     /// Runs a command that stores a temporary password. A retry gets the first attempt's password.

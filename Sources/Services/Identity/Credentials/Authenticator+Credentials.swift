@@ -53,6 +53,7 @@ extension Authenticator {
                     password: try await checker.hash(newPassword, for: caller.client),
                     session: session.number, revokesTokens: revokingTokens ? true : nil))
         }
+        await report(.passwordChanged, by: caller)
     }
 
     package func listTokens(for caller: Caller) async throws -> [TokenInfo] {
@@ -102,6 +103,7 @@ extension Authenticator {
                         account: caller.account.rawValue, kind: kind, hash: hash,
                         name: name, isReadOnly: isReadOnly, session: session.number))
             }
+            await report(.tokenCreated, named: name, by: caller)
             return (answer.number ?? 0, try request?.secret(in: answer.memo) ?? text)
         } catch let error as ControlError where error.code == .noAccountToken {
             throw Self.unauthorized

@@ -55,6 +55,7 @@ extension Authenticator {
                     account: account.account, revision: account.row.revision, secondFactor: factor,
                     step: step))
         }
+        await report(.twoFactorEnabled, by: caller)
         guard let request else { return codes }
         return try request.secret(in: answer.memo).split(separator: " ").map { String($0) }
     }
@@ -68,6 +69,7 @@ extension Authenticator {
             return .setSecondFactor(
                 SetSecondFactor(account: account.account, revision: account.row.revision))
         }
+        await report(.twoFactorDisabled, by: caller)
     }
 
     /// Returns whether the code is the current one-time code or a recovery code, and consumes it

@@ -107,6 +107,8 @@ extension Authenticator {
         {
             return nil
         }
+        let owner = Caller(found, isReadOnly: false, address: guest.address)
+        await report(.tokenCreated, named: approval.row.name, by: owner)
         return (found.account.row.name, token.text)
     }
 

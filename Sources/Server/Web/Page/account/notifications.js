@@ -1,4 +1,4 @@
-// The notifications page: shares, comments, conflicts and access requests. It is loaded on demand.
+// The notifications page, with shares, comments, access requests and alerts. It is loaded on demand.
 // `host` is { api, showError, openItem(id), refreshUser }.
 import { permissionPhrases } from "../sharing/access.js";
 import { errorMessage } from "../api/request.js";
@@ -13,6 +13,9 @@ const messagePrefixes = {
     // Show the username too, because anyone can choose any display name.
     access_requested: ({ user_name, share_with: name = user_name }) =>
         `${user_name}${name === user_name ? "" : ` (${name})`} requested access to `,
+    infected: () => "A virus was found in ",
+    security: ({ text }) => `${text}.`,
+    link_upload: () => "Files were uploaded through a link to ",
 };
 
 customElements.define(

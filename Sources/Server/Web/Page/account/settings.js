@@ -6,6 +6,7 @@ import { timeText } from "../base/format.js";
 import { openAuditLog } from "../sharing/audit-log.js";
 import { codeField, sendConfirmed } from "./confirm.js";
 import { openConnectDialog } from "./connect.js";
+import { notificationSettingsSection } from "./notification-settings.js";
 import { drawQRCode } from "./qr-code.js";
 import { unfinishedUploadsSection } from "./unfinished-uploads.js";
 
@@ -35,6 +36,7 @@ customElements.define(
             this.secondFactor = h("div", {});
             this.replaceChildren(
                 this.#themeSection(),
+                notificationSettingsSection(this.host),
                 this.#passwordSection(),
                 h("section", {}, h("h2", {}, "Two-factor authentication"), this.secondFactor),
                 h("section", {}, h("h2", {}, "Active sessions"), this.sessions),

@@ -28,16 +28,13 @@ function checkbox(label, name, checked) {
 }
 
 // Shows a user's login link. It can be shown only once, because the server stores only its hash.
-function showLoginLink(name, { login_link: link, expires_at: end }) {
+function showLoginLink(name, { login_link: link, expires_at: end, mailed_to: address }) {
+    const advice = address
+        ? `This link is being sent to ${address}, so that ${name} can set a password.`
+        : `Send this link to ${name} so they can set a password.`;
     const copied = h("p.hint", { role: "status" });
     openDialog(`Login link for ${name}`, [
-        h(
-            "p",
-            {},
-            `Send this link to ${name} so they can set a password. It can be used once and expires ${
-                timeText(end)
-            }.`,
-        ),
+        h("p", {}, `${advice} It can be used once and expires ${timeText(end)}.`),
         field("Link", {
             value: link,
             readonly: true,
@@ -312,13 +309,15 @@ customElements.define(
                             required: true,
                         }),
                         field("Display name", { name: "display_name" }),
+                        field("Email address", { name: "email", type: "email" }),
                     ],
                     "Create invitation link",
-                    async ({ name, display_name: displayName }) => {
+                    async ({ name, display_name: displayName, email }) => {
                         if (!name.trim()) throw { message: "Enter a name." };
                         const created = await this.host.api("POST", "admin/users", {
                             name: name.trim(),
                             ...(displayName.trim() && { display_name: displayName.trim() }),
+                            ...(email && { email }),
                         });
                         close();
                         this.#load();

@@ -1,0 +1,86 @@
+internal import Control
+internal import Drive
+package import Identity
+package import Schema
+
+/// The kinds of notifications that a user gets outside the web page.
+package struct NotificationSettings: Sendable {
+    package let mail: [UserNotification.Kind]
+    package let push: [UserNotification.Kind]
+}
+
+// What mail and web push need: the user's choice of kinds, and a notification as a sentence.
+extension Files {
+    package func notificationSettings(for caller: Caller) async throws -> NotificationSettings {
+        let muted = try await notices(NoticesQuery(after: .max, countMax: 1), caller).muted
+        return NotificationSettings(
+            mail: NoticeKind.allCases.filter { $0.isMailed(with: muted) }.map { .init($0) },
+            push: NoticeKind.allCases.filter { !$0.isIn(muted?.push ?? 0) }.map { .init($0) })
+    }
+
+    /// Chooses the kinds to send. A nil list stays unchanged. Security mail can't be turned off.
+    package func setNotificationKinds(
+        mail: [UserNotification.Kind]?, push: [UserNotification.Kind]?, for caller: Caller
+    ) async throws {
+        func others(than wanted: [UserNotification.Kind]) -> UInt64 {
+            NoticeKind.allCases.filter { !wanted.contains(.init($0)) }.reduce(0) { $0 | $1.bit }
+        }
+        try await authenticator.requireFormatVersion(Setting.mailVersion)
+        let mute = MuteNotices(mail: mail.map(others), push: push.map(others))
+        _ = try await change(
+            .changeNotices(ChangeNotices(step: .mute(mute))), in: caller.drive, caller,
+            request: caller.request)
+    }
+
+    /// Describes a notification in one line, without a full stop.
+    package func sentence(for notice: NoticeRow) async -> String {
+        var user = "A user"
+        if let id = notice.user.map(AccountID.init(rawValue:)) {
+            user = await directory.name(of: id)
+            // Anyone can choose any display name, so a request also shows the unique name.
+            if notice.kind == .accessRequested, let name = await directory.userName(of: id),
+                name != user
+            {
+                user += " (\(name))"
+            }
+        }
+        return notice.sentence(by: user)
+    }
+}
+
+extension NoticeRow {
+    fileprivate func sentence(by user: String) -> String {
+        let item = "\"\(name ?? "")\""
+        let text =
+            switch kind {
+            case .shared: "\(user) shared \(item) with you"
+            case .commented: "\(user) commented on \(item)"
+            case .conflict: "\(item) was saved as a conflicted copy"
+            case .quota: "Your storage is 90% full"
+            case .accessRequested: "\(user) requests access to \(item)"
+            case .infected: "A virus was found in \(item)" + (detail.map { ": \($0)" } ?? "")
+            case .security: securityText + (detail.map { " from \($0)" } ?? "")
+            case .linkUpload: "Files were uploaded to \(item) through a link"
+            }
+        // A name mustn't begin a line of its own, or reverse the words after it.
+        return String(
+            String.UnicodeScalarView(
+                text.unicodeScalars.map {
+                    switch $0.value {
+                    case ..<0x20, 0x7f...0x9f, 0x2028...0x202e, 0x2066...0x2069: " "
+                    default: $0
+                    }
+                }))
+    }
+
+    private var securityText: String {
+        switch event {
+        case .passwordChanged: "Your password was changed"
+        case .passwordReset: "An administrator reset your password"
+        case .twoFactorEnabled: "Two-factor authentication was turned on"
+        case .twoFactorDisabled: "Two-factor authentication was turned off"
+        case .tokenCreated: "The access token \"\(name ?? "")\" was created"
+        case nil: "Your credentials were changed"
+        }
+    }
+}

@@ -1,0 +1,71 @@
+internal import Cluster
+internal import Control
+internal import Drive
+internal import KeyValue
+internal import Schema
+
+// What an account's owner is told about their credentials.
+//
+// 1. The control group has changed the credentials before the owner's drive is told. A failure of
+//    the drive doesn't fail the request, because the change has been made.
+// 2. Mail goes only to the account's address, which only administrators set. So no user can make
+//    the cluster write to strangers.
+extension Authenticator {
+    /// Adds a security notification to an account's drive. A retry of the request adds no second.
+    func report(
+        _ event: SecurityEvent, named name: String? = nil, to id: AccountID? = nil,
+        by caller: Caller
+    ) async {
+        guard options.notifiesOwners,
+            (try? await requireFormatVersion(Setting.mailVersion)) != nil,
+            let owner = try? await account(AccountQuery(account: (id ?? caller.account).rawValue))
+        else { return }
+        var notice = NoticeRow(kind: .security, time: 0, name: name)
+        notice.event = event
+        notice.detail = id == nil ? caller.actor.address : nil
+        let transaction = DriveTransaction(
+            drive: owner.drive, actor: Schema.Actor(user: owner.account.account),
+            operations: [DriveOperation(action: .changeNotices(ChangeNotices(step: .add(notice))))],
+            request: caller.request?.id)
+        try? await send(.transaction(transaction), toDriveOf: owner)
+    }
+
+    /// Queues a mail with the link for a temporary password, in place of any earlier such mail.
+    /// Returns the address, or nil if the cluster sends no mail or the account has no address.
+    package func mailLoginLink(with password: String, to id: AccountID) async throws -> String? {
+        guard try await sendsMail(),
+            let owner = try await account(AccountQuery(account: id.rawValue)),
+            owner.account.row.status == .active, let address = owner.account.row.email
+        else { return nil }
+        let sealed = try await sealer().seal(Array(password.utf8), context: Self.linkContext(id))
+        let put = PutJob(subject: MailSubject.loginLink, payload: sealed, delay: 0)
+        try await send(
+            .job(JobCommand(drive: owner.drive, kind: .mail, step: .put(put))), toDriveOf: owner)
+        return address
+    }
+
+    /// The invitation in the payload of a job that `mailLoginLink` has queued.
+    package func invitation(in payload: [UInt8], for id: AccountID) async throws -> Invitation? {
+        try await sealer().open(payload, context: Self.linkContext(id)).map {
+            Invitation(account: id, password: String(decoding: $0, as: UTF8.self))
+        }
+    }
+
+    package func sendsMail() async throws -> Bool { try await settings().sendsMail }
+
+    private static func linkContext(_ id: AccountID) -> [UInt8] {
+        Array("login link".utf8) + [UInt8](fixed: id.rawValue)
+    }
+
+    /// An account that has never used its drive has none yet.
+    private func send(_ body: DriveCommandBody, toDriveOf owner: AccountAnswer) async throws {
+        var answer = try await groups.command(drive: owner.drive, body, until: deadline)
+        if answer.refused?.code == .noDrive {
+            let create = CreateDrive(
+                drive: owner.drive, owner: owner.account.account, byteCountMax: owner.byteCountMax)
+            _ = try await groups.command(drive: owner.drive, .createDrive(create), until: deadline)
+            answer = try await groups.command(drive: owner.drive, body, until: deadline)
+        }
+        if let refused = answer.refused { throw refused }
+    }
+}

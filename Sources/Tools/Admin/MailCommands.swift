@@ -1,0 +1,186 @@
+internal import Cluster
+internal import CommandLine
+internal import Control
+internal import JSON
+internal import NativeClient
+internal import Outbound
+internal import Platform
+internal import Schema
+internal import World
+
+/// Commands that set up and test the cluster's mail server.
+struct MailCommands {
+    private static let server = Key(
+        required: "server", .string,
+        help: "smtp://HOST:587 for STARTTLS, or smtps://HOST:465 for TLS.")
+    private static let sender = Key(
+        required: "from", .string, help: "The sender's email address.", reach: .flag)
+    private static let credentials = Key(
+        optional: "credentials", .path, help: "A file with one line: USER:PASSWORD.", reach: .flag)
+    private static let recipient = Key(
+        required: "recipient", .string, help: "The email address to send to.")
+
+    static let command = AdminCLICommand(
+        group: "mail", summary: "Send notifications and login links by email.",
+        commands: [
+            Command(
+                "set", summary: "Send mail through an SMTP server.",
+                discussion:
+                    "The server needs TLS with a trusted certificate, unless it is localhost. "
+                    + "Links in mail use the setting `cluster.url`, so set that first.",
+                examples: [
+                    Example(
+                        "cairn admin mail set smtp://mail.example.org:587 --from cairn@example.org "
+                            + "--credentials smtp.txt", "Sends mail with a login.")
+                ], arguments: [server],
+                sections: [
+                    HelpSection("Options", [sender, credentials, AdminCommands.dryRun]),
+                    ClusterConnectionFlags.section,
+                ], action: .mailSet),
+            Command(
+                "test", summary: "Send a mail from a gateway, and print the server's answer.",
+                arguments: [recipient], sections: [ClusterConnectionFlags.section],
+                action: .mailTest),
+            Command(
+                "show", summary: "Show the mail settings, without the credentials.",
+                sections: [ClusterConnectionFlags.section], action: .mailShow),
+            Command(
+                "off", summary: "Stop sending mail, and discard the credentials and unsent mail.",
+                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .mailOff),
+        ])
+
+    let admin: AdminCommands
+    private var settings: Settings { admin.settings }
+
+    func run(_ job: AdminSubcommand) async throws {
+        switch job {
+        case .mailSet: try await set()
+        case .mailTest: try await test()
+        case .mailOff: try await off()
+        default: try await show()
+        }
+    }
+
+    private func set() async throws {
+        guard let server = SMTPServer(settings[Self.server]) else {
+            throw UsageError(
+                description: "the server must be smtp://HOST:PORT or smtps://HOST:PORT; a user "
+                    + "name and password go into --credentials")
+        }
+        guard let sender = MailAddress(settings[Self.sender]) else {
+            throw UsageError(description: "--from must be an address, such as cairn@example.org")
+        }
+        let credentials = try settings[Self.credentials].map(Self.readCredentials)
+        guard WebOrigin(try await current()[.clusterURL].text ?? "") != nil else {
+            throw AdminCommands.Refused(
+                description: "links in mail need the address of the web page; first run `cairn "
+                    + "admin settings set cluster.url https://cairn.example.org`")
+        }
+        if settings.isDryRun { return settings.plan(["send mail through \(server) as \(sender)"]) }
+        var sealed = ""
+        if let credentials {
+            let seal = SealMailCredentials(server: server.description, credentials: credentials)
+            sealed = try await ask(.seal(seal))
+        }
+        // The server comes last, because it turns mail on.
+        try await put([(.mailCredentials, sealed), (.mailSender, "\(sender)")])
+        try await put([(.mailServer, "\(server)")])
+        admin.say(
+            "Mail is sent through \(server). Check it with `cairn admin mail test ADDRESS`.",
+            object([("server", .string("\(server)")), ("from", .string("\(sender)"))]))
+    }
+
+    private static func readCredentials(at path: String) throws -> String {
+        let lines = try SmallFile.text(at: path).split(whereSeparator: \.isNewline)
+        guard lines.count == 1, lines[0].dropFirst().contains(":"), lines[0].utf8.count <= 400,
+            !lines[0].utf8.contains(0)
+        else {
+            throw UsageError(
+                description: "\(path) must have one line of at most 400 bytes: USER:PASSWORD")
+        }
+        return String(lines[0])
+    }
+
+    private func test() async throws {
+        guard let recipient = MailAddress(settings[Self.recipient]) else {
+            throw UsageError(description: "the recipient must be an email address")
+        }
+        _ = try await current()
+        let reply = try await ask(.test(SendTestMail(address: recipient.description)))
+        admin.say("The server has accepted the mail: \(reply)", object([("reply", .string(reply))]))
+    }
+
+    private func show() async throws {
+        let values = try await current()
+        let (server, sender) = (values[.mailServer].text ?? "", values[.mailSender].text ?? "")
+        let hasCredentials = values[.mailCredentials].text != ""
+        let page = values[.clusterURL].text ?? ""
+        admin.say(
+            values.sendsMail
+                ? "Server: \(server)\nFrom: \(sender)\nCredentials: "
+                    + "\(hasCredentials ? "stored" : "none")\nLinks: \(page)"
+                : "Mail is off. `cairn admin mail set` turns it on.",
+            object([
+                ("enabled", .boolean(values.sendsMail)), ("server", .string(server)),
+                ("from", .string(sender)), ("has_credentials", .boolean(hasCredentials)),
+                ("url", .string(page)),
+            ]))
+    }
+
+    private func off() async throws {
+        _ = try await current()
+        if settings.isDryRun { return settings.plan(["stop sending mail"]) }
+        try await put([(.mailServer, ""), (.mailCredentials, "")])
+        admin.say("Mail is off.", object([("enabled", .boolean(false))]))
+    }
+
+    /// Mails a new login link, and returns the address. Returns nil if no mail is sent.
+    func sendLoginLink(with password: String, to account: UInt64) async -> String? {
+        guard (try? await current())?.sendsMail == true else { return nil }
+        do {
+            let address = try await ask(
+                .loginLink(SendLoginLink(account: account, password: password)))
+            return address.isEmpty ? nil : address
+        } catch {
+            // The account has its new password, so the link must still be printed.
+            Terminal.say("The link couldn't be mailed: \(error)\n")
+            return nil
+        }
+    }
+
+    private func put(_ values: [(Setting, String)]) async throws {
+        for (setting, text) in values {
+            try await admin.cluster.control(
+                text.isEmpty
+                    ? .resetSetting(ResetSetting(name: setting.name))
+                    : .putSetting(PutSetting(name: setting.name, value: SettingValue(text: text))))
+        }
+    }
+
+    private func current() async throws -> SettingsAnswer {
+        guard case .settings(let all) = try await admin.cluster.control(.settings(SettingsQuery())),
+            all.settings.contains(where: { $0.name == Setting.mailServer.name })
+        else {
+            throw AdminCommands.Refused(
+                description: "mail can be sent once the cluster's upgrade is finished; check "
+                    + "`cairn admin upgrade status`")
+        }
+        return all
+    }
+
+    /// Asks the first gateway that is reachable, because gateways are the nodes that send mail.
+    private func ask(_ step: ClientMailStep) async throws -> String {
+        for node in try await admin.cluster.nodes()
+        where node.row.state == .active && node.row.roles.gateway {
+            guard let address = node.row.addressForClients,
+                (try? await admin.cluster.ask(address, .status(ClientStatus()))) != nil
+            else { continue }
+            let answer = try await admin.cluster.ask(
+                [address], .mail(ClientMail(step: step)), isAlone: false, timeout: .seconds(45),
+                silenceMax: .seconds(45))
+            if case .done(let done) = answer { return String(decoding: done.answer, as: UTF8.self) }
+        }
+        throw AdminCommands.Refused(
+            description: "no gateway is reachable; see `cairn admin status`")
+    }
+}
