@@ -138,7 +138,8 @@ let package = Package(
             uses: [
                 "APIModel", "Cluster", "Coding", "Control", "Crypto", "DAV", "Embeddings", "Files",
                 "Frontend",
-                "HTTP", "Identity", "Jobs", "JSON", "Mail", "Node", "Platform", "Replication",
+                "HTTP", "Identity", "Jobs", "JSON", "Mail", "Node", "Platform", "Push",
+                "Replication",
                 "REST", "S3",
                 "Scanner", "Schema", "Telemetry", "Thumbnails", "Web", "World",
             ]),
@@ -172,6 +173,12 @@ let package = Package(
             uses: [
                 "Control", "Descriptors", "Files", "Identity", "Jobs", "KeyValue", "Schema",
                 "World",
+            ]),
+        module(
+            "Push", in: "Server",
+            uses: [
+                "Coding", "Control", "Crypto", "Files", "Identity", "Jobs", "JSON", "Outbound",
+                "Schema", "Telemetry", "World",
             ]),
         module(
             "Thumbnails", in: "Server",
@@ -431,7 +438,8 @@ let package = Package(
         tests(
             of: "Identity",
             uses: [
-                "Accounts", "Cluster", "ControlModel", "Crypto", "Journal", "KeyValue", "Raft",
+                "Accounts", "Cluster", "Coding", "ControlModel", "Crypto", "Journal", "KeyValue",
+                "Raft",
                 "Replication", "Requests", "Schema", "VirtualWorld", "World",
             ]),
         tests(of: "IgnoreRules"),

@@ -19,9 +19,9 @@ TESTS = Path(__file__).parent
 SCRIPTS = [path for path in SOURCES if path.suffix == ".js"] + [TESTS / "units.js"]
 # Deno doesn't know these globals.
 BROWSER_GLOBALS = set("""
-    CSS ClipboardItem Element HTMLElement Highlight IntersectionObserver NodeFilter ResizeObserver clients
+    CSS ClipboardItem Element HTMLElement Highlight IntersectionObserver NodeFilter Notification ResizeObserver clients
     customElements document getSelection history indexedDB innerHeight innerWidth matchMedia
-    requestAnimationFrame skipWaiting visualViewport""".split())
+    registration requestAnimationFrame skipWaiting visualViewport""".split())
 IMPORT = re.compile(r'^import \{([\w,\s]+)\} from "(\.\.?/[\w./-]+\.js)";$', re.MULTILINE)
 EXPORT = re.compile(r"^export (?:const|class|function|async function) (\w+)", re.MULTILINE)
 

@@ -34,6 +34,9 @@ import Testing
     private static let revoke = "DELETE shares/{share_id}"
     private static let device = #"POST devices/register {"device_name":"phone"}"#
     private static let token = #"POST me/tokens {"name":"program"}"#
+    private static let subscribe =
+        #"POST me/push {"endpoint":"https://localhost/1","auth":"BTBZMqHH6r4Tts7J_aSIgg","p256dh":""#
+        + "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4\"}"
     private static let account = #"POST admin/users {"name":"{name}"}"#
     private static let group = #"POST admin/groups {"name":"{name}"}"#
     private static let member = "admin/groups/{group_id}/members/{user_id}"
@@ -111,6 +114,8 @@ import Testing
         Case(send: #"POST me/access-keys {"name":"backup"}"#),
         Case(send: #"POST me/login-flows {"flow":"{flow}"}"#),
         Case(before: token, "GET me/tokens", send: "DELETE me/tokens/{token_id}"),
+        Case(send: "DELETE me/push", between: subscribe),
+        Case(send: subscribe, between: "DELETE me/push"),
         Case(send: account),
         Case(
             before: account,
@@ -415,7 +420,7 @@ import Testing
         func state() throws -> [String] {
             try [
                 "activity?limit=1", "me", "me/tokens", "devices", "notifications",
-                "me/notification-settings", "admin/users",
+                "me/notification-settings", "me/push", "admin/users",
                 "admin/groups", "admin/domains",
             ].map { path in
                 let answer = try send("GET " + path)

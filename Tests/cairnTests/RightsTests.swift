@@ -147,6 +147,9 @@ import Testing
             GET me/tokens
             POST me/tokens {"name":"program"}
             POST me/access-keys {"name":"backup"}
+            GET me/push
+            POST me/push {}
+            DELETE me/push
             POST me/login-flows {"flow":"x"}
             GET gateways
             GET users

@@ -8,6 +8,7 @@ internal import Jobs
 internal import Mail
 package import Node
 package import Platform
+internal import Push
 internal import Replication
 internal import REST
 internal import S3
@@ -54,8 +55,10 @@ package final class HTTPService: Sendable {
         let mailer = Mailer(authenticator)
         node.mail.setService { try await mailer.answer($0) }
         let mailJobs = MailJobs(mailer, files, logger: log.logger(for: "mail"))
+        let pushJobs = PushJobs(
+            files, authenticator, clock: SystemClock.shared, logger: log.logger(for: "push"))
         jobs = try BackgroundJobs(
-            [scanner] + handlers + [embedding, mailJobs], authenticator, node: node,
+            [scanner] + handlers + [embedding, mailJobs, pushJobs], authenticator, node: node,
             registry: registry,
             logger: log.logger(for: "jobs")
         )

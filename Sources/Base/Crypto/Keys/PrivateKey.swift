@@ -13,7 +13,7 @@ internal import COpenSSL
 
     let handle: OpaquePointer
 
-    private init(adopting handle: OpaquePointer) {
+    init(adopting handle: OpaquePointer) {
         unsafe self.handle = handle
     }
 

@@ -142,6 +142,17 @@ extension API {
         ]
     }
 
+    package struct PushStatus: APIObject {
+        package var key: String?
+        package var endpoint: String?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .nullable("public_key", \.key, "The VAPID key in Base64URL. Null if web push is off."),
+            .nullable("endpoint", \.endpoint, "Null if this session has no subscription."),
+        ]
+    }
+
     package struct NewAccessKey: APIObject {
         package var token = ""
         package var id = ""

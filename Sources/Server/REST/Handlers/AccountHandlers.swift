@@ -9,7 +9,7 @@ extension RESTService {
         Route(logIn), Route(getLoginLink), Route(logOut), Route(getMe), Route(changePassword),
         Route(createTwoFactorSecret), Route(enableTwoFactor), Route(disableTwoFactor),
         Route(listTokens), Route(createToken), Route(revokeToken), Route(findRecipients),
-        Route(createAccessKey),
+        Route(createAccessKey), Route(getPush), Route(subscribeToPush), Route(unsubscribeFromPush),
     ]
 
     private func logIn(_ input: API.LogIn, _ call: APICall) async throws -> API.Session {
@@ -68,6 +68,28 @@ extension RESTService {
             $0.users = found.users.map { API.UserName($0) }
             $0.groups = found.groups
         }
+    }
+
+    // MARK: Web push
+
+    private func getPush(_: API.GetPush, _ call: APICall) async throws -> API.PushStatus {
+        let status = try await authenticator.pushStatus(for: call.caller)
+        return API.PushStatus { ($0.key, $0.endpoint) = status }
+    }
+
+    private func subscribeToPush(_ input: API.SubscribeToPush, _ call: APICall) async throws
+        -> API.NoContent
+    {
+        try await authenticator.subscribeToPush(
+            at: input.endpoint, key: input.key, secret: input.secret, for: call.caller)
+        return API.NoContent()
+    }
+
+    private func unsubscribeFromPush(_: API.UnsubscribeFromPush, _ call: APICall) async throws
+        -> API.NoContent
+    {
+        try await authenticator.unsubscribeFromPush(for: call.caller)
+        return API.NoContent()
     }
 
     // MARK: Credentials

@@ -14,7 +14,7 @@ import { collectFiles } from "./uploads/collect-files.js";
 import { openLink, showSharedFile, showUploadPage } from "./sharing/guest.js";
 import { followPlace, refreshWhenVisible } from "./api/live-updates.js";
 import { toastArea } from "./base/toasts.js";
-import { isPanel, panelView, setUpPanels, showPanel } from "./navigation/panels.js";
+import { isPanel, panelView, renewPush, setUpPanels, showPanel } from "./navigation/panels.js";
 import { hasLoginLink, isConsentScreen, placeOf, urlOf } from "./navigation/places.js";
 import { refreshRoutes } from "./api/routes.js";
 import { searchFilters, searchForm, setUpSearch, showSearch } from "./navigation/search.js";
@@ -153,6 +153,7 @@ function registerServiceWorker() {
 // Does the startup work that can wait until the first listing is shown.
 async function finishStartup() {
     registerServiceWorker();
+    renewPush().catch(() => {});
     viewFromURL();
     if (state.user) offerInterrupted(showInterrupted);
     if (await refreshRoutes().catch(() => false)) {

@@ -1,5 +1,5 @@
-// Makes the page open offline. It caches only the page's own files, which are the same for all
-// users. User data is in `api/offline-cache.js`, and is deleted on logout.
+// Shows push messages, and makes the page open offline. It caches only the page's own files, which
+// are the same for all users. User data is in `api/offline-cache.js`, and is deleted on logout.
 //
 // 1. The page is always requested from the server first. So a new version appears on the next
 //    visit, and replaces the cached one.
@@ -94,4 +94,24 @@ function copyOf(response, text) {
     const headers = new Headers(response.headers);
     for (const name of ["Content-Encoding", "Content-Length", "Vary"]) headers.delete(name);
     return new Response(text, { headers });
+}
+
+addEventListener("push", (event) => {
+    const { title, body, tag, time } = event.data.json();
+    // A message that arrives twice has the same tag, and replaces its first copy.
+    event.waitUntil(registration.showNotification(title, { body, tag, timestamp: time }));
+});
+
+addEventListener("notificationclick", (event) => {
+    event.notification.close();
+    event.waitUntil(showNotificationsPage());
+});
+
+// An open tab navigates by itself, because loading the page again would interrupt its uploads.
+async function showNotificationsPage() {
+    const tabs = await clients.matchAll({ type: "window" });
+    const tab = tabs.find(({ url }) => new URL(url).pathname.startsWith(pageURL));
+    if (!tab) return clients.openWindow(`${pageURL}/notifications`);
+    tab.postMessage("notifications");
+    return tab.focus();
 }

@@ -7,6 +7,7 @@ import { openAuditLog } from "../sharing/audit-log.js";
 import { codeField, sendConfirmed } from "./confirm.js";
 import { openConnectDialog } from "./connect.js";
 import { notificationSettingsSection } from "./notification-settings.js";
+import { pushSection, renewPush } from "./push.js";
 import { drawQRCode } from "./qr-code.js";
 import { unfinishedUploadsSection } from "./unfinished-uploads.js";
 
@@ -28,6 +29,8 @@ customElements.define(
             openConnectDialog(api, () => settings?.#load());
         }
 
+        static renewPush = renewPush;
+
         connectedCallback() {
             this.className = "panel";
             this.sessions = h("ul.panel-list", {});
@@ -37,6 +40,7 @@ customElements.define(
             this.replaceChildren(
                 this.#themeSection(),
                 notificationSettingsSection(this.host),
+                pushSection(this.host),
                 this.#passwordSection(),
                 h("section", {}, h("h2", {}, "Two-factor authentication"), this.secondFactor),
                 h("section", {}, h("h2", {}, "Active sessions"), this.sessions),

@@ -80,6 +80,14 @@ export function clearSessionData() {
 // Deletes all of the account's data from this browser. Preferences such as the theme are kept.
 export async function clearAccountData() {
     savePreference("folders", {});
-    await Promise.all([clearSessionData(), clearSavedUploads()]);
+    savePreference("push", null);
+    await Promise.all([clearSessionData(), clearSavedUploads(), endPush().catch(() => {})]);
     logoutChannel?.postMessage("");
+}
+
+// Messages that wait at the push service must not appear after a logout.
+async function endPush() {
+    const registration = await navigator.serviceWorker.getRegistration();
+    for (const shown of await registration.getNotifications()) shown.close();
+    await (await registration.pushManager.getSubscription())?.unsubscribe();
 }

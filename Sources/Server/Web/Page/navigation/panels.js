@@ -33,6 +33,17 @@ export function setUpPanels(go) {
         connect: { title: "Connect a device", icon: "link", run: connectDevice },
         admin: { title: "Administration", icon: "server", run: () => go({ kind: "admin" }) },
     });
+    // The service worker sends this message when the user clicks a desktop notification.
+    navigator.serviceWorker?.addEventListener("message", () => {
+        if (state.user) go({ kind: "notifications" });
+    });
+}
+
+// Subscribes a new session to desktop notifications, if this user has turned them on here.
+export async function renewPush() {
+    if (!state.user || loadPreference("push", null) !== state.user.user_id) return;
+    await loaders.settings();
+    await customElements.get("cairn-settings").renewPush(api);
 }
 
 async function connectDevice() {
