@@ -9,6 +9,17 @@ import Testing
         try DriveSequence.run(Step.randomInput(seed: seed, stepCount: 60))
     }
 
+    @Test func `random sequences reach every change of a job`() throws {
+        var effects: Set<DriveSequence.JobEffect> = []
+        for seed in 0..<200 as Range<UInt64>
+        where seed < 20 || effects.count < DriveSequence.JobEffect.allCases.count {
+            // The first byte chooses low limits and many jobs.
+            effects.formUnion(
+                try DriveSequence.run([17] + Step.randomInput(seed: seed, stepCount: 100)))
+        }
+        #expect(effects == Set(DriveSequence.JobEffect.allCases))
+    }
+
     @Test func `no input of the fuzzer's corpus breaks a rule`() throws {
         let corpus = URL(filePath: #filePath).deletingLastPathComponent()
             .appending(path: "../Fuzz/Corpus/Drive").standardized

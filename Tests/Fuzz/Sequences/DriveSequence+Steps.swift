@@ -17,7 +17,7 @@ extension DriveSequence {
         return transaction
     }
 
-    private func action(_ step: inout Step) -> DriveOperationAction {
+    func action(_ step: inout Step) -> DriveOperationAction {
         switch step.below(32) {
         case 0..<9:
             var create = CreateItem(
@@ -178,7 +178,7 @@ extension DriveSequence {
     }
 
     private func question(_ step: inout Step) -> DriveQueryQuestion {
-        let kind = step.below(29)
+        let kind = step.below(30)
         let item = itemResult(&step).item ?? 0
         let countMax = UInt32(truncatingIfNeeded: step.number())
         let number = step.optionalNumber()
@@ -222,6 +222,7 @@ extension DriveSequence {
                 DriveAuditQuery(before: number, countMax: countMax, isAboutDownloads: step.oneIn(2))
             )
         case 21: return .notices(NoticesQuery(after: number ?? 0, countMax: countMax))
+        case 29: return .fileUsage(FileUsageQuery(cursor: cursor, byteCountMin: number ?? 0))
         case 26: return .subtree(SubtreeQuery(folder: item, countMax: countMax))
         case 27:
             let cursor = FolderCursor(
@@ -261,7 +262,7 @@ extension DriveSequence {
 
     // MARK: Arguments
 
-    private func actor(_ step: inout Step) -> Actor {
+    func actor(_ step: inout Step) -> Actor {
         switch step.below(16) {
         case 0..<10: Actor(user: Self.owner)
         case 10: Actor(user: Self.owner, device: 1, deviceName: step.text())
@@ -280,7 +281,7 @@ extension DriveSequence {
         return elements[byte < 192 ? byte % countBefore : elements.count - 1]
     }
 
-    private func itemResult(_ step: inout Step) -> DriveResult {
+    func itemResult(_ step: inout Step) -> DriveResult {
         choose(from: items, countBefore: countsBefore.items, &step)
     }
 
@@ -323,7 +324,7 @@ extension DriveSequence {
         }
     }
 
-    private func chunks(_ count: Int, _ step: inout Step) -> [UInt8] {
+    func chunks(_ count: Int, _ step: inout Step) -> [UInt8] {
         let length: [UInt8] = step.pick([
             [1, 0, 0, 0], [0, 0, 0, 1], [0, 1, 0, 0], [1, 0, 0, 1],
         ])

@@ -9,9 +9,10 @@ internal import Schema
 /// 3. A replica without a cache gives the same answers.
 /// 4. No sweep is refused, because that would block all later sweeps.
 /// 5. The auditor finds no problem at the end.
+/// 6. A lease that has ended is never accepted again, so a job takes effect once.
 ///
-/// The first byte chooses the limits and the quota, and the rest are `Step`s. Steps refer to the
-/// items, names and cursors that the shard has returned so far.
+/// The first byte chooses the limits, the quota and the share of jobs, and the rest are `Step`s.
+/// Steps refer to the items, names, leases and cursors that the shard has returned so far.
 package struct DriveSequence {
     static let drive: UInt64 = 1
     static let owner: UInt64 = 7
@@ -34,8 +35,19 @@ package struct DriveSequence {
     private(set) var pageCounts: [UInt64: UInt32] = [:]
     private(set) var comment: UInt64 = 0
     private(set) var cursor: [UInt8]?
+    private(set) var leases = [JobLease(kind: .text, subject: 0, number: 0)]
+    private var endedLeases: [JobLease] = []
+    /// Steps whose first choice is at least this byte concern jobs.
+    private var jobChoiceMin: UInt8 = 240
+    private var jobEffects: Set<JobEffect> = []
 
-    package static func run(_ input: [UInt8]) throws {
+    /// The changes of jobs that a sequence can reach.
+    package enum JobEffect: CaseIterable {
+        case enabled, put, leased, renewed, failed, released, retried, dropped, finished
+    }
+
+    @discardableResult
+    package static func run(_ input: [UInt8]) throws -> Set<JobEffect> {
         let options = input.first ?? 0
         var sequence = DriveSequence(
             machine: Drive(limits: options & 1 == 0 ? Limits() : lowLimits))
@@ -46,10 +58,18 @@ package struct DriveSequence {
         try sequence.apply(.openSlots(OpenSlots(first: 0, slotCount: 1)))
         try sequence.apply(
             .createDrive(CreateDrive(drive: drive, owner: owner, byteCountMax: quota)))
+        if options & 16 != 0 {
+            sequence.jobChoiceMin = 128
+            for kind in JobKind.allCases {
+                let enable = JobCommandStep.enable(EnableJobs(isEnabled: true))
+                try sequence.apply(.job(JobCommand(drive: drive, kind: kind, step: enable)))
+            }
+        }
         for var step in Step.all(in: input.dropFirst()) { try sequence.take(&step) }
         let problems = try ConsistencyChecker.problems(
             in: sequence.rows, limits: sequence.machine.limits)
         try require(problems.isEmpty, "\(problems)")
+        return sequence.jobEffects
     }
 
     private init(machine: Drive) {
@@ -75,6 +95,13 @@ package struct DriveSequence {
         limits.searchedRowCountMax = 4
         limits.changedRowCountMax = 100
         limits.lookupCountMax = 60
+        limits.usageRowCountMax = 8
+        limits.jobs.countMax = 4
+        limits.jobs.attemptCountMax = 2
+        limits.jobs.retryTime = second
+        limits.jobs.leaseTime = 20 * second
+        limits.jobs.backfillItemCount = 3
+        limits.jobs.backfillJobCount = 2
         return limits
     }
 
@@ -82,7 +109,14 @@ package struct DriveSequence {
         if step.repetition == 0 { countsBefore = (items.count, folders.count) }
         time += Self.second
         let mutation = Mutation(&step)
-        switch step.below(32) {
+        let choice = step.byte()
+        guard choice < jobChoiceMin else {
+            time += step.pick([0, 0, 5, 400]) * Self.second
+            guard choice % 16 < 15 else { return try ask(.jobs(jobsQuery(&step)), mutation) }
+            try apply(choice % 16 < 3 ? jobResult(&step) : jobCommand(&step), mutation)
+            return
+        }
+        switch choice % 32 {
         case 0..<22: try apply(.transaction(transaction(&step)), mutation)
         case 22..<28: try ask(.drive(query(&step)), mutation)
         case 28: try ask(shardQuestion(&step), mutation)
@@ -120,7 +154,43 @@ package struct DriveSequence {
                 remember(result, of: operation.action)
             }
         }
+        if answer.refused == nil { try rememberJobs(DriveCommand(decoding: bytes).body, answer) }
         return answer
+    }
+
+    /// `body` is the accepted command, after its mutation.
+    private mutating func rememberJobs(_ body: DriveCommandBody, _ answer: DriveAnswer) throws {
+        // A stored answer is returned without a look at the lease.
+        if case .transaction(let transaction) = body, let lease = transaction.job,
+            transaction.request == nil
+        {
+            try use(lease, .finished)
+        }
+        guard case .job(let command) = body, let result = answer.job else { return }
+        switch command.step {
+        case .enable: jobEffects.insert(.enabled)
+        case .put: jobEffects.insert(.put)
+        case .lease:
+            for job in result.jobs {
+                let number = job.row.lease ?? 0
+                let replaced = leases.last { $0.kind == command.kind && $0.subject == job.subject }
+                if command.drive == Self.drive, let replaced { endedLeases.append(replaced) }
+                leases.append(JobLease(kind: command.kind, subject: job.subject, number: number))
+                jobEffects.insert(.leased)
+            }
+        case .renew(let renew): try use(renew.lease, .renewed)
+        case .fail(let fail): try use(fail.lease, .failed)
+        case .release(let release): try use(release.lease, .released)
+        case .retry: if result.count > 0 { jobEffects.insert(.retried) }
+        case .drop: if result.count > 0 { jobEffects.insert(.dropped) }
+        case .review: break
+        }
+    }
+
+    private mutating func use(_ lease: JobLease, _ effect: JobEffect) throws {
+        try require(!endedLeases.contains(lease), "\(lease) has ended, but is \(effect)")
+        if effect != .renewed { endedLeases.append(lease) }
+        jobEffects.insert(effect)
     }
 
     private mutating func remember(_ result: DriveResult, of action: DriveOperationAction) {
@@ -152,6 +222,7 @@ package struct DriveSequence {
         case .found(let found): cursor = found.cursor ?? cursor
         case .uploads(let uploads): cursor = uploads.cursor ?? cursor
         case .shared(let shared): cursor = shared.cursor ?? cursor
+        case .fileUsage(let usage): cursor = usage.cursor ?? cursor
         default: break
         }
     }
