@@ -76,7 +76,7 @@ def test_the_status_follows_a_node_that_fails_and_returns(open_page, anna, folde
     healthy = page.get_by_role("heading", name="Healthy")
     expect(healthy).to_be_visible(timeout=180_000)
     expect(page.get_by_text("Fully replicated")).to_be_visible()
-    node = page.get_by_role("row", name="node-3")
+    node = page.get_by_role("region", name="Nodes").get_by_role("row", name="node-3")
     expect(node).to_contain_text("Online")
     cluster("kill", "3")
     try:
@@ -97,4 +97,22 @@ def test_charts_show_requests_latency_and_space(open_page):
         assert chart.locator(".chart-line-0").get_attribute("d").startswith("M")
     page.get_by_label("Period of the charts").select_option("day")
     expect(page.get_by_role("img", name="Response time since 24 hours ago")).to_be_visible()
+    assert Axe().run(page).response["violations"] == []
+
+
+def test_jobs_and_the_lag_of_search_indexes_are_shown(open_page):
+    page = open_page("/drive/admin")
+    expect(page.get_by_role("region", name="Background jobs")).to_contain_text("Text extraction")
+    indexes = page.get_by_role("region", name="Search indexes")
+    expect(indexes.get_by_role("cell", name="Up to date")).to_have_count(3, timeout=180_000)
+
+    stuck = {
+        "kind": "ocr", "running": 0, "waiting": 7, "dead": 2, "backfilling_drives": 0, "due": "2020-01-01T00:00:00Z",
+        "obstacles": ["node 1: install tesseract-ocr"]}
+    late = {"node": 1, "name": "node-1", "behind": 4, "lag_milliseconds": 180_000}
+    page = open_page("/drive/settings", service_workers="block")
+    page.route("**/admin/jobs", lambda route: route.fulfill(json={"jobs": [stuck], "search_indexes": [late]}))
+    page.goto(page.url.replace("settings", "admin"))
+    expect(page.get_by_role("row", name="Text recognition 0 7 2")).to_contain_text("hoursnode 1: install tesseract-ocr")
+    expect(page.get_by_role("region", name="Search indexes")).to_contain_text("about 3 minutes")
     assert Axe().run(page).response["violations"] == []

@@ -196,6 +196,7 @@ package final class HTTPService: Sendable {
                 gateways: { await node.gateways() },
                 publicURLs: { await node.publicURLs() },
                 clusterStatus: { await node.clusterStatus },
+                backgroundStatus: { await node.backgroundStatus },
                 history: { period in
                     await history.sampleSpace(of: node)
                     return API.NodeHistory {

@@ -34,7 +34,7 @@ final class SearchIndexing: Sendable {
                         try await indexer.rebuild(request.drive.map { DriveID(rawValue: $0) })
                     }
                     return await indexer.report()
-                }, problem: { indexer.problem }))
+                }, problem: { indexer.problem }, lag: { indexer.lag }))
         watching = Task { await Self.watch(node, authenticator, for: indexer, queries) }
     }
 

@@ -15,17 +15,20 @@ package final class RESTService: Sendable {
         /// Returns the `--public-url` of each storage node that has one.
         let publicURLs: @Sendable () async -> [UInt64: String]
         let clusterStatus: @Sendable () async throws -> JSONValue
+        let backgroundStatus: @Sendable () async -> JSONValue
         let history: @Sendable (API.HistoryPeriod) async -> API.NodeHistory
 
         package init(
             gateways: @escaping @Sendable () async -> [String],
             publicURLs: @escaping @Sendable () async -> [UInt64: String],
             clusterStatus: @escaping @Sendable () async throws -> JSONValue,
+            backgroundStatus: @escaping @Sendable () async -> JSONValue,
             history: @escaping @Sendable (API.HistoryPeriod) async -> API.NodeHistory
         ) {
             self.gateways = gateways
             self.publicURLs = publicURLs
             self.clusterStatus = clusterStatus
+            self.backgroundStatus = backgroundStatus
             self.history = history
         }
     }

@@ -15,6 +15,17 @@ extension API {
         package static let fields: [Field<Self>] = [.defaulted("period", \.period, in: .query)]
     }
 
+    package struct GetJobStatus: APIOperation {
+        package typealias Output = FreeFormObject
+        package static let definition = OperationDefinition(
+            .get, "admin/jobs",
+            "Get the background jobs by kind, and the lag of each gateway's search indexes.",
+            access: .administrator)
+
+        package init() {}
+        package static let fields: [Field<Self>] = []
+    }
+
     package enum HistoryPeriod: String, APIEnumeration { case hour, day }
 
     package struct NodeHistory: APIObject {

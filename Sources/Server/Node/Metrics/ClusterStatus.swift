@@ -5,6 +5,7 @@ internal import Raft
 internal import Replication
 internal import Schema
 internal import Storage
+internal import Synchronization
 internal import World
 
 extension NodeServer {
@@ -108,6 +109,7 @@ extension NodeServer {
         let led = await replicas.look { host in host.localGroups.filter { host.leads($0) } }
         return NodeProblems(
             sentences: problems, storage: report,
-            ledGroups: led.prefix(64).map { LedGroup(group: $0) }, ledGroupCount: UInt32(led.count))
+            ledGroups: led.prefix(64).map { LedGroup(group: $0) }, ledGroupCount: UInt32(led.count),
+            jobs: await jobs.take(), searchLag: storage.searchIndexes.withLock { $0 }?.lag())
     }
 }

@@ -12,15 +12,17 @@ package struct SearchIndexAccess: Sendable {
     let answer: @Sendable ([UInt8]) async -> [UInt8]?
     let manage: @Sendable (ClientSearchIndexes) async throws -> SearchIndexReport
     let problem: @Sendable () -> String?
+    let lag: @Sendable () -> SearchLag
 
     package init(
         answer: @escaping @Sendable ([UInt8]) async -> [UInt8]?,
         manage: @escaping @Sendable (ClientSearchIndexes) async throws -> SearchIndexReport,
-        problem: @escaping @Sendable () -> String?
+        problem: @escaping @Sendable () -> String?, lag: @escaping @Sendable () -> SearchLag
     ) {
         self.answer = answer
         self.manage = manage
         self.problem = problem
+        self.lag = lag
     }
 }
 

@@ -9,12 +9,18 @@ extension RESTService {
         Route(getClusterStatus), Route(listAccounts), Route(createAccount), Route(updateAccount),
         Route(listGroups), Route(createGroup), Route(deleteGroup), Route(addGroupMember),
         Route(removeGroupMember), Route(listDomains), Route(addDomain), Route(removeDomain),
+        Route(getJobStatus),
     ]
 
     private func getClusterStatus(_: API.GetClusterStatus, _: APICall) async throws
         -> API.FreeFormObject
     {
         API.FreeFormObject(try await node.clusterStatus())
+    }
+
+    private func getJobStatus(_: API.GetJobStatus, _: APICall) async throws -> API.FreeFormObject {
+        try await authenticator.requireFormatVersion(5)
+        return API.FreeFormObject(await node.backgroundStatus())
     }
 
     private func listAccounts(_ input: API.ListAccounts, _ call: APICall) async throws

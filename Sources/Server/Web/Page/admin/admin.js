@@ -7,6 +7,7 @@ import { confirmAction, field, form, openDialog, promptForText } from "../base/d
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { countText, sizeText, timeText } from "../base/format.js";
 import { activityCharts } from "./activity-charts.js";
+import { backgroundJobs } from "./background-jobs.js";
 import { renderClusterStatus } from "./cluster-status.js";
 import { table } from "./table.js";
 
@@ -75,7 +76,8 @@ customElements.define(
             this.status = h("section", {});
             this.lists = h("div.panel-sections", {});
             this.charts = activityCharts((...request) => this.host.api(...request));
-            this.replaceChildren(this.status, this.charts.element, this.lists);
+            this.jobs = backgroundJobs((...request) => this.host.api(...request));
+            this.replaceChildren(this.status, this.charts.element, this.jobs.element, this.lists);
             this.#load();
             this.#timer = setInterval(() => {
                 if (!document.hidden) this.#loadStatus();
@@ -88,6 +90,7 @@ customElements.define(
 
         async #loadStatus() {
             this.charts.refresh();
+            this.jobs.refresh();
             try {
                 const status = await this.host.api("GET", "admin/status");
                 const hadFocus = this.status.contains(document.activeElement);

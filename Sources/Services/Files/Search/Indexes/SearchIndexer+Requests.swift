@@ -120,11 +120,10 @@ extension SearchIndexer {
     }
 
     package func report() async -> SearchIndexReport {
-        let waits = drives.values.compactMap(\.behindSince).map { now - $0 }
+        let lag = lag
         var report = SearchIndexReport(
             driveCount: 0, textCount: 0, byteCount: 0, buildingCount: 0,
-            behindCount: UInt64(waits.count),
-            lagMilliseconds: UInt64(clamping: (waits.max() ?? .zero).nanoseconds / 1_000_000),
+            behindCount: lag.driveCount, lagMilliseconds: lag.milliseconds,
             problem: problem.map { String(decoding: $0.utf8.prefix(1_000), as: UTF8.self) })
         for drive in (try? store?.drives()) ?? [] {
             guard let size = try? store?.size(of: drive),

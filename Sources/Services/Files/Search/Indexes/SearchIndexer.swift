@@ -1,6 +1,6 @@
 internal import Cluster
 package import Identity
-internal import Schema
+package import Schema
 internal import Synchronization
 internal import TextIndex
 package import World
@@ -20,7 +20,6 @@ package actor SearchIndexer {
         var isScheduled = false
         /// Whether the drive has changed since a worker took it.
         var hasChanged = false
-        var behindSince: Instant?
         var failureCount = 0
         /// When the last comparison with the drive ended, and how many in a row have lacked text.
         var comparedAt: Instant?
@@ -60,6 +59,8 @@ package actor SearchIndexer {
     private let inbox = Mutex(Inbox())
     /// Why the indexes of some drives make no progress.
     private let problems = Mutex<[UInt64: String]>([:])
+    /// Since when each drive has had changes that its index lacks.
+    private let behind = Mutex<[DriveID: Instant]>([:])
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe lane.asUnownedSerialExecutor()
@@ -121,6 +122,14 @@ package actor SearchIndexer {
         return problems.withLock { $0.min { $0.key < $1.key } }.map { drive, problem in
             "the search index of account \(DriveID(rawValue: drive).owner) is behind: \(problem)"
         }
+    }
+
+    /// It is read without the lane, so that a busy or stalled indexer can still be reported.
+    package nonisolated var lag: SearchLag {
+        let (count, oldest) = behind.withLock { ($0.count, $0.values.min()) }
+        let wait = oldest.map { lane.clock.now() - $0 } ?? .zero
+        return SearchLag(
+            driveCount: UInt64(count), milliseconds: UInt64(clamping: wait.nanoseconds / 1_000_000))
     }
 
     func setProblem(_ problem: String?, of drive: DriveID) {
@@ -206,7 +215,7 @@ package actor SearchIndexer {
         var state = drives[drive] ?? DriveState()
         defer { drives[drive] = state }
         state.hasChanged = true
-        state.behindSince = state.behindSince ?? now
+        behind.withLock { [now] in $0[drive] = $0[drive] ?? now }
         guard !state.isScheduled, state.failureCount == 0 || delayed[drive] == nil else { return }
         state.isScheduled = true
         ready.append(drive)
@@ -234,11 +243,12 @@ package actor SearchIndexer {
         switch outcome {
         case .hasMore: return schedule(drive)
         case .current(let comparisonDue):
-            drives[drive]?.behindSince = hasChanged ? now : nil
+            behind.withLock { [now] in $0[drive] = hasChanged ? now : nil }
             delayed[drive] = comparisonDue
             if let comparisonDue { wake(at: comparisonDue) }
         case .removed:
             (drives[drive], delayed[drive]) = (nil, nil)
+            behind.withLock { $0[drive] = nil }
             setProblem(nil, of: drive)
         }
         if hasChanged { notice(drive.rawValue) }

@@ -1,0 +1,88 @@
+// The sections of the administration page for background jobs and search indexes.
+import { errorMessage } from "../api/request.js";
+import { h } from "../base/dom.js";
+import { countText, durationText } from "../base/format.js";
+import { table } from "./table.js";
+
+const kindNames = {
+    scan: "Virus scan",
+    mail: "Email",
+    push: "Push notifications",
+    text: "Text extraction",
+    thumbnail: "Thumbnails",
+    embed: "Embeddings",
+    ocr: "Text recognition",
+    maintenance: "Maintenance",
+};
+
+// Returns { element, refresh }. A slow response is awaited before the next request is sent.
+export function backgroundJobs(api) {
+    const element = h("div.panel-sections", {});
+    let isLoading = false;
+    const refresh = async () => {
+        if (isLoading) return;
+        isLoading = true;
+        try {
+            const { jobs, search_indexes } = await api("GET", "admin/jobs");
+            const tables = () => [...element.querySelectorAll(".table")];
+            const focused = tables().indexOf(document.activeElement);
+            element.replaceChildren(jobsSection(jobs), indexesSection(search_indexes));
+            tables()[focused]?.focus({ preventScroll: true });
+        } catch (error) {
+            // The status section shows that the user is no administrator.
+            if (error.status !== 403) {
+                element.replaceChildren(jobsSection(null, errorMessage(error)));
+            }
+        }
+        isLoading = false;
+    };
+    return { element, refresh };
+}
+
+function jobsSection(jobs, problem = "Unknown, because a shard doesn't answer.") {
+    const title = h("h2", {}, "Background jobs");
+    if (!jobs) return h("section", {}, title, h("p.hint", {}, problem));
+    return h(
+        "section",
+        {},
+        title,
+        jobs.some(({ dead }) => dead > 0) && h(
+            "p.hint",
+            {},
+            "Dead jobs have failed too often. See “cairn admin jobs dead”, and then “retry”.",
+        ),
+        table(
+            "Background jobs",
+            ["Kind", "Running", "Waiting", "Dead", "Longest wait", "Blocked by"],
+            jobs.map(jobsRow),
+        ),
+    );
+}
+
+function jobsRow({ kind, running, waiting, dead, backfilling_drives: drives, due, obstacles }) {
+    const seconds = due && waiting + drives > 0 ? (Date.now() - Date.parse(due)) / 1000 : 0;
+    return [
+        kindNames[kind] ?? kind,
+        String(running),
+        drives > 0
+            ? `${waiting}, and older files in ${countText(drives, "drive")}`
+            : String(waiting),
+        dead > 0 ? h("span.node-state.level-warning", {}, String(dead)) : "0",
+        seconds >= 1 ? durationText(seconds) : "–",
+        obstacles.length > 0 ? h("ul", {}, obstacles.map((text) => h("li", {}, text))) : "–",
+    ];
+}
+
+function indexesSection(indexes) {
+    const row = ({ name, behind, lag_milliseconds: lag }) => {
+        if (behind === null) return [name, "Unknown", "Unknown"];
+        return [name, String(behind), lag >= 1000 ? durationText(lag / 1000) : "Up to date"];
+    };
+    return h(
+        "section",
+        {},
+        h("h2", {}, "Search indexes"),
+        h("p.hint", {}, "The lag is how long a change has waited to be indexed."),
+        table("Search indexes", ["Node", "Drives behind", "Lag"], indexes.map(row)),
+    );
+}
