@@ -120,6 +120,7 @@ import Testing
             """
             GET admin/status
             GET admin/history
+            GET admin/jobs
             GET admin/users
             POST admin/users {"name":"{name}"}
             PATCH admin/users/{user_id} {}
@@ -163,6 +164,7 @@ import Testing
             GET shared-with-me
             GET shared-by-me
             GET recent
+            GET storage/advice
             GET starred
             GET activity
             GET sync/changes

@@ -2,7 +2,8 @@ extension RESTService {
     static let router = Router(
         [
             serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
-            commentRoutes, transferRoutes, uploadRoutes, downloadRoutes, sharingRoutes, feedRoutes,
+            adviceRoutes, commentRoutes, transferRoutes, uploadRoutes, downloadRoutes,
+            sharingRoutes, feedRoutes,
             searchRoutes, subtreeRoutes, commitRoutes, loginFlowRoutes, pageRoutes,
         ].flatMap(\.self))
 }

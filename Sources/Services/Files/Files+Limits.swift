@@ -65,6 +65,17 @@ extension Files {
         package var summedEntryCountMax = 4_000
     }
 
+    package struct AdviceLimits: Sendable {
+        /// The time after which the rest of a drive is left out.
+        package var timeMax = Duration.seconds(20)
+        /// The number of files that are compared to find duplicates. They take up to 20 MB.
+        package var comparedCountMax = 100_000
+        /// The number of files that are listed for a set of duplicates.
+        package var listedCopyCountMax = 10
+        /// The number of drives that a gateway examines at once.
+        package var driveCountMax = 4
+    }
+
     package struct TransferLimits: Sendable {
         /// The work budget of one request, measured in copied items.
         package var workMax = 1_000

@@ -35,6 +35,7 @@ package struct Files: Sendable {
         package var downloads = DownloadLimits()
         package var transfers = TransferLimits()
         package var tree = TreeLimits()
+        package var advice = AdviceLimits()
         /// The maximum number of one drive's shared items that a feed's cursor lists. With more, a
         /// change of these shares is reported as a `rescan`.
         package var listedShareCountMax = 32
@@ -49,6 +50,7 @@ package struct Files: Sendable {
     let hashing: ChunkHasher
     let credit = UploadCredit()
     let folderSizes = FolderSizeCache()
+    let adviceAdmission = AdviceAdmission()
     let indexLayout = CurrentIndexLayout()
     /// Sends a request to a node's search indexes, until a deadline.
     package var askIndex: @Sendable (UInt64, [UInt8], Instant) async -> [UInt8]?

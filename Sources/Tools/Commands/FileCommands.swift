@@ -223,6 +223,7 @@ package enum FileCommands {
             action: CommandAction { try ListCommands($0, paths: [$0[one]]).describe() }),
         VersionsCommand.command,
         UploadsCommand.command,
+        AdviceCommand.command,
         Command(
             "du", summary: "Show the size of a folder and its subfolders.", arguments: [path],
             sections: [connectionOrLink],

@@ -39,8 +39,8 @@ extension Transaction {
                 answer.trashedCount += 1
                 answer.trashedByteCount += file.byteCountCharged
             } else if file.byteCountCharged >= query.byteCountMin || file.oldByteCount > 0 {
-                file.digest = try digest(of: entry)
                 file.checksum = entry.checksum
+                if entry.checksum == nil { file.digest = try digest(of: entry) }
                 answer.files.append(file)
             }
             return true

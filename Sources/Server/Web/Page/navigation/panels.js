@@ -1,4 +1,4 @@
-// Panels are the places that aren't file lists: notifications, settings and administration.
+// Panels are the places that aren't file lists: notifications, storage, settings and administration.
 import { defineCommands } from "../base/commands.js";
 import { showLoadError } from "../api/connection.js";
 import { h, setAttributes } from "../base/dom.js";
@@ -14,6 +14,7 @@ const loaders = {
     settings: () => import("../account/settings.js"),
     admin: () => import("../admin/admin.js"),
     notifications: () => import("../account/notifications.js"),
+    storage: () => import("../account/storage.js"),
 };
 let goToPlace = null;
 

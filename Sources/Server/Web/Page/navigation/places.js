@@ -90,6 +90,7 @@ export const placeKinds = {
         empty: ["No results", "Try other words, or remove a filter."],
     },
     notifications: { title: "Notifications", icon: "bell", route: "GET notifications" },
+    storage: { title: "Storage", icon: "server", route: "GET storage/advice" },
     settings: { title: "Settings", icon: "settings" },
     admin: { title: "Administration", icon: "server", route: "GET admin/status" },
 };

@@ -44,6 +44,7 @@ const listedKinds = [
     "shares",
     "notifications",
     "trash",
+    "storage",
 ];
 
 let placesKey = "";

@@ -1,0 +1,286 @@
+// The storage page: what takes the user's quota, and what deleting it would free. It is loaded on
+// demand. `host` is { api, showToast, showError, openItem(id), refreshUser }.
+import { errorMessage } from "../api/request.js";
+import { confirmAction } from "../base/dialogs.js";
+import { h, replaceKeepingFocus } from "../base/dom.js";
+import { countText, sizeText } from "../base/format.js";
+
+// The server frees the quota of deleted files a moment after it has answered.
+const sweepMilliseconds = 3000;
+
+function button(title, label, onclick) {
+    return h("button.command", { type: "button", "aria-label": label, onclick }, title);
+}
+
+function section(title, hint, ...content) {
+    return h("section", {}, h("h2", {}, title), h("p.hint", {}, hint), content);
+}
+
+function card(title, { count, frees }, noun) {
+    return h(
+        "div.card",
+        {},
+        h("h2", {}, title),
+        h("p.card-value", {}, sizeText(frees)),
+        h("p.hint", {}, countText(count, noun)),
+    );
+}
+
+function add(total, count, frees) {
+    total.count += count;
+    total.frees += frees;
+}
+
+// Examining a large drive takes long, so the following functions update the advice in place.
+
+function forgetOldVersions(advice, id) {
+    const old = advice.old_versions.find((file) => file.file_id === id);
+    if (!old) return 0;
+    add(advice.totals.old_versions, -old.count, -old.frees);
+    advice.old_versions = advice.old_versions.filter((file) => file !== old);
+    return old.frees;
+}
+
+function noteTrashed(advice, { file_id: id, frees }) {
+    const isOther = (file) => file.file_id !== id;
+    add(advice.totals.trash, 1, frees);
+    forgetOldVersions(advice, id);
+    advice.large_files = advice.large_files.filter(isOther);
+    for (const set of advice.duplicates) {
+        const place = set.files.findIndex((file) => !isOther(file));
+        if (place < 0) continue;
+        // If the oldest file is gone, the next one is no duplicate any more.
+        const freed = set.files[Math.max(place, 1)].frees;
+        add(set, -1, -freed);
+        add(advice.totals.duplicates, -1, -freed);
+        set.files.splice(place, 1);
+    }
+    advice.duplicates = advice.duplicates.filter((set) => set.files.length > 1);
+}
+
+function noteVersionsDeleted(advice, id) {
+    const freed = forgetOldVersions(advice, id);
+    const large = advice.large_files.find((file) => file.file_id === id);
+    if (large) large.frees -= freed;
+    for (const set of advice.duplicates) {
+        const place = set.files.findIndex((file) => file.file_id === id);
+        if (place >= 0) set.files[place].frees -= freed;
+        if (place > 0) [set, advice.totals.duplicates].forEach((total) => add(total, 0, -freed));
+    }
+}
+
+customElements.define(
+    "cairn-storage",
+    class extends HTMLElement {
+        #advice = null;
+
+        connectedCallback() {
+            this.className = "panel wide storage";
+            this.#load();
+        }
+
+        #load = async () => {
+            this.#advice = null;
+            this.#replace(h("p", { role: "status" }, "Examining your files…"));
+            try {
+                this.#advice = await this.host.api("GET", "storage/advice");
+                this.#show();
+            } catch (error) {
+                this.#replace(h(
+                    "section",
+                    {},
+                    h("p", { role: "alert" }, errorMessage(error)),
+                    h(
+                        "button.command.outlined",
+                        { type: "button", onclick: this.#load },
+                        "Try again",
+                    ),
+                ));
+            }
+        };
+
+        #replace(...children) {
+            replaceKeepingFocus(this, children, this.parentElement);
+        }
+
+        #show() {
+            const { duplicates, large_files, old_versions, totals, partial } = this.#advice;
+            const list = (rows) => rows.length > 0 && h("ul.panel-list", {}, rows);
+            const isListEnded = (items, total) => items.length === 0 && total.count > 0;
+            const hasMore = isListEnded(duplicates, totals.duplicates) ||
+                isListEnded(old_versions, totals.old_versions);
+            this.#replace(
+                h(
+                    "section",
+                    {},
+                    h(
+                        "div.cards",
+                        {},
+                        card("In the trash", totals.trash, "file"),
+                        card("In duplicates", totals.duplicates, "file"),
+                        card("In old versions", totals.old_versions, "version"),
+                    ),
+                    partial.length > 0 && h(
+                        "p.hint",
+                        {},
+                        "You have too many files to examine them all, so more could be freed.",
+                    ),
+                    h(
+                        "p.button-row",
+                        {},
+                        totals.trash.count > 0 && h("button.command.outlined", {
+                            type: "button",
+                            onclick: this.#emptyTrash,
+                        }, "Empty trash"),
+                        h("button.command.outlined", {
+                            type: "button",
+                            onclick: this.#load,
+                        }, hasMore ? "Show more" : "Refresh"),
+                    ),
+                ),
+                section(
+                    "Duplicates",
+                    totals.duplicates.count > 0
+                        ? "These files have the same content. The oldest of each set comes first."
+                        : "No duplicates.",
+                    duplicates.map((set) => [
+                        h(
+                            "h3",
+                            {},
+                            `${set.count} copies: keeping only the oldest frees ${
+                                sizeText(set.frees)
+                            }`,
+                        ),
+                        list(set.files.map(this.#fileRow)),
+                    ]),
+                ),
+                section(
+                    "Old versions",
+                    totals.old_versions.count > 0
+                        ? "Versions that you keep forever aren't counted."
+                        : "No old versions take up space.",
+                    list(old_versions.map(this.#versionsRow)),
+                ),
+                section(
+                    "Largest files",
+                    large_files.length > 0
+                        ? "Sizes include all versions. Files use storage until they leave the trash."
+                        : "No files.",
+                    list(large_files.map(this.#fileRow)),
+                ),
+            );
+        }
+
+        #row(file, note, action) {
+            return h(
+                "li",
+                {},
+                h(
+                    "div",
+                    {},
+                    h("button.item-link", {
+                        type: "button",
+                        onclick: () => this.host.openItem(file.file_id),
+                    }, file.name),
+                    h("p.hint", {}, note),
+                ),
+                h("span.freed", {}, sizeText(file.frees)),
+                action,
+            );
+        }
+
+        #fileRow = (file) =>
+            this.#row(
+                file,
+                file.path,
+                button("Move to trash", `Move to trash: ${file.path}`, () => this.#trash(file)),
+            );
+
+        #versionsRow = (file) =>
+            this.#row(
+                file,
+                `${countText(file.count, "old version")} of ${file.path}`,
+                button(
+                    "Delete versions",
+                    `Delete versions of ${file.path}`,
+                    () =>
+                        confirmAction(
+                            "Delete old versions?",
+                            `${countText(file.count, "old version")} of “${file.name}” will be ` +
+                                "deleted forever. This can't be undone.",
+                            "Delete forever",
+                            () => this.#deleteOldVersions(file),
+                        ),
+                ),
+            );
+
+        // Runs a request, and then lets `note` update the advice that the request was based on.
+        async #change(request, note) {
+            const advice = this.#advice;
+            await request();
+            this.host.refreshUser().catch(() => {});
+            if (advice !== this.#advice) return;
+            note(advice);
+            this.#show();
+        }
+
+        #trashing = new Set();
+
+        async #trash(file) {
+            const { api, showError, showToast } = this.host;
+            const path = `files/${file.file_id}`;
+            if (this.#trashing.has(path)) return;
+            this.#trashing.add(path);
+            const undo = () =>
+                api("POST", `${path}/restore`, {}).then(
+                    () => this.isConnected && this.#load(),
+                    (error) => showError("Couldn't restore this file.", error),
+                );
+            try {
+                await this.#change(
+                    () => api("DELETE", path),
+                    (advice) => noteTrashed(advice, file),
+                );
+                showToast(`“${file.name}” moved to trash.`, { title: "Undo", run: undo });
+            } catch (error) {
+                showError("Couldn't move this file to the trash.", error);
+            }
+            this.#trashing.delete(path);
+        }
+
+        // Deletes only versions that were old when the user was shown the advice.
+        #deleteOldVersions(file) {
+            const { api } = this.host;
+            const path = `files/${file.file_id}/versions`;
+            return this.#change(async () => {
+                let cursor = "";
+                do {
+                    const query = cursor && `?cursor=${encodeURIComponent(cursor)}`;
+                    const page = await api("GET", path + query);
+                    for (const { version_id: id, keep_forever: isKept } of page.items) {
+                        if (!isKept && Number(id) < file.version) {
+                            await api("DELETE", `${path}/${id}`);
+                        }
+                    }
+                    cursor = page.cursor;
+                } while (cursor);
+            }, (advice) => noteVersionsDeleted(advice, file.file_id));
+        }
+
+        #emptyTrash = () =>
+            confirmAction(
+                "Empty trash?",
+                "Everything in the trash will be deleted forever, including all versions. " +
+                    "This can't be undone.",
+                "Empty trash",
+                () =>
+                    this.#change(() => this.host.api("DELETE", "trash"), (advice) => {
+                        advice.totals.trash = { count: 0, frees: 0 };
+                        setTimeout(
+                            () => this.host.refreshUser().catch(() => {}),
+                            sweepMilliseconds,
+                        );
+                    }),
+            );
+    },
+);
