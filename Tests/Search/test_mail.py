@@ -1,0 +1,299 @@
+"""Mail through real SMTP servers: aiosmtpd, and mailpit if it is installed or `MAILPIT` names it."""
+
+import email
+import email.policy
+import json
+import os
+import re
+import shutil
+import socket
+import subprocess
+import time
+import urllib.request
+import uuid
+
+import pytest
+from aiosmtpd.controller import Controller
+from local_cluster import PORT, ROOT, cluster, kill_and_restart
+from searcher import Searcher, admin, eventually
+
+PAGE = "https://drive.example.org"
+MAILPIT = os.environ.get("MAILPIT") or shutil.which("mailpit")
+
+
+def free_port():
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        return listener.getsockname()[1]
+
+
+class Mailbox:
+    """An SMTP server. `replies` maps an address to the answers that its next mails get."""
+
+    def __init__(self):
+        self.port, self.attempts, self.replies, self.controller = free_port(), [], {}, None
+        self.start()
+
+    def start(self):
+        self.controller = Controller(self, hostname="127.0.0.1", port=self.port, ready_timeout=60)
+        self.controller.start()
+
+    def stop(self):
+        if self.controller:
+            self.controller.stop()
+        self.controller = None
+
+    async def handle_DATA(self, server, session, envelope):
+        (address,) = envelope.rcpt_tos
+        reply = (self.replies.get(address) or ["250 queued as 42"]).pop(0)
+        self.attempts.append((address, email.message_from_bytes(envelope.content, policy=email.policy.default), reply))
+        return reply
+
+    def mails(self, user, code=""):
+        return [mail for address, mail, reply in self.attempts if address == user.email and reply.startswith(code)]
+
+    def wait(self, user, count):
+        return eventually(lambda: len(mails := self.mails(user, "250")) >= count and mails)
+
+
+def refusal(*words):
+    run = subprocess.run([f"{ROOT}/cluster/local", "cairn", "admin", *words], capture_output=True, text=True)
+    assert run.returncode != 0, run.stdout
+    return run.stderr
+
+
+def use(url, *words):
+    admin("mail", "set", url, "--from", "cairn@example.org", *words)
+
+
+def with_address(user):
+    user.email = f"{user.name}@example.org"
+    admin("user", "set", user.name, "--email", user.email)
+    return user
+
+
+def mail_jobs():
+    return next(kind for kind in admin("jobs")["kinds"] if kind["kind"] == "mail")
+
+
+def wait_until_idle():
+    eventually(lambda: (jobs := mail_jobs())["waiting"] + jobs["running"] == 0)
+
+
+def lines(mail):
+    return [line[2:] for line in mail.get_content().splitlines() if line.startswith("- ")]
+
+
+def share(owner, name, user):
+    owner.share(owner.create_folder(name), user)
+    eventually(lambda: any(item["name"] == name for item in user.api("GET", "notifications")["items"]))
+
+
+@pytest.fixture
+def settings():
+    values = {"cluster.url": PAGE, "mail.delay": "1s", "mail.interval": "1s"}
+    for name, value in values.items():
+        admin("settings", "set", name, value)
+    yield
+    admin("mail", "off")
+    for name in [*values, "mail.from"]:
+        admin("settings", "reset", name)
+
+
+@pytest.fixture
+def mailbox(settings):
+    mailbox = Mailbox()
+    use(f"smtp://127.0.0.1:{mailbox.port}")
+    yield mailbox
+    mailbox.stop()
+
+
+@pytest.fixture
+def ben():
+    return with_address(Searcher())
+
+
+@pytest.mark.smoke
+def test_an_unseen_share_and_a_security_alert_are_mailed(mailbox, anna, ben):
+    assert admin("mail", "test", "operator@example.org")["reply"] == "250 queued as 42"
+    share(anna, "Grüße", ben)
+    (digest,) = mailbox.wait(ben, 1)
+    assert digest["Subject"] == f'{anna.name} shared "Grüße" with you'
+    assert digest["From"] == "Cairn <cairn@example.org>"
+    assert f"{PAGE}/drive/notifications" in digest.get_content()
+    ben.api("POST", "me/tokens", {"name": "Backup"})
+    alert = mailbox.wait(ben, 2)[1]
+    assert 'The access token "Backup" was created from 127.0.0.1.' in alert.get_content()
+
+
+def test_a_digest_has_only_unseen_notifications_of_the_chosen_kinds(mailbox, anna, ben):
+    # With the server down, everything below has happened before the first mail can be sent.
+    admin("settings", "set", "mail.delay", "20s")
+    mailbox.stop()
+    chosen = json.loads(ben.run("notification-settings", "--mail", "shared", "--json"))
+    assert chosen["mail"] == ["shared", "security"] and "commented" in chosen["push"]
+    share(anna, "seen", ben)
+    ben.run("notifications", "--mark-read")
+    file = ben.put("root", "draft.txt", b"text")
+    ben.share(file, anna, "write")
+    anna.api("POST", f"files/{file}/comments", {"text": "muted"})
+    share(anna, "one", ben)
+    share(anna, "two", ben)
+    mailbox.start()
+    wait_until_idle()
+    assert [line for mail in mailbox.mails(ben) for line in lines(mail)] == [
+        f'{anna.name} shared "{name}" with you' for name in ("one", "two")]
+
+
+def test_the_interval_holds_digests_back_but_no_security_alert(mailbox, anna, ben):
+    admin("settings", "set", "mail.interval", "15s")
+    start = time.monotonic()
+    share(anna, "one", ben)
+    mailbox.wait(ben, 1)
+    share(anna, "two", ben)
+    mailbox.wait(ben, 2)
+    assert time.monotonic() - start >= 15
+
+    admin("settings", "set", "mail.interval", "1d")
+    share(anna, "three", ben)
+    ben.run("notification-settings", "--mail", "none")
+    ben.api("PUT", "me/password", {"password": ben.password, "new_password": uuid.uuid4().hex})
+    assert "Your password was changed" in mailbox.wait(ben, 3)[2].get_content()
+    # The postponed digest would keep later tests from finding the queue empty.
+    admin("user", "remove", ben.name, "--yes")
+
+
+def test_a_temporary_refusal_is_retried_with_the_same_id_and_a_permanent_one_is_not(mailbox, anna, ben):
+    mailbox.replies[ben.email] = ["451 try later", "250 ok", "550 no such user"]
+    share(anna, "retried", ben)
+    mailbox.wait(ben, 1)
+    share(anna, "refused", ben)
+    eventually(lambda: mailbox.mails(ben, "550"))
+    share(anna, "next", ben)
+    mailbox.wait(ben, 2)
+    first, repeat, refused, last = mailbox.mails(ben)
+    assert first["Message-ID"] == repeat["Message-ID"] and lines(first) == lines(repeat)
+    assert len({mail["Message-ID"] for mail in (repeat, refused, last)}) == 3
+    assert lines(last) == [f'{anna.name} shared "next" with you']
+
+
+def test_a_dead_server_pauses_mail_and_loses_none(mailbox, anna, ben):
+    mailbox.stop()
+    assert "connect" in refusal("mail", "test", "operator@example.org")
+    share(anna, "waits", ben)
+    eventually(lambda: "accepts no mail" in json.dumps(admin("status")))
+    kill_and_restart("2")
+    mailbox.start()
+    wait_until_idle()
+    assert len(mailbox.mails(ben)) == 1 and mail_jobs()["dead"] == 0
+
+
+def test_names_add_no_headers_and_no_lines(mailbox, anna, ben):
+    title = 'A"\r\nBcc: x@example.org\r\n\r\n<y@example.org>, ü'
+    name = "=?utf-8?Q?x=0D=0ABcc=3A_x?=\u2028- forged " + "ü" * 90
+    admin("settings", "set", "cluster.title", title)
+    try:
+        share(anna, name, ben)
+        (mail,) = mailbox.wait(ben, 1)
+    finally:
+        admin("settings", "reset", "cluster.title")
+    sentence = f'{anna.name} shared "{name}" with you'.replace("\u2028", " ")
+    assert mail["Subject"] == sentence and lines(mail) == [sentence]
+    assert [address.addr_spec for address in mail["From"].addresses] == ["cairn@example.org"]
+    assert "Bcc" not in mail and not mail.defects
+
+
+def test_invitations_and_password_resets_mail_a_link_that_works(mailbox, anna):
+    admin("user", "set", anna.name, "--administrator")
+    name = f"new-{uuid.uuid4().hex[:8]}"
+    user = type("Invited", (), {"email": f"{name}@example.org"})
+    invitation = anna.api("POST", "admin/users", {"name": name, "email": user.email})
+    assert invitation["mailed_to"] == user.email
+    assert f"{PAGE}/welcome#{invitation['user_id']}-{invitation['password']}" in mailbox.wait(user, 1)[0].get_content()
+
+    assert admin("user", "password", name)["mailed_to"] == user.email
+    password = re.search(r"/welcome#\d+-(\S+)", mailbox.wait(user, 2)[1].get_content())[1]
+    login = {"name": name, "password": password, "new_password": uuid.uuid4().hex, "client_name": "tests"}
+    assert anna.api("POST", "login", login)["token"]
+    assert admin("user", "add", f"{name}-2")["mailed_to"] is None
+
+
+def test_uploads_through_a_link_are_one_notification(mailbox, ben):
+    folder = ben.create_folder("Homework")
+    link = ben.api("POST", "shares/public", {"resource_id": folder, "permission": "upload"})["share_link"]
+    ben.api("POST", "me/tokens", {"name": "Its mail shows that the drive has its job queues"})
+    mailbox.wait(ben, 1)
+    for name in "abc":
+        subprocess.run(
+            ["curl", "--fail", "--silent", "--insecure", "--request", "PUT", "--data", name,
+             f"https://127.0.0.1:{PORT + 10}/api/v1/folders/{folder}/files/{name}?link={link.split('/')[-1]}"],
+            check=True, capture_output=True)
+    assert lines(mailbox.wait(ben, 2)[1]) == ['Files were uploaded to "Homework" through a link']
+    assert [item["type"] for item in ben.api("GET", "notifications")["items"]] == ["link_upload", "security"]
+
+
+def test_a_server_elsewhere_needs_tls_and_bad_settings_are_refused(mailbox):
+    # libcurl resolves this name to loopback, but Cairn treats it like any other.
+    use(f"smtp://mail.localhost:{mailbox.port}")
+    assert "SSL" in refusal("mail", "test", "plain@example.org")
+    assert "plain@example.org" not in [address for address, _, _ in mailbox.attempts]
+    assert "--credentials" in refusal("mail", "set", "smtp://a:b@example.org", "--from", "a@example.org")
+    assert "--from" in refusal("mail", "set", "smtp://example.org", "--from", "a@example.org\nBcc: b")
+    admin("mail", "off")
+    assert "mail set" in refusal("mail", "test", "operator@example.org")
+    admin("settings", "reset", "cluster.url")
+    assert "cluster.url" in refusal("mail", "set", "smtp://example.org", "--from", "a@example.org")
+
+
+@pytest.fixture
+def mailpit(tmp_path):
+    """Starts a mailpit that demands STARTTLS and a login. Yields its SMTP port and a function for its API."""
+    subprocess.run(
+        "openssl req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -subj /CN=mail.localhost "
+        "-addext subjectAltName=DNS:mail.localhost".split(), cwd=tmp_path, check=True, capture_output=True)
+    (tmp_path / "login").write_text("cairn:se:cret word\n")
+    smtp, web = free_port(), free_port()
+    process = subprocess.Popen(
+        [MAILPIT, "--smtp", f"127.0.0.1:{smtp}", "--listen", f"127.0.0.1:{web}", "--database", "mail.db",
+         "--smtp-tls-cert", "cert.pem", "--smtp-tls-key", "key.pem", "--smtp-require-starttls", "--smtp-auth-file",
+         "login", "--enable-chaos", "--smtp-disable-rdns", "--disable-version-check"], cwd=tmp_path)
+
+    def api(path, body=None):
+        request = urllib.request.Request(
+            f"http://127.0.0.1:{web}/api/v1/{path}", body and json.dumps(body).encode(), method="PUT" if body else "GET")
+        try:
+            return json.load(urllib.request.urlopen(request))
+        except urllib.error.URLError:
+            assert process.poll() is None
+
+    try:
+        eventually(lambda: api("messages"))
+        yield smtp, api
+    finally:
+        process.terminate()
+        process.wait()
+
+
+@pytest.mark.skipif(not MAILPIT, reason="mailpit is not installed")
+def test_mailpit_gets_mail_only_with_a_trusted_certificate_and_despite_its_chaos(settings, mailpit, anna, ben, tmp_path):
+    port, api = mailpit
+    use(f"smtp://mail.localhost:{port}", "--credentials", str(tmp_path / "login"))
+    assert "cret" not in json.dumps([admin("mail", "show"), admin("settings", "get"), admin("audit")])
+    assert "certificate" in refusal("mail", "test", "operator@example.org")
+    try:
+        for node in "123":
+            cluster("restart", node, SSL_CERT_FILE=str(tmp_path / "cert.pem"))
+        assert admin("mail", "test", "operator@example.org")["reply"].startswith("250")
+
+        for stage, code in (("Authentication", 535), ("Sender", 451), ("Recipient", 452)):
+            api("chaos", {stage: {"ErrorCode": code, "Probability": 100}})
+            assert str(code) in refusal("mail", "test", "operator@example.org")
+        api("chaos", {"Authentication": {"ErrorCode": 535, "Probability": 100}})
+        share(anna, "survives", ben)
+        eventually(lambda: "535" in json.dumps(admin("status")))
+        api("chaos", {"Recipient": {"ErrorCode": 451, "Probability": 0}})
+        wait_until_idle()
+        mails = api(f"search?query=to:{ben.email}")["messages"]
+        assert [mail["Subject"] for mail in mails] == [f'{anna.name} shared "survives" with you']
+    finally:
+        for node in "123":
+            cluster("restart", node)
