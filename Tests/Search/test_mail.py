@@ -72,7 +72,7 @@ def with_address(user):
 
 
 def mail_jobs():
-    return next(kind for kind in admin("jobs")["kinds"] if kind["kind"] == "mail")
+    return next(kind for kind in admin("jobs") if kind["kind"] == "mail")
 
 
 def wait_until_idle():
@@ -126,8 +126,8 @@ def test_an_unseen_share_and_a_security_alert_are_mailed(mailbox, anna, ben):
 
 
 def test_a_digest_has_only_unseen_notifications_of_the_chosen_kinds(mailbox, anna, ben):
-    # With the server down, everything below has happened before the first mail can be sent.
-    admin("settings", "set", "mail.delay", "20s")
+    # With the server down, no mail is sent before everything has happened.
+    admin("settings", "set", "mail.delay", "5s")
     mailbox.stop()
     chosen = json.loads(ben.run("notification-settings", "--mail", "shared", "--json"))
     assert chosen["mail"] == ["shared", "security"] and "commented" in chosen["push"]

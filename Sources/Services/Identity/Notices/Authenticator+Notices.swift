@@ -26,7 +26,8 @@ extension Authenticator {
         let transaction = DriveTransaction(
             drive: owner.drive, actor: Schema.Actor(user: owner.account.account),
             operations: [DriveOperation(action: .changeNotices(ChangeNotices(step: .add(notice))))],
-            request: caller.request?.id)
+            // The key itself could be one that the client has used in this drive before.
+            request: caller.request?.part(.max).id)
         try? await send(.transaction(transaction), toDriveOf: owner)
     }
 
