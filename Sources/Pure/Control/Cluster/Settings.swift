@@ -196,12 +196,12 @@ package struct Setting: Sendable {
         "gc.interval", .duration(60 * second...30 * day, default: 6 * hour),
         "The time between two garbage collection runs.")
     package static let scanMode = Setting(
-        "scan.mode", .choice(["off", "flag", "hold"], default: "off"), since: 5,
+        "scan.mode", .choice(["off", "flag", "hold"], default: "off"), since: FormatVersion.jobs,
         "The virus scan: off; flag blocks infected files; hold also blocks new files until they "
             + "are scanned.")
     /// The default is clamd's `MaxFileSize` in Debian.
     package static let scanSizeMax = Setting(
-        "scan.size-max", .byteCount(1...2_000 << 20, default: 25 << 20), since: 5,
+        "scan.size-max", .byteCount(1...2_000 << 20, default: 25 << 20), since: FormatVersion.jobs,
         "Larger files aren't scanned. Must not exceed clamd's MaxFileSize.")
     package static let scrubTime = Setting(
         "scrub.interval", .duration(hour...365 * day, default: 30 * day),
@@ -230,7 +230,7 @@ package struct Setting: Sendable {
         "slot.max-concurrent-moves", .count(1...64, default: 64), formerDefault: 4,
         "The maximum number of slots that move at the same time. Large slots move four at a time.")
     package static let thumbnailsInAdvance = Setting(
-        "thumbnails.pregenerate", .flag(default: true), since: 5,
+        "thumbnails.pregenerate", .flag(default: true), since: FormatVersion.jobs,
         "Whether images and videos get a thumbnail after their upload, and not only on request.")
     package static let manualUpgrades = Setting(
         "upgrade.manual", .flag(default: false),
