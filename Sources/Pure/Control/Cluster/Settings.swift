@@ -142,8 +142,9 @@ package struct Setting: Sendable {
     package static let embeddingsModel = Setting(
         "embeddings.model", .text(byteCountMax: 255, default: ""), since: searchVersion,
         "The model for search by meaning. After a change, all texts are embedded again.")
+    /// The default leaves room for the web page, which searches at each pause in typing.
     package static let embeddingsQueryRate = Setting(
-        "embeddings.queries-per-minute", .count(1...100_000, default: 60), since: searchVersion,
+        "embeddings.queries-per-minute", .count(1...100_000, default: 180), since: searchVersion,
         "How often each account may search by meaning on each node. Other searches use only words.")
     package static let embeddingsQueryTime = Setting(
         "embeddings.query-timeout", .duration(second / 100...30 * second, default: second * 3 / 10),

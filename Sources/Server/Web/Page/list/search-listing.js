@@ -40,7 +40,7 @@ export class SearchListing extends Listing {
     #retryIfIncomplete() {
         clearTimeout(this.#retryTimer);
         const { pending, partial } = this.firstPage ?? {};
-        if (!pending && !partial?.includes("index_unavailable")) {
+        if (!pending && !partial?.some((code) => code.endsWith("_unavailable"))) {
             this.#retrySeconds = 1;
             return;
         }
