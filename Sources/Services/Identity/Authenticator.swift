@@ -183,11 +183,16 @@ package final class Authenticator: Sendable {
 
     /// Runs a command that has to check something first. A retry gets the first answer without
     /// these checks, so a password that the first attempt replaced doesn't count as a failed login.
+    /// `alert` is the security notification that the user gets for the command.
     func command(
         from sender: CommandIssuer, request: IdempotencyKey?,
+        alert: (event: SecurityEvent, user: Caller)? = nil,
         preparing prepare: () async throws -> ControlCommandBody
     ) async throws -> ControlAnswer {
-        if let first = try await firstAnswer(to: request, from: sender) { return first }
+        if let first = try await firstAnswer(to: request, from: sender) {
+            if let alert { await report(alert.event, by: alert.user) }
+            return first
+        }
         let body: ControlCommandBody
         do { body = try await prepare() } catch {
             // Look for a stored answer again, because an earlier attempt of this request may have
@@ -195,7 +200,15 @@ package final class Authenticator: Sendable {
             guard let first = try await firstAnswer(to: request, from: sender) else { throw error }
             return first
         }
-        return try await command(body, from: sender, request: request)
+        guard let alert, options.notifiesOwners else {
+            return try await command(body, from: sender, request: request)
+        }
+        // A client that disconnects cancels its own task, which mustn't suppress the alert.
+        return try await Task {
+            let answer = try await command(body, from: sender, request: request)
+            await report(alert.event, by: alert.user)
+            return answer
+        }.value
     }
 
     private func firstAnswer(to request: IdempotencyKey?, from sender: CommandIssuer) async throws

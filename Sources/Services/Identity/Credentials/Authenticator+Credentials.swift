@@ -41,7 +41,9 @@ extension Authenticator {
         revokingTokens: Bool = false, for caller: Caller
     ) async throws {
         let session = try caller.session()
-        _ = try await command(from: .user(caller), request: caller.request) {
+        _ = try await command(
+            from: .user(caller), request: caller.request, alert: (.passwordChanged, caller)
+        ) {
             try await checkStrength(of: newPassword, name: caller.name)
             let attempt = Attempt(
                 password: password, code: code, needsCode: await !isRecent(session),
@@ -53,7 +55,6 @@ extension Authenticator {
                     password: try await checker.hash(newPassword, for: caller.client),
                     session: session.number, revokesTokens: revokingTokens ? true : nil))
         }
-        await report(.passwordChanged, by: caller)
     }
 
     package func listTokens(for caller: Caller) async throws -> [TokenInfo] {

@@ -28,7 +28,9 @@ extension Authenticator {
             try PasswordHash.draw(groupCount: 3, from: random.bytes)
         }
         let request = try caller.request?.keeping(codes.joined(separator: " "))
-        let answer = try await command(from: .user(caller), request: request) {
+        let answer = try await command(
+            from: .user(caller), request: request, alert: (.twoFactorEnabled, caller)
+        ) {
             guard let secret = OneTimeCode.secret(text),
                 let step = OneTimeCode.step(of: Self.plain(code), secret: secret, at: seconds)
             else {
@@ -55,7 +57,6 @@ extension Authenticator {
                     account: account.account, revision: account.row.revision, secondFactor: factor,
                     step: step))
         }
-        await report(.twoFactorEnabled, by: caller)
         guard let request else { return codes }
         return try request.secret(in: answer.memo).split(separator: " ").map { String($0) }
     }
@@ -63,13 +64,14 @@ extension Authenticator {
     package func disableTwoFactor(password: String, code: String?, for caller: Caller) async throws
     {
         _ = try caller.session()
-        _ = try await command(from: .user(caller), request: caller.request) {
+        _ = try await command(
+            from: .user(caller), request: caller.request, alert: (.twoFactorDisabled, caller)
+        ) {
             let account = try await check(Attempt(password: password, code: code), for: caller)
                 .account
             return .setSecondFactor(
                 SetSecondFactor(account: account.account, revision: account.row.revision))
         }
-        await report(.twoFactorDisabled, by: caller)
     }
 
     /// Returns whether the code is the current one-time code or a recovery code, and consumes it
