@@ -15,7 +15,7 @@ CLIENT_PACKAGES = curl litmus nextcloud-desktop-cmd python3-venv rclone
 MORE_CLIENT_PACKAGES = cadaver davfs2 owncloud-client-cmd restic s3cmd
 # The programs that extract text. The short run in `make test` needs only the first list.
 SEARCH_PACKAGES = bubblewrap poppler-utils python3-venv
-MORE_SEARCH_PACKAGES = forensics-samples-files libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-writer-nogui \
+MORE_SEARCH_PACKAGES = clamav-daemon forensics-samples-files libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-writer-nogui \
 	libvips-tools tesseract-ocr
 # The examples in the documents use these.
 DOCS_PACKAGES = curl jq python3

@@ -444,6 +444,7 @@ let package = Package(
             ]),
         tests(of: "IgnoreRules"),
         tests(of: "Jobs", uses: ["JobWorkers"]),
+        tests(of: "Scanner", uses: ["Schema"]),
         tests(of: "Journal", uses: ["World"], rules: rules),
         tests(of: "JSON"),
         tests(of: "KeyValue", uses: ["RocksDB"]),

@@ -54,6 +54,26 @@ extension DriveSequence {
         return .transaction(transaction)
     }
 
+    /// A verdict of the virus scan, or an administrator's decision about one.
+    func scanCommand(_ step: inout Step) -> DriveCommandBody {
+        let file = itemResult(&step)
+        let (item, version) = (file.item ?? 0, step.oneIn(3) ? step.number() : file.version ?? 0)
+        guard step.oneIn(2) else {
+            let review = ReviewVersion(
+                action: step.pick([.delete, .release, .rescan]), item: item, version: version,
+                administrator: 1)
+            return .job(JobCommand(drive: Self.drive, kind: .scan, step: .review(review)))
+        }
+        let scan = VersionScan(state: step.pick([.infected, .clean, .notScanned, .pending]))
+        let set = SetScan(
+            item: item, verdicts: [ScanVerdict(version: version, scan: scan)],
+            through: step.optionalNumber())
+        return .transaction(
+            DriveTransaction(
+                drive: Self.drive, actor: Actor(user: Self.owner, ignoresScan: true),
+                operations: [DriveOperation(action: .setScan(set))]))
+    }
+
     func jobsQuery(_ step: inout Step) -> JobsQuery {
         let (kind, countMax) = (kind(&step), UInt32(truncatingIfNeeded: step.number()))
         let question: JobsQueryQuestion =

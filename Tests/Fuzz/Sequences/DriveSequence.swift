@@ -112,6 +112,10 @@ package struct DriveSequence {
         let choice = step.byte()
         guard choice < jobChoiceMin else {
             time += step.pick([0, 0, 5, 400]) * Self.second
+            guard choice % 16 != 14 else {
+                try apply(scanCommand(&step), mutation)
+                return
+            }
             guard choice % 16 < 15 else { return try ask(.jobs(jobsQuery(&step)), mutation) }
             try apply(choice % 16 < 3 ? jobResult(&step) : jobCommand(&step), mutation)
             return
