@@ -108,7 +108,8 @@ def quarantine(account):
 
 
 def advice():
-    return "\n".join(admin("status")["advice"])
+    output = subprocess.run([f"{ROOT}/cluster/local", "status"], capture_output=True, text=True).stdout
+    return " ".join(output.split())
 
 
 def check_refused(owner, file, name, refusal):
@@ -168,7 +169,7 @@ def test_clients_report_a_held_file_and_get_it_after_its_scan(hold, anna, ben, r
     file = ben.put(anna.team, "new.txt", b"a new word")
     output = anna.cairn("get", "team", "got", check=False)
     assert output.returncode == 1 and "hasn't been scanned" in output.stdout
-    assert os.listdir(anna.home / "got") == ["z.txt"]
+    assert os.listdir(anna.home / "got/team") == ["z.txt"]
     sync = ["sync", "synced", "--remote", "team", "--once"]
     output = anna.cairn(*sync, check=False)
     assert output.returncode != 0 and "hasn't scanned it" in output.stdout
@@ -186,7 +187,7 @@ def test_clients_report_a_held_file_and_get_it_after_its_scan(hold, anna, ben, r
 
 def test_an_infected_file_is_refused_on_every_path_and_reported(clamd, anna, ben, tmp_path):
     carl = Account(tmp_path / "carl")
-    admin("user", "set", carl.name, "--administrator", "true")
+    admin("user", "set", carl.name, "--administrator=true")
     anna.put(anna.team, "z.txt", b"fine")
     file = ben.put(anna.team, "bad.txt", b"words " * 9000 + VIRUS)
     assert verdict(anna, file) == "infected"
@@ -210,7 +211,7 @@ def test_an_infected_file_is_refused_on_every_path_and_reported(clamd, anna, ben
     admin("quarantine", "release", f"{file}@1")
     assert anna.api("GET", f"files/{file}/download").endswith(VIRUS) and not quarantine(anna)
     assert ("quarantineReleased", f"{file}@1") in [(row["action"], row["name"]) for row in admin("audit")]
-    admin("user", "set", carl.name, "--administrator", "false")
+    admin("user", "set", carl.name, "--administrator=false")
 
 
 def test_sync_keeps_its_copy_of_a_file_whose_new_version_is_infected(clamd, anna, ben):
@@ -228,7 +229,7 @@ def test_sync_keeps_its_copy_of_a_file_whose_new_version_is_infected(clamd, anna
     assert (anna.home / "synced/z.txt").exists() and not (anna.home / "synced/large.bin").exists()
     assert anna.names(anna.team) == ["large.bin", "plan.txt", "z.txt"]
     output = anna.cairn("get", "team", "got", check=False)
-    assert output.stdout.count("contains a virus") == 2 and os.listdir(anna.home / "got") == ["z.txt"]
+    assert output.stdout.count("contains a virus") == 2 and os.listdir(anna.home / "got/team") == ["z.txt"]
 
     for item, version in (file, 2), (large, 1):
         admin("quarantine", "delete", f"{item}@{version}")

@@ -50,7 +50,11 @@ extension Transaction {
         var entry = entry
         if number == entry.version {
             guard let earlier = try lastUninfectedVersion(of: walk.number) else {
-                _ = try doom(walk)
+                // Sync clients learn from the feed's entry for trashing that a file has left.
+                if walk.isInTree {
+                    _ = try trash(TrashItem(item: ItemReference(number: walk.number)))
+                }
+                _ = try doom(self.walk(from: walk.number))
                 return
             }
             try requireInTree(walk)
