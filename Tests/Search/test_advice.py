@@ -7,8 +7,6 @@ import pytest
 
 from searcher import admin, eventually
 
-MIB = 1 << 20
-
 
 def used(user):
     return user.api("GET", "me")["quota"]["used"]
@@ -23,14 +21,14 @@ def assert_frees(user, byte_count, delete):
 
 @pytest.mark.smoke
 def test_deleting_frees_what_the_advice_states(anna, ben):
-    kind, photo, head = "application/octet-stream", os.urandom(30_000), os.urandom(4 * MIB)
+    kind, photo, draft = "application/octet-stream", os.urandom(30_000), os.urandom(50_000)
     folder = anna.create_folder("Photos")
     anna.put("root", "photo.bin", photo, kind)
     anna.put(folder, "again.bin", b"an earlier version", kind)
     copy = anna.put(folder, "again.bin", photo, kind)
-    # The versions share their first chunk, so the old ones free only their tails.
-    for tail in 1000, 2000, 4000, 8000:
-        video = anna.put("root", "video.bin", head + os.urandom(tail), kind)
+    # The first version frees nothing, because the current one has the same bytes. The second is kept.
+    for content in draft, os.urandom(20_000), os.urandom(40_000), draft:
+        video = anna.put("root", "video.bin", content, kind)
     anna.api("PATCH", f"files/{video}/versions/2", {"keep_forever": True})
     old = anna.create_folder("Old")
     anna.put(anna.create_folder("Inner", old), "photo.bin", photo, kind)
@@ -38,9 +36,9 @@ def test_deleting_frees_what_the_advice_states(anna, ben):
     anna.share(folder, ben, "write")
 
     advice = anna.api("GET", "storage/advice", node=2)
-    assert advice["partial"] == [] and used(anna) == 4 * MIB + 15_000 + 90_018
+    assert advice["partial"] == [] and used(anna) == 110_000 + 90_018
     assert advice["totals"] == {
-        "duplicates": {"count": 1, "frees": 30_018}, "old_versions": {"count": 3, "frees": 5018},
+        "duplicates": {"count": 1, "frees": 30_018}, "old_versions": {"count": 3, "frees": 40_018},
         "trash": {"count": 1, "frees": 30_000}}
     assert [[file["path"] for file in same["files"]] for same in advice["duplicates"]] == [
         ["/photo.bin", "/Photos/again.bin"]]
