@@ -161,8 +161,8 @@ function propertiesSection(item) {
         Size: item.type === "file" ? `${sizeText(item.size)}` : countText(item.child_count, "item"),
         Modified: `${fullTimeText(item.modified_at)}${isOwn ? " by you" : ""}`,
         Created: fullTimeText(item.created_at),
-        ...(item.text && { Search: searchText(item.text) }),
-        ...(item.scan && { "Virus scan": scanTexts[item.scan] }),
+        ...(item.text && item.scan !== "infected" && { Search: searchText(item.text) }),
+        ...(item.scan && { Scan: scanTexts[item.scan] }),
     };
     return h(
         "dl.properties",
