@@ -80,6 +80,8 @@ def server(patient, tmp_path):
         threading.Thread(target=fake.serve_forever, args=[0.05], daemon=True).start()
         fake.use = lambda model: admin("embeddings", "set", fake.url, "--model", model, "--credentials", f"{tmp_path}/key")
         assert fake.use("one")["dimensions"] == 512
+        # The measured threshold is high, because this model finds all sentences with "the" similar.
+        admin("settings", "reset", "embeddings.min-similarity")
         yield fake
         fake.shutdown()
 
