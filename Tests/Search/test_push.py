@@ -98,7 +98,7 @@ def test_private_addresses_are_not_contacted(anna, ben, service):
 
 
 def test_a_proxy_of_the_environment_does_not_bypass_the_check(anna, ben, service):
-    # A public address for the proxy would pass the check. The name tells whether the proxy was tried.
+    # A node that tried the proxy would fail to resolve its name, and log that instead.
     try:
         for node in "123":
             cluster("restart", node, https_proxy="http://proxy.invalid:3128", no_proxy="", NO_PROXY="")

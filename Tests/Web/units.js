@@ -299,7 +299,9 @@ Deno.test("the latest page opens offline, and older versions are deleted", async
             return text;
         };
         const open = (path, mode = "navigate") =>
-            dispatch("fetch", { request: { url: `https://cairn${path}`, mode } });
+            dispatch("fetch", {
+                request: { url: `https://cairn${path}`, mode, headers: new Headers() },
+            });
 
         serve("one");
         await dispatch("install", {});

@@ -48,7 +48,9 @@ export function tagsSection(item) {
     }
 
     show();
-    if (isEditable && item.text?.state === "searchable" && hasRoute("GET files/{}/suggested-tags")) {
+    if (
+        isEditable && item.text?.state === "searchable" && hasRoute("GET files/{}/suggested-tags")
+    ) {
         // The details are complete without suggestions, so a failure isn't shown.
         api("GET", `${path}/suggested-tags`).then((answer) => {
             suggested = answer.tags;
