@@ -14,7 +14,7 @@ import uuid
 
 import pytest
 from aiosmtpd.controller import Controller
-from local_cluster import PORT, ROOT, cluster, kill_and_restart
+from local_cluster import PORT, ROOT, cluster
 from searcher import Searcher, admin, eventually
 
 PAGE = "https://drive.example.org"
@@ -163,14 +163,15 @@ def test_the_interval_holds_digests_back_but_no_security_alert(mailbox, anna, be
 
 
 def test_a_temporary_refusal_is_retried_with_the_same_id_and_a_permanent_one_is_not(mailbox, anna, ben):
-    mailbox.replies[ben.email] = ["451 try later", "250 ok", "550 no such user"]
+    mailbox.replies[ben.email] = ["550 not a test", "451 try later", "250 ok", "550 no such user"]
+    assert "550 not a test" in refusal("mail", "test", ben.email)
     share(anna, "retried", ben)
     mailbox.wait(ben, 1)
     share(anna, "refused", ben)
-    eventually(lambda: mailbox.mails(ben, "550"))
+    eventually(lambda: mailbox.mails(ben, "550 no such"))
     share(anna, "next", ben)
     mailbox.wait(ben, 2)
-    first, repeat, refused, last = mailbox.mails(ben)
+    _, first, repeat, refused, last = mailbox.mails(ben)
     assert first["Message-ID"] == repeat["Message-ID"] and lines(first) == lines(repeat)
     assert len({mail["Message-ID"] for mail in (repeat, refused, last)}) == 3
     assert lines(last) == [f'{anna.name} shared "next" with you']
@@ -181,7 +182,7 @@ def test_a_dead_server_pauses_mail_and_loses_none(mailbox, anna, ben):
     assert "connect" in refusal("mail", "test", "operator@example.org")
     share(anna, "waits", ben)
     eventually(lambda: "accepts no mail" in json.dumps(admin("status")))
-    kill_and_restart("2")
+    cluster("restart", "2")
     mailbox.start()
     wait_until_idle()
     assert len(mailbox.mails(ben)) == 1 and mail_jobs()["dead"] == 0

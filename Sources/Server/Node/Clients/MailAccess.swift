@@ -15,7 +15,8 @@ package final class MailAccess: Sendable {
             return .refused(.notDone(.notNow, "the node is starting", retryAfter: .seconds(1)))
         }
         do { return .done(ClientDone(answer: Array(try await service(request).utf8))) } catch {
-            return .refused(.notDone(.notNow, String("\(error)".prefix(250))))
+            // A client mustn't repeat the request, or a mail server's refusal would be retried.
+            return .refused(.notDone(.refused, String("\(error)".prefix(250))))
         }
     }
 }
