@@ -188,7 +188,7 @@ extension API {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .patch, "me/notification-settings", "Choose which notifications are sent to you.",
-            access: .write)
+            access: .session)
 
         package var mail: [Notification.Kind]?
         package var push: [Notification.Kind]?
