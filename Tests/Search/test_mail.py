@@ -251,7 +251,7 @@ def mailpit(tmp_path):
     subprocess.run(
         "openssl req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -subj /CN=mail.localhost "
         "-addext subjectAltName=DNS:mail.localhost".split(), cwd=tmp_path, check=True, capture_output=True)
-    (tmp_path / "login").write_text("cairn:se:cret word\n")
+    (tmp_path / "login").write_text("cairn:se:cret\n")
     smtp, web = free_port(), free_port()
     process = subprocess.Popen(
         [MAILPIT, "--smtp", f"127.0.0.1:{smtp}", "--listen", f"127.0.0.1:{web}", "--database", "mail.db",
