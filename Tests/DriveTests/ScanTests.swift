@@ -193,4 +193,16 @@ import Testing
         else { throw DriveError(code: .malformed) }
         #expect(page.notices.compactMap(\.row.item) == Array(1...20))
     }
+
+    @Test mutating func `a flood of infected uploads can't displace other notifications`() throws {
+        for number in 0..<25 {
+            let file = try upload("\(number)", 1)
+            try store(Self.verdict(.infected, file, 1))
+            #expect(try refusal(of: file) == .infected)
+        }
+        guard
+            case .notices(let page) = try shard.ask(.notices(NoticesQuery(after: 0, countMax: 99)))
+        else { throw DriveError(code: .malformed) }
+        #expect(page.notices.count == 20)
+    }
 }

@@ -82,7 +82,7 @@ extension Transaction {
                 kind: .infected, time: time, user: version.user == 0 ? nil : version.user,
                 item: set.item, name: walk.item.name)
             notice.detail = scan.signature
-            try notify(notice)
+            if try isNewInfection(notice) { try notify(notice) }
         }
         if let through = set.through { entry.scannedVersion = min(through, current) }
         try putEntry(entry, walk.item)
@@ -91,14 +91,16 @@ extension Transaction {
         return result(walk.number, walk.item.name, entry)
     }
 
-    /// Whether to tell the owner of a virus in another drive. A job may repeat its report, and a
-    /// flood of them must not displace an administrator's other notifications.
+    /// Whether to tell the owner of a virus. A job may repeat its report from another drive, and a
+    /// flood of infected uploads, even through a link, must not displace other notifications.
     func isNewInfection(_ notice: NoticeRow) throws(Failure) -> Bool {
         let unseen = try latestNotices(after: drive.noticeSeen ?? 0).map(\.row).filter {
-            $0.kind == .infected && $0.drive != nil
+            $0.kind == .infected && ($0.drive == nil) == (notice.drive == nil)
         }
-        return unseen.count < Self.unseenInfectionCountMax
-            && !unseen.contains { $0.drive == notice.drive && $0.item == notice.item }
+        let isRepeat =
+            notice.drive != nil
+            && unseen.contains { $0.drive == notice.drive && $0.item == notice.item }
+        return unseen.count < Self.unseenInfectionCountMax && !isRepeat
     }
 
     private static let unseenInfectionCountMax = 20
