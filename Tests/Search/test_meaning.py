@@ -10,6 +10,7 @@ import threading
 import zlib
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 
 import pytest
 
@@ -156,6 +157,22 @@ def test_only_a_new_version_or_a_new_model_is_embedded_again(server, anna):
 def test_a_refused_passage_is_halved(server, anna):
     anna.put("root", "a.txt", b"dense " + b"car " * 240)
     anna.find("automobile")
+
+
+def test_a_text_that_the_server_always_fails_on_pauses_no_other_job(server, anna, ben):
+    def forbid(texts):
+        return (403, b"") if "forbidden" in texts else vectors([server.vector("one", text) for text in texts])
+
+    server.fault = forbid
+    file = anna.put("root", "bad.txt", b"forbidden")
+    eventually(lambda: "forbidden" in server.texts)
+    ben.put("root", "a.txt", b"red car")
+    ben.find("automobile")
+    # Only a failed attempt is logged. A paused job would stop its kind again and again.
+    logs = list(Path(os.environ["LOCAL_FOLDER"]).glob("*/log"))
+    eventually(lambda: any("job failed" in line and "API key" in line for log in logs for line in log.open()))
+    server.fault = None
+    anna.api("DELETE", f"files/{file}")
 
 
 def test_one_account_cannot_flood_the_server(server, anna, ben):

@@ -35,6 +35,8 @@ struct EmbeddingJobs: JobHandler {
             let text = try await files.text(of: id, version: job.version, for: job.owner).text
             do { row.values = try await server.vectors(ofPassagesIn: text) } catch {
                 try Task.checkCancellation()
+                // One text that a firewall or the server dislikes mustn't pause everybody's jobs.
+                if (try? await server.probe()) != nil { throw error }
                 health.suspect()
                 throw JobPaused(error.description)
             }
