@@ -162,6 +162,15 @@ def test_the_interval_holds_digests_back_but_no_security_alert(mailbox, anna, be
     admin("user", "remove", ben.name, "--yes")
 
 
+def test_displacing_notifications_does_not_lift_the_limit_on_security_mail(mailbox, ben):
+    for _ in range(800):
+        ben.api("DELETE", f"me/tokens/{ben.api('POST', 'me/tokens', {'name': 'x'})['token_id']}")
+    ben.run("notifications", "--mark-read")
+    wait_until_idle()
+    # The drive lets ten in a hundred pass. Each of the three gateways sends twenty at most.
+    assert 10 <= sum("Security alert" in mail["Subject"] for mail in mailbox.mails(ben)) <= 63
+
+
 def test_a_temporary_refusal_is_retried_with_the_same_id_and_a_permanent_one_is_not(mailbox, anna, ben):
     mailbox.replies[ben.email] = ["550 not a test", "451 try later", "250 ok", "550 no such user"]
     assert "550 not a test" in refusal("mail", "test", ben.email)

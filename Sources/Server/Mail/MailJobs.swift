@@ -21,6 +21,7 @@ package struct MailJobs: JobHandler {
     private let mailer: Mailer
     private let files: Files
     private let logger: Logger
+    private let alerts = AlertBudget()
 
     private static let listedCountMax = 50
 
@@ -54,7 +55,13 @@ package struct MailJobs: JobHandler {
             result = Self.finish(upTo: digest.last, isSent: letter != nil)
         case MailSubject.loginLink:
             letter = try await loginLetter(job, recipient.name, configuration)
-        default: letter = try await securityLetter(job, recipient.name, configuration)
+        default:
+            try await alerts.spend(for: job.owner.account, at: SystemClock.shared.now()) {
+                guard let alert = try await securityLetter(job, recipient.name, configuration)
+                else { return }
+                try await send(alert, to: recipient.address, job, configuration)
+            }
+            return result
         }
         if let letter { try await send(letter, to: recipient.address, job, configuration) }
         return result

@@ -17,7 +17,7 @@ package struct TokenBuckets<Key: Hashable & Sendable>: Sendable {
         return true
     }
 
-    mutating func giveBack(_ key: Key, interval: Duration) {
+    package mutating func giveBack(_ key: Key, interval: Duration) {
         fullAt[key] = fullAt[key].map { $0 + (.zero - interval) }
     }
 
