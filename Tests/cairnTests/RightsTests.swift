@@ -210,7 +210,9 @@ import Testing
                     let isRead =
                         request.hasPrefix("GET") || request.contains("check-hash")
                         || request.contains("files/fetch")
-                    let managesCredentials = !isRead && request.contains(" me/")
+                    let managesCredentials =
+                        !isRead && request.contains(" me/")
+                        && !request.contains("me/notification-settings")
                     #expect(try fixture.admits(.readOnlyToken, request) == isRead, "\(request)")
                     #expect(try fixture.admits(.token, request) != managesCredentials, "\(request)")
                 }
