@@ -10,8 +10,12 @@ const blockedText = "Notifications are blocked. Allow them in your browser's sit
 
 // Returns undefined if the browser lacks web push, or has refused the service worker.
 async function pushManager() {
-    const registered = await navigator.serviceWorker?.getRegistration();
-    return registered && (await navigator.serviceWorker.ready).pushManager;
+    // `serviceWorker.ready` never settles if a registration that is under way fails.
+    for (;;) {
+        const registered = await navigator.serviceWorker?.getRegistration();
+        if (!registered || registered.active) return registered?.pushManager;
+        await new Promise((resolve) => setTimeout(resolve, 200));
+    }
 }
 
 async function isSubscribed(manager, { endpoint }) {
