@@ -56,7 +56,14 @@ package struct Mailer: Sendable {
             subject: "Test mail from \(configuration.title)",
             text: "An administrator of \(configuration.page) has tested that mail arrives.\n",
             id: authenticator.random.bytes(count: 18))
-        return try await send(letter, to: recipient, configuration)
+        do {
+            return try await send(letter, to: recipient, configuration)
+        } catch {
+            guard error.kind == .unavailable else { throw error }
+            throw Misconfigured(
+                description: "\(configuration.server) accepts no mail (\(error)); check that it "
+                    + "runs, and see `cairn admin mail show`")
+        }
     }
 
     /// Returns the server's reply.

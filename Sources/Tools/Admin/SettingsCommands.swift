@@ -129,11 +129,11 @@ struct SettingsCommands {
         by command: ControlCommandBody
     ) async throws {
         let (before, after) = (setting.text(item.value), setting.text(value))
-        guard
-            let answer = try await admin.change(command, "\(item.name): \(before) becomes \(after)")
+        let (old, new) = (before.isEmpty ? "empty" : before, after.isEmpty ? "empty" : after)
+        guard let answer = try await admin.change(command, "\(item.name): \(old) becomes \(new)")
         else { return }
         admin.say(
-            "\(item.name) is \(after); it was \(before).",
+            "\(item.name) is \(new); it was \(old).",
             object([
                 ("name", .string(item.name)), ("value", .string(after)),
                 ("before", .string(before)),
