@@ -223,6 +223,7 @@ def test_sync_keeps_its_copy_of_a_file_whose_new_version_is_infected(clamd, anna
     large = ben.put(anna.team, "large.bin", random.Random(1).randbytes(10 * MIB) + VIRUS)
     anna.put(anna.team, "z.txt", b"fine")
     assert [verdict(anna, file), verdict(anna, large)] == ["infected"] * 2
+    assert anna.api("GET", "storage/advice")["old_versions"] == []
     output = anna.cairn(*sync, "--once", check=False)
     assert output.returncode != 0 and all(text in output.stdout for text in ("plan.txt", "large.bin", "virus"))
     assert (anna.home / "synced/plan.txt").read_bytes() == b"the first version"

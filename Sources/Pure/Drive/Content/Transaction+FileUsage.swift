@@ -77,6 +77,8 @@ extension Transaction {
             return true
         }
         file.byteCountCharged = max(charged, byteCount)
+        // An old version may be the only clean one, so nobody should be advised to delete it.
+        if entry.scan == .infected { file.oldVersionCount = 0 }
         guard file.oldVersionCount > 0 else { return file }
         let left = zip(remaining, try sharedByteCounts(of: remaining))
             .reduce(0) { $0 + $1.0.byteCount - $1.1 }
