@@ -59,7 +59,7 @@ def programs_below(ancestor):
 
 
 @needs()
-@pytest.mark.parametrize("is_text_lost", [False, pytest.param(True, marks=pytest.mark.smoke)])
+@pytest.mark.parametrize("is_text_lost", [False, True])
 def test_a_text_is_found_after_a_restore(small, is_text_lost):
     put(small.user, "long.docx", LONG)
     small.user.find("narwhal")
