@@ -59,6 +59,9 @@ import Testing
         _ = try shard.done(.move(MoveItem(item: .item(file), name: "a.html", onClash: .refuse)))
         try finish(job, model: 1, stamp: stamp)
         #expect(try stored()?.vectors == nil)
+        // Queries hide outdated vectors, so only the rows show that none were stored.
+        let prefix = DriveKeys(drive: Shard.drive).table(.vectors)
+        #expect(try shard.rows.pairs().count { $0.key.starts(with: prefix) } == 0)
         #expect(try lease() != nil)
     }
 

@@ -186,6 +186,17 @@ def test_a_temporary_refusal_is_retried_with_the_same_id_and_a_permanent_one_is_
     assert lines(last) == [f'{anna.name} shared "next" with you']
 
 
+def test_a_disabled_account_gets_no_mail_not_even_one_that_was_queued(mailbox, anna, ben):
+    admin("settings", "set", "mail.delay", "5s")
+    mailbox.stop()
+    share(anna, "confidential", ben)
+    eventually(lambda: (jobs := mail_jobs())["waiting"] + jobs["running"] > 0)
+    admin("user", "disable", ben.name)
+    mailbox.start()
+    wait_until_idle()
+    assert mailbox.mails(ben) == []
+
+
 def test_a_dead_server_pauses_mail_and_loses_none(mailbox, anna, ben):
     mailbox.stop()
     assert "connect" in refusal("mail", "test", "operator@example.org")

@@ -87,6 +87,14 @@ def test_a_message_is_repeated_only_if_no_browser_has_got_it(anna, ben, service,
     assert service.connection_count == 4
 
 
+def test_a_message_is_repeated_if_the_service_asks_for_fewer(anna, ben, service, private_allowed):
+    laptop = subscribe(anna, service, [429])
+    notify(ben, anna)
+    first = receive(laptop)
+    eventually(lambda: not any(kind["kind"] == "push" and kind["waiting"] + kind["running"] for kind in admin("jobs")))
+    assert service.connection_count == 2 and receive(laptop) == first
+
+
 def test_private_addresses_are_not_contacted(anna, ben, service):
     hosts = ["127.0.0.1", "localhost", "2130706433", "[::ffff:7f00:1]", "[::1]", "0.0.0.0", "169.254.169.254"]
     for host in hosts:

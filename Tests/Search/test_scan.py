@@ -6,8 +6,10 @@ import os
 import random
 import shutil
 import socket
+import socketserver
 import subprocess
 import sys
+import threading
 import zipfile
 
 import pytest
@@ -164,6 +166,18 @@ def test_a_new_file_is_held_on_every_path_while_there_is_no_scanner(hold, anna, 
     assert anna.api("GET", f"files/{file}")["scan"] == "not_scanned"
 
 
+def test_an_upload_through_a_link_is_held_for_all_guests(hold, anna):
+    # Guests have no account, so none of them can be known as the uploader.
+    upload, view = [
+        anna.api("POST", "shares/public", {"resource_id": anna.team, **fields})["short_code"]
+        for fields in ({"permission": "upload"}, {})]
+    path = f"/api/v1/folders/{anna.team}/files/new.txt?link={upload}"
+    assert anna.request("PUT", path, VIRUS, signs_in=False).status < 300
+    (item,) = anna.items(anna.team)
+    reply = anna.request("GET", f"/api/v1/files/{item['file_id']}/download?link={view}", signs_in=False)
+    assert result(reply) == (503, "scan_pending")
+
+
 def test_clients_report_a_held_file_and_get_it_after_its_scan(hold, anna, ben, request):
     anna.put(anna.team, "z.txt", b"fine")
     file = ben.put(anna.team, "new.txt", b"a new word")
@@ -265,6 +279,34 @@ def test_a_file_over_a_size_limit_is_readable_and_not_scanned(clamd, anna, ben):
     assert anna.api("GET", f"files/{over_setting}")["scan"] == "not_scanned"
     for file in over_clamd, over_setting:
         assert send(anna, "GET", f"files/{file}/download").status == 200
+
+
+def test_a_file_that_the_scanner_has_not_read_to_its_end_is_never_clean(running_clamd, anna, request):
+    start, replies = b"hang up on this file", [b"stream: OK\0", b"stream: Sample FOUND\0"]
+
+    class HastyScanner(socketserver.StreamRequestHandler):
+        def handle(self):
+            if self.rfile.read(6) == b"zPING\0":
+                return self.wfile.write(b"PONG\0")
+            self.rfile.read(len(b"zINSTREAM\0") - 6)
+            while part := self.rfile.read(int.from_bytes(self.rfile.read(4), "big")):
+                if part.startswith(start):
+                    return self.wfile.write(replies.pop(0))
+            self.wfile.write(b"stream: OK\0")
+
+    running_clamd.stop()
+    scanner = socketserver.ThreadingUnixStreamServer(SOCKET, HastyScanner)
+    threading.Thread(target=scanner.serve_forever, daemon=True).start()
+    try:
+        request.getfixturevalue("hold")
+        # The file is larger than the socket's buffer, so sending it fails.
+        file = anna.put(anna.team, "a.bin", start + random.Random(3).randbytes(2 * MIB))
+        assert verdict(anna, file) == "infected"
+    finally:
+        scanner.shutdown()
+        scanner.server_close()
+        os.remove(SOCKET)
+        running_clamd.start()
 
 
 def test_a_rescan_uses_the_new_signatures(clamd, anna):
