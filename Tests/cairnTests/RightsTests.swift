@@ -210,9 +210,7 @@ import Testing
                     let isRead =
                         request.hasPrefix("GET") || request.contains("check-hash")
                         || request.contains("files/fetch")
-                    let managesCredentials =
-                        !isRead && request.contains(" me/")
-                        && !request.contains("me/notification-settings")
+                    let managesCredentials = !isRead && request.contains(" me/")
                     #expect(try fixture.admits(.readOnlyToken, request) == isRead, "\(request)")
                     #expect(try fixture.admits(.token, request) != managesCredentials, "\(request)")
                 }
