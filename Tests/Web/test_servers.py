@@ -121,14 +121,3 @@ def test_a_browser_at_an_unknown_address_gets_a_page_and_programs_get_json(open_
         assert page.request.get(url() + path, headers={"Accept": "text/html"}).json()["error"]["code"] == "not_found"
     page.get_by_role("link", name="Go to your files").click()
     expect(page.get_by_role("heading", name="Files")).to_be_visible()
-
-
-def test_the_service_worker_also_asks_for_a_page_at_an_unknown_address(open_page):
-    # A navigation races the worker against the network, so this test calls the worker itself.
-    page = open_page()
-    page.evaluate("navigator.serviceWorker.ready")
-    ask = """async (address) => {
-        const request = new Request(address, { headers: { Accept: "text/html" } });
-        return (await openPage({ request })).text();
-    }"""
-    assert "Page not found" in page.context.service_workers[0].evaluate(ask, url() + "/drive/nothing")

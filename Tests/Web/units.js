@@ -268,12 +268,14 @@ Deno.test("the latest page opens offline, and older versions are deleted", async
         });
     };
     let isConnected = true;
+    const accepted = new Map();
     const fakes = {
         addEventListener: (name, run) => listeners[name] = run,
         caches: new FakeCacheStorage(),
         location: new URL("https://cairn/web/service-worker.js"),
         skipWaiting: () => {},
-        fetch: (url) => {
+        fetch: (url, options) => {
+            accepted.set(url, options?.headers?.Accept);
             const text = server[new URL(url, "https://cairn").pathname];
             const headers = { "Content-Type": text?.startsWith("<") ? "text/html" : "text/plain" };
             if (!isConnected) return Promise.reject(new TypeError("offline"));
@@ -298,10 +300,12 @@ Deno.test("the latest page opens offline, and older versions are deleted", async
             await Promise.all(promises);
             return text;
         };
+        const headers = new Headers({ Accept: "text/html" });
         const open = (path, mode = "navigate") =>
-            dispatch("fetch", {
-                request: { url: `https://cairn${path}`, mode, headers: new Headers() },
-            });
+            dispatch("fetch", { request: { url: `https://cairn${path}`, mode, headers } });
+        // Without this header, the server would answer an unknown address with JSON.
+        await open("/nothing");
+        assertEqual(accepted.get("https://cairn/nothing"), "text/html");
 
         serve("one");
         await dispatch("install", {});
