@@ -13,10 +13,10 @@ WORK_PACKAGES = fio git libreoffice-writer-nogui rsync sqlite3 vim
 # The clients that judge WebDAV and S3. The short run in `make test` needs only the first list.
 CLIENT_PACKAGES = curl litmus nextcloud-desktop-cmd python3-venv rclone
 MORE_CLIENT_PACKAGES = cadaver davfs2 owncloud-client-cmd restic s3cmd
-# The programs that extract text. The short run in `make test` needs only the first list.
-SEARCH_PACKAGES = bubblewrap poppler-utils python3-venv
-MORE_SEARCH_PACKAGES = clamav-daemon forensics-samples-files libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-writer-nogui \
-	libvips-tools tesseract-ocr
+# The programs that extract text and scan for viruses. The short run in `make test` needs only the first list.
+# The tests start a clamd of their own, so you can disable the services that Debian starts with it.
+SEARCH_PACKAGES = bubblewrap clamav-daemon libvips-tools poppler-utils python3-venv tesseract-ocr
+MORE_SEARCH_PACKAGES = forensics-samples-files libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-writer-nogui
 # The examples in the documents use these.
 DOCS_PACKAGES = curl jq python3
 # The benchmark of syncing compares Cairn with these.

@@ -35,12 +35,12 @@ def as_guest(path, code):
 @pytest.mark.smoke
 @needs("pdftotext")
 def test_a_pdf_is_found_at_its_page_which_guests_can_see(anna, ben):
-    file = put(anna, "a.pdf", pdf(COVER, "Your lease is terminated\nat the end of March"))
+    file = put(anna, "a.pdf", pdf(COVER, "His lease is terminated\nat the end of March"))
     assert page_of(anna, "lease") == 2 and outcome(anna, file) == SEARCHABLE
     assert anna.api("GET", f"files/{file}/pages") == {"count": 2}
     assert ["lease" in text for text in anna.api("GET", f"files/{file}/pages/texts")["texts"]] == [False, True]
     page = anna.api("GET", f"files/{file}/pages/2/text")
-    assert (page["text"], page["width"], page["height"]) == ("Your lease is terminated\nat the end of March\n", 600, 800)
+    assert (page["text"], page["width"], page["height"]) == ("His lease is terminated\nat the end of March\n", 600, 800)
     assert page["words"][0]["text"] == "Your" and page["words"][0]["x"] == 1000 and 1000 < page["words"][0]["y"] < 1200
     code = anna.api("POST", "shares/public", {"resource_id": file})["short_code"]
     assert as_guest(f"files/{file}/pages/2", code).read().startswith(b"\xff\xd8")
@@ -109,12 +109,13 @@ def test_the_words_of_a_rotated_page_are_where_its_picture_has_them(anna):
 
 
 @needs("pdftotext", "tesseract", "vipsthumbnail")
+@pytest.mark.smoke
 def test_scans_and_photos_are_recognized(anna):
-    file = put(anna, "a.pdf", pdf(COVER, scan("Your lease is terminated"), COVER + " either"))
+    file = put(anna, "a.pdf", pdf(COVER, scan("His lease is terminated"), COVER + " either"))
     put(anna, "b.png", picture("The invoice is overdue", "-png"))
     assert (page_of(anna, "lease"), page_of(anna, "either"), page_of(anna, "overdue")) == (2, 3, None)
     page = anna.api("GET", f"files/{file}/pages/2/text")
-    assert (page["text"].strip(), page["words"]) == ("Your lease is terminated", [])
+    assert (page["text"].strip(), page["words"]) == ("His lease is terminated", [])
     paths = put(anna, "paths.png", b"/usr/share/doc/libvips42/a.png\n")
     assert outcome(anna, paths)["state"] == "damaged"
 

@@ -199,6 +199,7 @@ def test_clients_report_a_held_file_and_get_it_after_its_scan(hold, anna, ben, r
     assert (anna.home / "synced/new.txt").read_bytes() == b"a new word"
 
 
+@pytest.mark.smoke
 def test_an_infected_file_is_refused_on_every_path_and_reported(clamd, anna, ben, tmp_path):
     carl = Account(tmp_path / "carl")
     admin("user", "set", carl.name, "--administrator=true")
