@@ -4,8 +4,8 @@ package import World
 
 /// Limits the security alerts that a gateway mails to each account. Thread-safe.
 ///
-/// A drive counts its alerts only among its latest notifications, which its owner can displace. So
-/// without this limit, one account could use up what the mail server allows the whole cluster.
+/// A drive's own limit counts only its latest notifications, so newer ones can hide the alerts.
+/// Without this limit, one account could use up what the mail server allows the whole cluster.
 package final class AlertBudget: Sendable {
     /// A drive's ten alerts an hour fit, also after the mail server was down for two hours.
     private static let countMax = 20

@@ -12,8 +12,8 @@ internal import World
 
 /// Sends digests, security notifications and login links. `Drive` decides which jobs there are.
 ///
-/// A mail that the server refuses for now is a failed attempt, and one that it refuses for good is
-/// logged and dropped. A server that accepts no mail at all pauses the kind, so nothing is lost.
+/// A temporary refusal is a failed attempt. After a permanent one, the mail is logged and dropped.
+/// A server that accepts no mail at all pauses the kind, so nothing is lost.
 package struct MailJobs: JobHandler {
     private typealias Letter = Mailer.Letter
 

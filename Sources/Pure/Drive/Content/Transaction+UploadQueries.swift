@@ -154,7 +154,7 @@ extension Transaction {
                 guard let number = reader.ordered() else { throw damaged("a reference", prefix) }
                 let manifest = try manifest(number)
                 isSaved = manifest.versionCount > 0
-                // A manifest doesn't know its versions, so its only chunk might be a blocked one.
+                // A manifest doesn't list its versions, so a single chunk may be a blocked file.
                 if isSaved, mayBeBlocked, manifest.pageCount == 1 {
                     isSaved = try page(0, of: number).count > 1
                 }

@@ -5,7 +5,7 @@ internal import World
 //
 // 1. A task is a step that does one round of work, and says when the next round is due. Only the
 //    runner repeats, waits, backs off and stops.
-// 2. Each task runs by itself, so that a slow one doesn't block the others.
+// 2. Tasks run concurrently, so that a slow one doesn't block the others.
 // 3. Steps record their failures with `attempt`, for the log, the metrics and `cairn admin status`.
 // 4. These tasks aren't jobs. They belong to one node's disk, and must continue without a quorum.
 extension StorageMaintenance {
