@@ -41,7 +41,7 @@ def test_a_pdf_is_found_at_its_page_which_guests_can_see(anna, ben):
     assert ["lease" in text for text in anna.api("GET", f"files/{file}/pages/texts")["texts"]] == [False, True]
     page = anna.api("GET", f"files/{file}/pages/2/text")
     assert (page["text"], page["width"], page["height"]) == ("His lease is terminated\nat the end of March\n", 600, 800)
-    assert page["words"][0]["text"] == "Your" and page["words"][0]["x"] == 1000 and 1000 < page["words"][0]["y"] < 1200
+    assert page["words"][0]["text"] == "His" and page["words"][0]["x"] == 1000 and 1000 < page["words"][0]["y"] < 1200
     code = anna.api("POST", "shares/public", {"resource_id": file})["short_code"]
     assert as_guest(f"files/{file}/pages/2", code).read().startswith(b"\xff\xd8")
     assert [as_guest(f"files/{file}/pages/{number}", code).status for number in (0, 3, 2**62)] == [404] * 3
