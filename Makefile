@@ -39,7 +39,7 @@ TESTED_FLAGS = $(SWIFT_FLAGS) --traits Tests -c release --scratch-path .build/te
 	-Xswiftc -no-emit-module-separately-wmo
 
 .PHONY: help deps build cairn test test-slow test-module sim-check fuzz kill sim sim-coverage mutants chaos trial bench up down deb deb-test \
-	mutants-drawn mutants-known web-deps web-test sync-test clients-test search-test screenshots deployment-check schema schema-check format lint
+	mutants-drawn mutants-known web-deps web-test sync-test clients-test search-test protection-test screenshots deployment-check schema schema-check format lint
 
 help: ## List the commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -73,6 +73,7 @@ test: deps ## Build everything, check the generated code, run the tests, try the
 	@CAIRN=$(TESTED)/cairn Tests/timed 'sync and mount' Tests/Sync/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'WebDAV and S3' Tests/Clients/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'search' Tests/Search/run -m smoke
+	@CAIRN=$(TESTED)/cairn Tests/timed 'encryption and backups' Tests/Protection/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'documents' Tests/Docs/run
 	@echo && cat .build/phase-times
 
@@ -105,6 +106,10 @@ clients-test: cairn ## Run all tests of WebDAV and S3 with real clients (WORDS="
 search-test: cairn ## Run all tests of search, extraction and jobs with real nodes (WORDS="-k pdf" picks some)
 	@cluster/deps $(SWIFT_VERSION_MIN) $(SEARCH_PACKAGES) $(MORE_SEARCH_PACKAGES)
 	@Tests/Search/run $(WORDS)
+
+protection-test: cairn ## Run all tests of encryption, backups, the standby and vaults (WORDS="-k vault" picks some)
+	@cluster/deps $(SWIFT_VERSION_MIN) $(SYNC_PACKAGES) $(SEARCH_PACKAGES)
+	@Tests/Protection/run $(WORDS)
 
 screenshots: cairn web-deps ## Take the screenshots in docs/images again
 	@Tests/Web/run screenshots.py
