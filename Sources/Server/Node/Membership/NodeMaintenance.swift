@@ -51,6 +51,8 @@ package actor NodeMaintenance {
     /// The cluster map that `GroupReconciler` read last.
     private var map: ClusterMap?
     private var seen: LogIndex?
+    /// The nodes that storage was last told about.
+    private var seenNodes: [ClusterNodeInfo] = []
     private var lostNodes: Set<UInt64> = []
     private var failedDisks: Set<UInt64> = []
     private var areConnectionsChecked = true
@@ -209,13 +211,15 @@ package actor NodeMaintenance {
         // Update the peers' addresses first: a new peer may lead the groups that are queried below.
         try await updatePeerAddresses(latest.nodes)
         let failed = environment.storage.failedDisks
-        if applied != seen || leadsControl && (lost != lostNodes || failed != failedDisks) {
+        // The map is read in the background, so a change of the nodes may show after its log entry.
+        let isChanged = applied != seen || latest.nodes != seenNodes
+        if isChanged || leadsControl && (lost != lostNodes || failed != failedDisks) {
             areConnectionsChecked = false
             isUpgradedByHand = try await control.flag(of: .manualUpgrades)
             try await checkVersion()
             try await environment.storage.follow(latest.nodes)
             if leadsControl { try await environment.storage.plan(latest.nodes, without: lost) }
-            (seen, lostNodes, failedDisks) = (applied, lost, failed)
+            (seen, seenNodes, lostNodes, failedDisks) = (applied, latest.nodes, lost, failed)
         }
         if !areConnectionsChecked { areConnectionsChecked = await environment.recheckConnections() }
         if leadsControl { try await raiseVersion(latest.nodes) }
