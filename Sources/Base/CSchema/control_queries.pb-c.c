@@ -2372,7 +2372,7 @@ const ProtobufCMessageDescriptor cairn__account_query__descriptor =
   (ProtobufCMessageInit) cairn__account_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[11] =
+static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[12] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2506,23 +2506,36 @@ static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[1
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    115,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AccountAnswer, read_only_reason),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__account_answer__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__account_answer__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 60, 9 },
   { 100, 10 },
-  { 0, 11 }
+  { 115, 11 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor cairn__account_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__AccountAnswer),
-  11,
+  12,
   cairn__account_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__account_answer__number_ranges,
+  4,  cairn__account_answer__number_ranges,
   (ProtobufCMessageInit) cairn__account_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

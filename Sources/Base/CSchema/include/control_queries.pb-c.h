@@ -732,10 +732,14 @@ struct  Cairn__AccountAnswer
    * Absent while scanning is off.
    */
   Cairn__ScanPolicy *scan;
+  /*
+   * Why users can't change anything. Absent while the cluster is writable. At most 255 bytes.
+   */
+  char *read_only_reason;
 };
 #define CAIRN__ACCOUNT_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__account_answer__descriptor) \
-    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL }
+    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL, NULL }
 
 
 struct  Cairn__AccountTokensQuery

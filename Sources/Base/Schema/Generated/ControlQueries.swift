@@ -1322,12 +1322,14 @@ package struct AccountAnswer: Message {
     package var areLinksForbidden: Bool?
     /// Absent while scanning is off.
     package var scan: ScanPolicy?
+    /// Why users can't change anything. Absent while the cluster is writable. At most 255 bytes.
+    package var readOnlyReason: String?
 
     package init(
         account: AccountInfo, groups: [GroupNumber] = [], domain: String? = nil,
         byteCountMax: UInt64, lockedUntil: UInt64? = nil, drive: UInt64, domainDrive: UInt64? = nil,
         token: AccountTokenInfo? = nil, needsSecondFactor: Bool? = nil,
-        areLinksForbidden: Bool? = nil, scan: ScanPolicy? = nil
+        areLinksForbidden: Bool? = nil, scan: ScanPolicy? = nil, readOnlyReason: String? = nil
     ) {
         self.account = account
         self.groups = groups
@@ -1340,6 +1342,7 @@ package struct AccountAnswer: Message {
         self.needsSecondFactor = needsSecondFactor
         self.areLinksForbidden = areLinksForbidden
         self.scan = scan
+        self.readOnlyReason = readOnlyReason
     }
 
     package static let layout = unsafe Layout(cairn__account_answer__init)
@@ -1363,6 +1366,9 @@ package struct AccountAnswer: Message {
         areLinksForbidden =
             unsafe c.pointee.has_are_links_forbidden != 0 ? c.pointee.are_links_forbidden != 0 : nil
         scan = unsafe try c.pointee.scan != nil ? ScanPolicy(Native(c.pointee.scan)) : nil
+        readOnlyReason =
+            unsafe try c.pointee.read_only_reason != nil
+            ? readText(c.pointee.read_only_reason, max: 255, "AccountAnswer.read_only_reason") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1399,6 +1405,10 @@ package struct AccountAnswer: Message {
         }
         if let scan {
             unsafe c.pointee.scan = try scan.fill(arena).bound(to: Cairn__ScanPolicy.self)
+        }
+        if let readOnlyReason {
+            unsafe c.pointee.read_only_reason = try arena.text(
+                readOnlyReason, max: 255, "AccountAnswer.read_only_reason")
         }
         return unsafe Native(c)
     }
