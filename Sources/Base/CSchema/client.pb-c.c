@@ -319,6 +319,12 @@ void   cairn__node_report__init
   static const Cairn__NodeReport init_value = CAIRN__NODE_REPORT__INIT;
   *message = init_value;
 }
+void   cairn__encryption_report__init
+                     (Cairn__EncryptionReport         *message)
+{
+  static const Cairn__EncryptionReport init_value = CAIRN__ENCRYPTION_REPORT__INIT;
+  *message = init_value;
+}
 void   cairn__shard_load__init
                      (Cairn__ShardLoad         *message)
 {
@@ -3293,7 +3299,7 @@ const ProtobufCMessageDescriptor cairn__health_problem__descriptor =
   (ProtobufCMessageInit) cairn__health_problem__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__node_report__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__node_report__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3357,6 +3363,18 @@ static const ProtobufCFieldDescriptor cairn__node_report__field_descriptors[6] =
   },
   {
     NULL, /* CODE_SIZE */
+    100,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__NodeReport, encryption),
+    &cairn__encryption_report__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     400,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -3368,22 +3386,67 @@ static const ProtobufCFieldDescriptor cairn__node_report__field_descriptors[6] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__node_report__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__node_report__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 400, 5 },
-  { 0, 6 }
+  { 100, 5 },
+  { 400, 6 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__node_report__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__NodeReport),
-  6,
+  7,
   cairn__node_report__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__node_report__number_ranges,
+  3,  cairn__node_report__number_ranges,
   (ProtobufCMessageInit) cairn__node_report__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__encryption_report__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__EncryptionReport, is_converting),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__EncryptionReport, byte_count_left),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__encryption_report__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__encryption_report__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__EncryptionReport),
+  2,
+  cairn__encryption_report__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__encryption_report__number_ranges,
+  (ProtobufCMessageInit) cairn__encryption_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__shard_load__field_descriptors[4] =

@@ -72,6 +72,7 @@ typedef struct Cairn__KnownNode Cairn__KnownNode;
 typedef struct Cairn__NodeStatus Cairn__NodeStatus;
 typedef struct Cairn__HealthProblem Cairn__HealthProblem;
 typedef struct Cairn__NodeReport Cairn__NodeReport;
+typedef struct Cairn__EncryptionReport Cairn__EncryptionReport;
 typedef struct Cairn__ShardLoad Cairn__ShardLoad;
 typedef struct Cairn__NodeGroupStatus Cairn__NodeGroupStatus;
 typedef struct Cairn__GroupMemberStatus Cairn__GroupMemberStatus;
@@ -1144,10 +1145,34 @@ struct  Cairn__NodeReport
    */
   size_t n_jobs;
   Cairn__JobWorkerReport **jobs;
+  /*
+   * Absent unless the node encrypts its data folder.
+   */
+  Cairn__EncryptionReport *encryption;
 };
 #define CAIRN__NODE_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__node_report__descriptor) \
-    , NULL, 0,NULL, 0, {0,NULL}, NULL, 0,NULL, 0,NULL }
+    , NULL, 0,NULL, 0, {0,NULL}, NULL, 0,NULL, 0,NULL, NULL }
+
+
+/*
+ * The state of a node's encryption at rest.
+ */
+struct  Cairn__EncryptionReport
+{
+  ProtobufCMessage base;
+  /*
+   * Whether some files are still plain, or use a former data key.
+   */
+  protobuf_c_boolean is_converting;
+  /*
+   * The size of the chunks that the conversion must still rewrite.
+   */
+  uint64_t byte_count_left;
+};
+#define CAIRN__ENCRYPTION_REPORT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__encryption_report__descriptor) \
+    , 0, 0 }
 
 
 /*
@@ -1382,6 +1407,9 @@ void   cairn__health_problem__init
 /* Cairn__NodeReport methods */
 void   cairn__node_report__init
                      (Cairn__NodeReport         *message);
+/* Cairn__EncryptionReport methods */
+void   cairn__encryption_report__init
+                     (Cairn__EncryptionReport         *message);
 /* Cairn__ShardLoad methods */
 void   cairn__shard_load__init
                      (Cairn__ShardLoad         *message);
@@ -1549,6 +1577,9 @@ typedef void (*Cairn__HealthProblem_Closure)
 typedef void (*Cairn__NodeReport_Closure)
                  (const Cairn__NodeReport *message,
                   void *closure_data);
+typedef void (*Cairn__EncryptionReport_Closure)
+                 (const Cairn__EncryptionReport *message,
+                  void *closure_data);
 typedef void (*Cairn__ShardLoad_Closure)
                  (const Cairn__ShardLoad *message,
                   void *closure_data);
@@ -1618,6 +1649,7 @@ extern const ProtobufCMessageDescriptor cairn__known_node__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_status__descriptor;
 extern const ProtobufCMessageDescriptor cairn__health_problem__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_report__descriptor;
+extern const ProtobufCMessageDescriptor cairn__encryption_report__descriptor;
 extern const ProtobufCMessageDescriptor cairn__shard_load__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_group_status__descriptor;
 extern const ProtobufCMessageDescriptor cairn__group_member_status__descriptor;

@@ -1936,10 +1936,13 @@ package struct NodeReport: Message {
     package var loads: [ShardLoad]
     /// The kinds of jobs that this node knows. Empty unless it is a gateway. At most 32 items.
     package var jobs: [JobWorkerReport]
+    /// Absent unless the node encrypts its data folder.
+    package var encryption: EncryptionReport?
 
     package init(
         status: NodeStatus, problems: [HealthProblem] = [], metrics: [UInt8]? = nil,
-        storage: StorageReport? = nil, loads: [ShardLoad] = [], jobs: [JobWorkerReport] = []
+        storage: StorageReport? = nil, loads: [ShardLoad] = [], jobs: [JobWorkerReport] = [],
+        encryption: EncryptionReport? = nil
     ) {
         self.status = status
         self.problems = problems
@@ -1947,6 +1950,7 @@ package struct NodeReport: Message {
         self.storage = storage
         self.loads = loads
         self.jobs = jobs
+        self.encryption = encryption
     }
 
     package static let layout = unsafe Layout(cairn__node_report__init)
@@ -1968,6 +1972,9 @@ package struct NodeReport: Message {
         jobs = unsafe try readList(
             c.pointee.jobs, count: c.pointee.n_jobs, max: 32, "NodeReport.jobs"
         ) { item throws(SchemaError) in unsafe try JobWorkerReport(Native(item)) }
+        encryption =
+            unsafe try c.pointee.encryption != nil
+            ? EncryptionReport(Native(c.pointee.encryption)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1993,6 +2000,38 @@ package struct NodeReport: Message {
         { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__JobWorkerReport.self)
         }
+        if let encryption {
+            unsafe c.pointee.encryption = try encryption.fill(arena).bound(
+                to: Cairn__EncryptionReport.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The state of a node's encryption at rest.
+package struct EncryptionReport: Message {
+    /// Whether some files are still plain, or use a former data key.
+    package var isConverting: Bool
+    /// The size of the chunks that the conversion must still rewrite.
+    package var byteCountLeft: UInt64
+
+    package init(isConverting: Bool, byteCountLeft: UInt64) {
+        self.isConverting = isConverting
+        self.byteCountLeft = byteCountLeft
+    }
+
+    package static let layout = unsafe Layout(cairn__encryption_report__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__EncryptionReport.self)
+        isConverting = unsafe c.pointee.is_converting != 0
+        byteCountLeft = unsafe c.pointee.byte_count_left
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__encryption_report__init, for: "EncryptionReport")
+        unsafe c.pointee.is_converting = isConverting ? 1 : 0
+        unsafe c.pointee.byte_count_left = byteCountLeft
         return unsafe Native(c)
     }
 }
