@@ -34,6 +34,11 @@ package enum Signals {
         }
     }
 
+    /// Makes a request to stop end the process at once and successfully, until `hold` is called.
+    package static func exitOnStop() {
+        for signal in [SIGTERM, SIGINT] { Glibc.signal(signal) { _ in _exit(0) } }
+    }
+
     /// Waits for the next signal. Blocks the thread.
     package static func next() -> Request {
         var byte: UInt8 = 0
