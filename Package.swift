@@ -82,10 +82,17 @@ let package = Package(
         module(
             "Admin", in: "Tools",
             uses: [
-                "Accounts", "Backup", "Cluster", "CommandLine", "Control", "Crypto", "Embeddings",
+                "Accounts", "Backup", "BackupDriver", "Cluster", "CommandLine", "Control", "Crypto",
+                "Embeddings",
                 "JSON",
                 "NativeClient", "Outbound", "Placement", "Platform", "Raft", "Replication",
                 "Requests",
+                "Schema", "World",
+            ]),
+        module(
+            "BackupDriver", in: "Tools",
+            uses: [
+                "Backup", "Cluster", "Control", "Crypto", "NativeClient", "Platform", "Replication",
                 "Schema", "World",
             ]),
         module(

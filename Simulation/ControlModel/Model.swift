@@ -173,7 +173,7 @@ package struct Model {
         switch body {
         case .initCluster: throw Refusal(.clusterExists)
         case .restoreCluster: throw Refusal(.forbidden)  // never sent here
-        case .recordReview: throw Refusal(.malformed)  // never sent here
+        case .recordReview, .changeBackupSchedule: throw Refusal(.malformed)  // never sent here
         case .createClusterKey(let command): create(command)
         case .raiseVersion(let command): try raise(command)
         case .putSetting(let command): try put(command)

@@ -599,7 +599,7 @@ const ProtobufCMessageDescriptor cairn__client_requests__descriptor =
   (ProtobufCMessageInit) cairn__client_requests__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[22] =
+static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[23] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -855,6 +855,18 @@ static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[2
   },
   {
     NULL, /* CODE_SIZE */
+    110,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ClientRequest, body_case),
+    offsetof(Cairn__ClientRequest, test_backups),
+    &cairn__client_test_backups__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     430,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -866,24 +878,25 @@ static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[2
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__client_request__number_ranges[5 + 1] =
+static const ProtobufCIntRange cairn__client_request__number_ranges[6 + 1] =
 {
   { 1, 0 },
   { 20, 9 },
   { 40, 19 },
   { 65, 20 },
-  { 430, 21 },
-  { 0, 22 }
+  { 110, 21 },
+  { 430, 22 },
+  { 0, 23 }
 };
 const ProtobufCMessageDescriptor cairn__client_request__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClientRequest),
-  22,
+  23,
   cairn__client_request__field_descriptors,
   NULL, /* CODE_SIZE */
-  5,  cairn__client_request__number_ranges,
+  6,  cairn__client_request__number_ranges,
   (ProtobufCMessageInit) cairn__client_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

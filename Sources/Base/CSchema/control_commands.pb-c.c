@@ -355,7 +355,7 @@ void   cairn__control_error__init
   static const Cairn__ControlError init_value = CAIRN__CONTROL_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[56] =
+static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[57] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1029,24 +1029,37 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    110,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, change_backup_schedule),
+    &cairn__change_backup_schedule__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_command__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__control_command__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 60, 50 },
   { 70, 52 },
   { 100, 53 },
-  { 0, 56 }
+  { 110, 56 },
+  { 0, 57 }
 };
 const ProtobufCMessageDescriptor cairn__control_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlCommand),
-  56,
+  57,
   cairn__control_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__control_command__number_ranges,
+  5,  cairn__control_command__number_ranges,
   (ProtobufCMessageInit) cairn__control_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -343,7 +343,7 @@ void   cairn__control_due_answer__init
   static const Cairn__ControlDueAnswer init_value = CAIRN__CONTROL_DUE_ANSWER__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[24] =
+static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[25] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -633,27 +633,40 @@ static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[24
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    110,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQuery, question_case),
+    offsetof(Cairn__ControlQuery, backup_schedule),
+    &cairn__backup_schedule_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_query__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__control_query__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 30, 22 },
   { 100, 23 },
-  { 0, 24 }
+  { 110, 24 },
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor cairn__control_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQuery),
-  24,
+  25,
   cairn__control_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__control_query__number_ranges,
+  4,  cairn__control_query__number_ranges,
   (ProtobufCMessageInit) cairn__control_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[21] =
+static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[22] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -907,23 +920,36 @@ static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descrip
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    110,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQueryAnswer, answer_case),
+    offsetof(Cairn__ControlQueryAnswer, backup_schedule),
+    &cairn__backup_schedule_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_query_answer__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__control_query_answer__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 30, 19 },
   { 100, 20 },
-  { 0, 21 }
+  { 110, 21 },
+  { 0, 22 }
 };
 const ProtobufCMessageDescriptor cairn__control_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQueryAnswer),
-  21,
+  22,
   cairn__control_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__control_query_answer__number_ranges,
+  4,  cairn__control_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__control_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -2784,7 +2784,7 @@ const ProtobufCEnumDescriptor cairn__account_token_kind__descriptor =
   cairn__account_token_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[45] =
+static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[47] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -2831,18 +2831,20 @@ static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[45] =
   { NULL, NULL, 43 }, /* CODE_SIZE */
   { NULL, NULL, 60 }, /* CODE_SIZE */
   { NULL, NULL, 61 }, /* CODE_SIZE */
+  { NULL, NULL, 110 }, /* CODE_SIZE */
+  { NULL, NULL, 111 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__audit_kind__value_ranges[] = {
-{1, 0},{60, 43},{0, 45}
+{1, 0},{60, 43},{110, 45},{0, 47}
 };
 const ProtobufCEnumDescriptor cairn__audit_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  45,
+  47,
   cairn__audit_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  2,
+  3,
   cairn__audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -4968,25 +4968,26 @@ const ProtobufCEnumDescriptor cairn__notice_kind__descriptor =
   cairn__notice_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__security_event__enum_values_by_number[5] =
+static const ProtobufCEnumValue cairn__security_event__enum_values_by_number[6] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
   { NULL, NULL, 3 }, /* CODE_SIZE */
   { NULL, NULL, 4 }, /* CODE_SIZE */
   { NULL, NULL, 5 }, /* CODE_SIZE */
+  { NULL, NULL, 110 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__security_event__value_ranges[] = {
-{1, 0},{0, 5}
+{1, 0},{110, 5},{0, 6}
 };
 const ProtobufCEnumDescriptor cairn__security_event__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  5,
+  6,
   cairn__security_event__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  1,
+  2,
   cairn__security_event__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -127,6 +127,7 @@ extension Transaction {
         case .raiseVersion(let command): try raiseVersion(command)
         case .putSetting(let command): try putSetting(command)
         case .resetSetting(let command): try resetSetting(command)
+        case .changeBackupSchedule(let command): try changeBackupSchedule(command)
         case .sweep: try sweep()
         case .registerNode(let command): try registerNode(command)
         case .updateNode(let command): try updateNode(command)
@@ -191,6 +192,7 @@ extension Transaction {
         switch question {
         case .cluster: .cluster(clusterAnswer())
         case .clusterKey: .clusterKey(ClusterKeyAnswer(row: try row(at: ControlKeys.clusterKey)))
+        case .backupSchedule: .backupSchedule(try backupScheduleAnswer())
         case .nodes(let query): .nodes(try nodes(query))
         case .node(let query): .nodes(try node(query))
         case .tokens(let query): .tokens(try tokens(query))

@@ -53,7 +53,7 @@ package final class HTTPService: Sendable {
         let (services, handlers) = try Self.services(of: node, files, folder, admitter, history)
         let scanner = ScanJobs(socket: settings.clamdSocket, files, authenticator)
         let mailer = Mailer(authenticator)
-        node.mail.setService { try await mailer.answer($0) }
+        node.mail.setService { Array(try await mailer.answer($0).utf8) }
         let mailJobs = MailJobs(mailer, files, logger: log.logger(for: "mail"))
         let pushJobs = PushJobs(
             files, authenticator, clock: SystemClock.shared, logger: log.logger(for: "push"))

@@ -1,6 +1,6 @@
 package import Platform
 internal import Raft
-internal import Schema
+package import Schema
 internal import Storage
 internal import Cluster
 package import Replication
@@ -198,7 +198,8 @@ package final class NodeServer: Sendable {
     }
 
     package var jobs: JobReports { native.jobs }
-    package var mail: MailAccess { native.mail }
+    package var mail: GatewayAccess<ClientMail> { native.mail }
+    package var backups: GatewayAccess<ClientTestBackups> { native.backups }
 
     /// The HTTP address of each gateway in the cluster.
     package func gateways() async -> [String] {

@@ -1,3 +1,4 @@
+internal import BackupDriver
 internal import NativeClient
 internal import Cluster
 internal import Control
@@ -107,7 +108,6 @@ final class ClusterConnection: ControlClient {
     private let timeout: Duration
     /// Whether each node answers from its local data, because there may be no quorum.
     private let isAlone: Bool
-    private let connections = Mutex<[Endpoint: ClusterClient]>([:])
     private let idle: IdleClientPool
 
     init(_ settings: Settings) throws {
@@ -192,15 +192,8 @@ final class ClusterConnection: ControlClient {
         }
     }
 
-    /// A cached client for one node, suited to transferring megabytes over a slow network.
-    func connection(to endpoint: Endpoint) throws -> ClusterClient {
-        try connections.withLock { connections in
-            if let client = connections[endpoint] { return client }
-            let client = try ClusterClient(
-                [endpoint], token: token, timeout: timeout, silenceMax: .seconds(10), on: loop)
-            connections[endpoint] = client
-            return client
-        }
+    func forBackups() throws -> BackupConnection {
+        try BackupConnection(addresses, token: token, timeout: timeout, on: loop)
     }
 
     /// Asks one node with a short timeout, since it may be down.

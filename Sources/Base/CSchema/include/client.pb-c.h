@@ -15,6 +15,7 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "backup.pb-c.h"
+#include "backup_schedule.pb-c.h"
 #include "consensus.pb-c.h"
 #include "control_rows.pb-c.h"
 #include "failure.pb-c.h"
@@ -217,7 +218,8 @@ typedef enum {
   CAIRN__CLIENT_REQUEST__BODY_VERIFY_CHUNKS = 29,
   CAIRN__CLIENT_REQUEST__BODY_SKIP_ENTRY = 40,
   CAIRN__CLIENT_REQUEST__BODY_SEARCH_INDEXES = 430,
-  CAIRN__CLIENT_REQUEST__BODY_MAIL = 65
+  CAIRN__CLIENT_REQUEST__BODY_MAIL = 65,
+  CAIRN__CLIENT_REQUEST__BODY_TEST_BACKUPS = 110
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CLIENT_REQUEST__BODY__CASE)
 } Cairn__ClientRequest__BodyCase;
 
@@ -251,6 +253,7 @@ struct  Cairn__ClientRequest
     Cairn__ClientSkipEntry *skip_entry;
     Cairn__ClientSearchIndexes *search_indexes;
     Cairn__ClientMail *mail;
+    Cairn__ClientTestBackups *test_backups;
   };
 };
 #define CAIRN__CLIENT_REQUEST__INIT \

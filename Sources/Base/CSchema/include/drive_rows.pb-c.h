@@ -244,7 +244,11 @@ typedef enum _Cairn__SecurityEvent {
   /*
    * An API token, app password or access key was created. The notification has its name.
    */
-  CAIRN__SECURITY_EVENT__SECURITY_EVENT_TOKEN_CREATED = 5
+  CAIRN__SECURITY_EVENT__SECURITY_EVENT_TOKEN_CREATED = 5,
+  /*
+   * The owner is an administrator, and scheduled backups are overdue or failing.
+   */
+  CAIRN__SECURITY_EVENT__SECURITY_EVENT_BACKUPS_OVERDUE = 110
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__SECURITY_EVENT)
 } Cairn__SecurityEvent;
 

@@ -214,6 +214,7 @@ package enum ClientRequestBody: Equatable, Sendable {
     case skipEntry(ClientSkipEntry)
     case searchIndexes(ClientSearchIndexes)
     case mail(ClientMail)
+    case testBackups(ClientTestBackups)
 }
 
 package struct ClientRequest: Message {
@@ -275,6 +276,8 @@ package struct ClientRequest: Message {
             body = unsafe try .searchIndexes(ClientSearchIndexes(Native(c.pointee.search_indexes)))
         case 65:
             body = unsafe try .mail(ClientMail(Native(c.pointee.mail)))
+        case 110:
+            body = unsafe try .testBackups(ClientTestBackups(Native(c.pointee.test_backups)))
         default: throw .missing(field: "ClientRequest.body")
         }
     }
@@ -353,6 +356,10 @@ package struct ClientRequest: Message {
         case .mail(let value):
             unsafe c.pointee.body_case = .init(rawValue: 65)
             unsafe c.pointee.mail = try value.fill(arena).bound(to: Cairn__ClientMail.self)
+        case .testBackups(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 110)
+            unsafe c.pointee.test_backups = try value.fill(arena).bound(
+                to: Cairn__ClientTestBackups.self)
         }
         return unsafe Native(c)
     }

@@ -146,6 +146,7 @@ package enum ControlCommandBody: Equatable, Sendable {
     case recordReview(RecordReview)
     case setPushSubscription(SetPushSubscription)
     case createClusterKey(CreateClusterKey)
+    case changeBackupSchedule(ChangeBackupSchedule)
 }
 
 /// A log entry of the control group. A command that names a revision is refused if the row has
@@ -296,6 +297,9 @@ package struct ControlCommand: Message {
         case 102:
             body = unsafe try .createClusterKey(
                 CreateClusterKey(Native(c.pointee.create_cluster_key)))
+        case 110:
+            body = unsafe try .changeBackupSchedule(
+                ChangeBackupSchedule(Native(c.pointee.change_backup_schedule)))
         default: throw .missing(field: "ControlCommand.body")
         }
     }
@@ -498,6 +502,10 @@ package struct ControlCommand: Message {
             unsafe c.pointee.body_case = .init(rawValue: 102)
             unsafe c.pointee.create_cluster_key = try value.fill(arena).bound(
                 to: Cairn__CreateClusterKey.self)
+        case .changeBackupSchedule(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 110)
+            unsafe c.pointee.change_backup_schedule = try value.fill(arena).bound(
+                to: Cairn__ChangeBackupSchedule.self)
         }
         return unsafe Native(c)
     }

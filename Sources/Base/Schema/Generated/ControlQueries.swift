@@ -27,6 +27,7 @@ package enum ControlQueryQuestion: Equatable, Sendable {
     case accountTokens(AccountTokensQuery)
     case request(ControlRequestQuery)
     case clusterKey(ClusterKeyQuery)
+    case backupSchedule(BackupScheduleQuery)
 }
 
 /// A query to the control group. Lists are paginated: a query names the last entry that the caller
@@ -94,6 +95,9 @@ package struct ControlQuery: Message {
             question = unsafe try .request(ControlRequestQuery(Native(c.pointee.request)))
         case 100:
             question = unsafe try .clusterKey(ClusterKeyQuery(Native(c.pointee.cluster_key)))
+        case 110:
+            question = unsafe try .backupSchedule(
+                BackupScheduleQuery(Native(c.pointee.backup_schedule)))
         default: throw .missing(field: "ControlQuery.question")
         }
     }
@@ -175,6 +179,10 @@ package struct ControlQuery: Message {
             unsafe c.pointee.question_case = .init(rawValue: 100)
             unsafe c.pointee.cluster_key = try value.fill(arena).bound(
                 to: Cairn__ClusterKeyQuery.self)
+        case .backupSchedule(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 110)
+            unsafe c.pointee.backup_schedule = try value.fill(arena).bound(
+                to: Cairn__BackupScheduleQuery.self)
         }
         return unsafe Native(c)
     }
@@ -202,6 +210,7 @@ package enum ControlQueryAnswerAnswer: Equatable, Sendable {
     case accountTokens(AccountTokensAnswer)
     case request(ControlRequestAnswer)
     case clusterKey(ClusterKeyAnswer)
+    case backupSchedule(BackupScheduleAnswer)
 }
 
 package struct ControlQueryAnswer: Message {
@@ -259,6 +268,9 @@ package struct ControlQueryAnswer: Message {
             answer = unsafe try .request(ControlRequestAnswer(Native(c.pointee.request)))
         case 100:
             answer = unsafe try .clusterKey(ClusterKeyAnswer(Native(c.pointee.cluster_key)))
+        case 110:
+            answer = unsafe try .backupSchedule(
+                BackupScheduleAnswer(Native(c.pointee.backup_schedule)))
         default: throw .missing(field: "ControlQueryAnswer.answer")
         }
     }
@@ -334,6 +346,10 @@ package struct ControlQueryAnswer: Message {
             unsafe c.pointee.answer_case = .init(rawValue: 100)
             unsafe c.pointee.cluster_key = try value.fill(arena).bound(
                 to: Cairn__ClusterKeyAnswer.self)
+        case .backupSchedule(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 110)
+            unsafe c.pointee.backup_schedule = try value.fill(arena).bound(
+                to: Cairn__BackupScheduleAnswer.self)
         }
         return unsafe Native(c)
     }

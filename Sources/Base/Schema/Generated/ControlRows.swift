@@ -115,6 +115,8 @@ package enum AuditKind: UInt32, CaseIterable, Sendable {
     case accountTokenRevoked = 43
     case quarantineReleased = 60
     case quarantineDeleted = 61
+    case backupsScheduled = 110
+    case backupsOff = 111
 }
 
 /// The cluster as a whole.

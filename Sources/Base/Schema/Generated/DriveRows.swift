@@ -127,6 +127,8 @@ package enum SecurityEvent: UInt32, CaseIterable, Sendable {
     case twoFactorDisabled = 4
     /// An API token, app password or access key was created. The notification has its name.
     case tokenCreated = 5
+    /// The owner is an administrator, and scheduled backups are overdue or failing.
+    case backupsOverdue = 110
 }
 
 /// A drive as a whole.

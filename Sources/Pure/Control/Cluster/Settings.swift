@@ -33,6 +33,8 @@ package struct Setting: Sendable {
     package static let pushVersion = FormatVersion.jobs
     /// The format version from which notifications are sent, and users choose their kinds.
     package static let mailVersion = FormatVersion.jobs
+    /// The format version from which the cluster makes backups by itself.
+    package static let backupVersion = FormatVersion.jobs
 
     init(
         _ name: String, _ kind: Kind, since version: UInt32 = 0, formerDefault: UInt64? = nil,
@@ -85,7 +87,9 @@ package struct Setting: Sendable {
     /// All settings, sorted by name.
     package static let all = [
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
-        auditTime, clusterTitle, trustedProxies, clusterURL, embeddingsAPIKey, embeddingsDimensions,
+        auditTime, backupFullInterval, backupGrace, backupInterval, backupKeepDaily,
+        backupKeepHourly, backupKeepLast, backupKeepMonthly, backupLeaseTime, backupVerifyInterval,
+        clusterTitle, trustedProxies, clusterURL, embeddingsAPIKey, embeddingsDimensions,
         embeddingsSimilarityMin, embeddingsModel, embeddingsQueryRate, embeddingsQueryTime,
         embeddingsURL, garbageCollectionInterval,
         linksAllowed, mailCredentials, mailDelay, mailSender, mailInterval, mailServer,
@@ -121,6 +125,34 @@ package struct Setting: Sendable {
     static let auditTime = Setting(
         "audit.retention", .duration(hour...36_500 * day, default: 365 * day),
         "How long the audit log keeps an entry.")
+    static let backupFullInterval = Setting(
+        "backup.full-interval", .duration(second...7 * day, default: hour), since: backupVersion,
+        "The time between two full backups. They too copy only what has changed.")
+    static let backupGrace = Setting(
+        "backup.grace-period", .duration(second...30 * day, default: 15 * 60 * second),
+        since: backupVersion, "How late a backup may be before it counts as overdue.")
+    static let backupInterval = Setting(
+        "backup.interval", .duration(second...7 * day, default: 60 * second), since: backupVersion,
+        "The time between two scheduled backups. Most of them copy only the log.")
+    static let backupKeepDaily = Setting(
+        "backup.keep-daily", .count(0...10_000, default: 30), since: backupVersion,
+        "The number of days of which the last full backup is kept.")
+    static let backupKeepHourly = Setting(
+        "backup.keep-hourly", .count(0...10_000, default: 48), since: backupVersion,
+        "The number of hours of which the last full backup is kept.")
+    static let backupKeepLast = Setting(
+        "backup.keep-last", .count(1...10_000, default: 24), since: backupVersion,
+        "The number of full backups that are kept with their logs, to restore any moment.")
+    static let backupKeepMonthly = Setting(
+        "backup.keep-monthly", .count(0...1_200, default: 0), since: backupVersion,
+        "The number of months of which the last full backup is kept.")
+    static let backupLeaseTime = Setting(
+        "backup.lease-time", .duration(4 * second...hour, default: 60 * second),
+        since: backupVersion,
+        "How long the node that makes backups may be silent before another takes over.")
+    static let backupVerifyInterval = Setting(
+        "backup.verify-interval", .duration(second...365 * day, default: day), since: backupVersion,
+        "The time between two verifications. Each reads all of the newest backup.")
     package static let clusterTitle = Setting(
         "cluster.title", .text(byteCountMax: 255, default: "Cairn"),
         "The name of the cluster on the web page.")

@@ -9,6 +9,7 @@ internal import Schema
 // 3. All earlier tokens are revoked: those of users, administrators and joining nodes. Passwords
 //    stay.
 // 4. It has no placement, because the backup has no chunks.
+// 5. It has no backup schedule, because the archive belongs to the original cluster.
 extension Transaction {
     func restoreCluster(_ restore: RestoreCluster) throws(Failure) -> ControlAnswer {
         guard restore.cluster != cluster.cluster else { throw refusal(.clusterExists) }
@@ -30,6 +31,7 @@ extension Transaction {
         if cluster.placementNext != nil { remove(ControlKeys.placementChange) }
         cluster.placementEpoch = 0
         cluster.placementNext = nil
+        if try bytes(at: ControlKeys.backupSchedule) != nil { remove(ControlKeys.backupSchedule) }
         try revokeAllTokens()
         let identity = try checked(restore.node)
         guard identity.roles.metadata else { throw refusal(.roleMissing) }

@@ -18,6 +18,11 @@ extension Transaction {
             .finishPlacement, .useSecondFactor, .useRecoveryCode, .recordLogin:
             throw refusal(.forbidden, actor)
         case .changeAccount(let change): for part in change.parts { try authorise(part) }
+        case .changeBackupSchedule(let change):
+            switch change.step {
+            case .set where account.isAdministrator, .request where account.isAdministrator: return
+            default: throw refusal(.forbidden, actor)
+            }
         case .setPassword(let set) where set.account == actor: return
         case .setSecondFactor(let set) where set.account == actor: return
         case .revokeSessions(let revoke) where revoke.account == actor: return

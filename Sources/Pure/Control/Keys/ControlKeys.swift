@@ -40,6 +40,7 @@ internal import Schema
 ///    41  answered         | time | actor | id (16) → nothing
 ///    42  cluster key                          → ClusterKeyRow
 ///    43  self-service     | audit sequence    → nothing
+///   110  backup schedule                      → BackupScheduleRow
 enum ControlKeys {
     enum Table: UInt8, CaseIterable {
         case cluster = 0
@@ -78,10 +79,12 @@ enum ControlKeys {
         case answered = 41
         case clusterKey = 42
         case selfService = 43
+        case backupSchedule = 110
     }
 
     static let cluster = table(.cluster)
     static let clusterKey = table(.clusterKey)
+    static let backupSchedule = table(.backupSchedule)
     static let slots = table(.slots)
     static let placementChange = table(.placementChange)
 

@@ -190,6 +190,11 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 Task { [self] in answer(request.ticket, await mail.answer(asked)) }
                 continue
             }
+            if case .testBackups(let asked) = request.body {
+                let backups = service.backups
+                Task { [self] in answer(request.ticket, await backups.answer(asked)) }
+                continue
+            }
             if case .verifyChunks = request.body, let storage = service.storage {
                 Task { [self] in
                     await storage.verify()
@@ -286,7 +291,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 }
                 return .success(.read(read))
             case .open, .status, .report, .locate, .readChunks, .verifyChunks, .transfer, .mark,
-                .export, .page, .log, .mail, .searchIndexes:
+                .export, .page, .log, .mail, .searchIndexes, .testBackups:
                 return .success(body)
             case .recoveryReports, .recover, .skipEntry:
                 return .failure(

@@ -38,7 +38,8 @@ package final class NativeService: Sendable {
     let record: NodeRecord
     let metrics: NodeMetrics
     let jobs = JobReports()
-    let mail = MailAccess()
+    let mail = GatewayAccess<ClientMail>()
+    let backups = GatewayAccess<ClientTestBackups>()
     private let software: String
     let isReady: @Sendable () -> Bool
     let look: @Sendable () async -> NodeMetricsSnapshot

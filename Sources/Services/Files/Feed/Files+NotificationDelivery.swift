@@ -80,6 +80,7 @@ extension NoticeRow {
         case .twoFactorEnabled: "Two-factor authentication was turned on"
         case .twoFactorDisabled: "Two-factor authentication was turned off"
         case .tokenCreated: "The access token \"\(name ?? "")\" was created"
+        case .backupsOverdue: "Backups are overdue or failing; see the Administration page"
         case nil: "Your credentials were changed"
         }
     }

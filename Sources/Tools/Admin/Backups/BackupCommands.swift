@@ -1,4 +1,5 @@
 internal import Backup
+internal import BackupDriver
 internal import Cluster
 internal import CommandLine
 internal import Crypto
@@ -184,7 +185,9 @@ struct BackupCommands {
         defer { withExtendedLifetime(lock) {} }
         let archive = try archive()
         try requireExpected()
-        let backup = ClusterBackup(cluster, archive, isVerified: !settings[Self.unverified])
+        let backup = ClusterBackup(
+            try cluster.forBackups(), archive, isVerified: !settings[Self.unverified]
+        ) { Terminal.say($0 + "\n") }
         let made = try await backup.make(isLogOnly: settings[Self.logOnly])
         let keep = settings[Self.keep]
         if keep > 0 { _ = try archive.keep(keep) }

@@ -1,18 +1,19 @@
-internal import Backup
+package import Backup
 internal import Cluster
-internal import CommandLine
 internal import Control
 internal import NativeClient
 internal import Platform
-internal import Schema
+package import Schema
 internal import World
 
 /// Performs the requests of a `BackupRun` while the cluster keeps serving.
-struct ClusterBackup {
-    private let cluster: ClusterConnection
+package struct ClusterBackup: Sendable {
+    private let cluster: BackupConnection
     private let archive: BackupArchive
     /// Whether new data is read back and verified before the backup is published.
     private let isVerified: Bool
+    /// Receives sentences about the progress.
+    private let say: @Sendable (String) -> Void
 
     /// The maximum number of backup attempts. A backup restarts if a node stopped or a Raft log was
     /// truncated, and reuses the data that is already stored.
@@ -22,21 +23,25 @@ struct ClusterBackup {
     /// The limit on concurrent requests. Each returns at most 8 MiB.
     private static let askCountMax = 8
 
-    init(_ cluster: ClusterConnection, _ archive: BackupArchive, isVerified: Bool) {
+    package init(
+        _ cluster: BackupConnection, _ archive: BackupArchive, isVerified: Bool,
+        say: @escaping @Sendable (String) -> Void
+    ) {
+        self.say = say
         self.cluster = cluster
         self.archive = archive
         self.isVerified = isVerified
     }
 
-    struct CreatedBackup {
-        let name: String
-        let manifest: BackupManifest
+    package struct CreatedBackup {
+        package let name: String
+        package let manifest: BackupManifest
         /// The bytes that this backup added to the archive, not counting file contents.
-        let byteCountNew: Int
-        let chunks: ChunkBackup.ChunkCopyResult
+        package let byteCountNew: Int
+        package let chunks: ChunkBackup.ChunkCopyResult
     }
 
-    func make(isLogOnly: Bool) async throws -> CreatedBackup {
+    package func make(isLogOnly: Bool) async throws -> CreatedBackup {
         var (attempt, isFallback) = (1, false)
         let deadline = ContinuousClock.now + Self.shardsPatience
         while true {
@@ -44,7 +49,7 @@ struct ClusterBackup {
                 return try await makeOnce(
                     isLogOnly: isLogOnly && !isFallback, isFallback: isFallback, attempt: attempt)
             } catch BackupRun.Failure.otherShards {
-                Terminal.say("The shards have changed, so this is a full backup.\n")
+                say("The shards have changed, so this is a full backup.")
                 isFallback = true
                 continue
             } catch BackupRun.Failure.groupsChanged where ContinuousClock.now < deadline {
@@ -135,7 +140,7 @@ struct ClusterBackup {
         return try await ChunkBackup(from: source, to: archive, isVerified: isVerified)
             .copy(for: &manifest) { copiedCount, count in
                 guard ContinuousClock.now - told > .seconds(10) else { return }
-                Terminal.say("copied \(copiedCount) of \(count) new chunks\n")
+                say("copied \(copiedCount) of \(count) new chunks")
                 told = .now
             }
     }
@@ -215,8 +220,7 @@ struct ClusterBackup {
         var candidates: [UInt64: [(leads: Bool, member: Endpoint)]] = [:]
         for node in try await cluster.nodes() where node.row.state != .removed {
             guard let address = node.row.addressForClients,
-                case .status(let status)? = try? await cluster.ask(
-                    address, .status(ClientStatus())), status.isReady
+                let status = try await cluster.status(of: address), status.isReady
             else { continue }
             for group in status.groups where group.voters.contains(where: { $0.id == status.node })
             {

@@ -1,20 +1,20 @@
 internal import Replication
-package import Schema
+internal import Schema
 internal import Synchronization
 
-/// Connects the requests of `cairn admin` to the node's mailer, which starts after the node.
-package final class MailAccess: Sendable {
-    package typealias Service = @Sendable (ClientMail) async throws -> String
+/// Connects the requests of `cairn admin` to a service that starts after the node, such as mail.
+package final class GatewayAccess<Request: Sendable>: Sendable {
+    package typealias Service = @Sendable (Request) async throws -> [UInt8]
 
     private let service = Mutex<Service?>(nil)
 
     package func setService(_ service: @escaping Service) { self.service.withLock { $0 = service } }
 
-    func answer(_ request: ClientMail) async -> ClientAnswerBody {
+    func answer(_ request: Request) async -> ClientAnswerBody {
         guard let service = service.withLock({ $0 }) else {
             return .refused(.notDone(.notNow, "the node is starting", retryAfter: .seconds(1)))
         }
-        do { return .done(ClientDone(answer: Array(try await service(request).utf8))) } catch {
+        do { return .done(ClientDone(answer: try await service(request))) } catch {
             // A client mustn't repeat the request, or a mail server's refusal would be retried.
             return .refused(.notDone(.refused, String("\(error)".prefix(250))))
         }

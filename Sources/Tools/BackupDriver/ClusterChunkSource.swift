@@ -6,13 +6,13 @@ internal import World
 
 /// Gets chunks for a backup over the native protocol.
 struct ClusterChunkSource: ChunkSource {
-    let cluster: ClusterConnection
+    let cluster: BackupConnection
     /// Each of these nodes can fetch any chunk from the nodes that store it.
     let nodes: [Endpoint]
 
     func contents(of read: ClientReadChunks, turn: Int) async throws -> ChunkContents {
-        var failure: any Error = AdminCommands.Refused(
-            description: "no node is reachable to read file content from")
+        var failure: any Error = ClientError.refused(
+            .notDone(.notNow, "no node is reachable to read file content from"))
         for attempt in nodes.indices {
             let node = nodes[(turn + attempt) % nodes.count]
             do {
@@ -28,7 +28,7 @@ struct ClusterChunkSource: ChunkSource {
 
     func isInFile(_ chunk: Digest) async throws -> Bool {
         let question = ClientLocate(chunk: FixedBytes(bytes: chunk.bytes))
-        guard case .located(let found) = try await cluster.ask(.locate(question)) else {
+        guard case .located(let found) = try await cluster.client.ask(.locate(question)) else {
             return true
         }
         return found.isInFile != false
