@@ -39,6 +39,14 @@ package struct DataFolder: Sendable {
     }
 
     package var replicas: String { path + "/replicas" }
+
+    /// The files in a subfolder, which is created if it is missing. They are encrypted if the node
+    /// is. All that a node stores must go through this, or through `openStore`. This call blocks.
+    package func files(in subfolder: String) throws(FileError) -> any FileSystem {
+        try SmallFile.makeFolder("\(path)/\(subfolder)")
+        return try OSFileSystem(root: "\(path)/\(subfolder)")
+    }
+
     private var record: String { path + "/node.json" }
     private func tls(_ name: String) -> String { "\(path)/tls/\(name)" }
 
