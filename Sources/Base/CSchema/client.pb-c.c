@@ -3418,7 +3418,7 @@ const ProtobufCMessageDescriptor cairn__node_report__descriptor =
   (ProtobufCMessageInit) cairn__node_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__encryption_report__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__encryption_report__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3444,18 +3444,30 @@ static const ProtobufCFieldDescriptor cairn__encryption_report__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__EncryptionReport, is_key_beside_data),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__encryption_report__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__encryption_report__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EncryptionReport),
-  2,
+  3,
   cairn__encryption_report__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__encryption_report__number_ranges,

@@ -1172,10 +1172,14 @@ struct  Cairn__EncryptionReport
    * The size of the chunks that the conversion must still rewrite.
    */
   uint64_t byte_count_left;
+  /*
+   * Whether the file with the unlock key is on the same device as the data.
+   */
+  protobuf_c_boolean is_key_beside_data;
 };
 #define CAIRN__ENCRYPTION_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__encryption_report__descriptor) \
-    , 0, 0 }
+    , 0, 0, 0 }
 
 
 /*

@@ -2021,10 +2021,13 @@ package struct EncryptionReport: Message {
     package var isConverting: Bool
     /// The size of the chunks that the conversion must still rewrite.
     package var byteCountLeft: UInt64
+    /// Whether the file with the unlock key is on the same device as the data.
+    package var isKeyBesideData: Bool
 
-    package init(isConverting: Bool, byteCountLeft: UInt64) {
+    package init(isConverting: Bool, byteCountLeft: UInt64, isKeyBesideData: Bool) {
         self.isConverting = isConverting
         self.byteCountLeft = byteCountLeft
+        self.isKeyBesideData = isKeyBesideData
     }
 
     package static let layout = unsafe Layout(cairn__encryption_report__init)
@@ -2033,12 +2036,14 @@ package struct EncryptionReport: Message {
         let c = unsafe native.bound(to: Cairn__EncryptionReport.self)
         isConverting = unsafe c.pointee.is_converting != 0
         byteCountLeft = unsafe c.pointee.byte_count_left
+        isKeyBesideData = unsafe c.pointee.is_key_beside_data != 0
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__encryption_report__init, for: "EncryptionReport")
         unsafe c.pointee.is_converting = isConverting ? 1 : 0
         unsafe c.pointee.byte_count_left = byteCountLeft
+        unsafe c.pointee.is_key_beside_data = isKeyBesideData ? 1 : 0
         return unsafe Native(c)
     }
 }
