@@ -237,6 +237,7 @@ let package = Package(
             ]),
 
         module("Chunks", in: "Disk", uses: ["Coding", "Crypto", "KeyValue", "World"]),
+        module("Encryption", in: "Disk", uses: ["Coding", "COpenSSL", "Crypto", "World"]),
         module("Journal", in: "Disk", uses: ["Coding", "World"]),
         module(
             "TextIndex", in: "Disk", uses: ["Coding", "CSQLite", "CStemmer", "SQLite", "World"]),

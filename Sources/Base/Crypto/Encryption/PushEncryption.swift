@@ -25,11 +25,9 @@ package func encryptPushMessage(
 
 /// The first 32 bytes of HKDF with SHA-256 (RFC 5869).
 private func hkdf(_ material: [UInt8], salt: [UInt8], info: [UInt8]) -> [UInt8] {
-    func code(of bytes: [UInt8], key: [UInt8]) -> [UInt8] {
-        var hmac = HMAC(key: SecretBytes(copying: RawSpan(_elements: key.span)))
-        return hmac.code(of: RawSpan(_elements: bytes.span)).array
-    }
-    return code(of: info + [1], key: code(of: material, key: salt))
+    HKDF.deriveKey(
+        from: SecretBytes(copying: RawSpan(_elements: material.span)), salt: salt, info: info
+    ).withBytes { [UInt8](copying: $0) }
 }
 
 /// Returns the ciphertext, followed by the tag.

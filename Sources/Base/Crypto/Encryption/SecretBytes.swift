@@ -20,6 +20,12 @@ internal import COpenSSL
         unsafe storage = .allocate(byteCount: byteCount, alignment: 16)
     }
 
+    /// `fill` must set every byte.
+    init(byteCount: Int, fill: (UnsafeMutableRawBufferPointer) -> Void) {
+        unsafe storage = .allocate(byteCount: byteCount, alignment: 16)
+        unsafe fill(storage)
+    }
+
     package static func random(byteCount: Int) throws(CryptoError) -> SecretBytes {
         let secret = SecretBytes(uninitialized: byteCount)
         var bytes = unsafe MutableRawSpan(_unsafeBytes: secret.storage)

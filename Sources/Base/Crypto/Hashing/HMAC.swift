@@ -55,7 +55,7 @@ internal import COpenSSL
 
     /// An OpenSSL parameter keeps pointers to its strings, so they must be static. A `String`
     /// passed to C is temporary.
-    private static func chars(_ text: StaticString) -> UnsafePointer<CChar> {
+    static func chars(_ text: StaticString) -> UnsafePointer<CChar> {
         unsafe UnsafeRawPointer(text.utf8Start).assumingMemoryBound(to: CChar.self)
     }
 
