@@ -1,6 +1,10 @@
 internal import Coding
 
 extension [UInt8] {
+    init(copying bytes: RawSpan) {
+        self = unsafe bytes.withUnsafeBytes { unsafe [UInt8]($0) }
+    }
+
     mutating func append(integer: some FixedWidthInteger) {
         for shift in stride(from: 0, to: integer.bitWidth, by: 8) {
             append(UInt8(truncatingIfNeeded: integer >> shift))
