@@ -99,7 +99,7 @@ let package = Package(
             "Client", in: "Tools",
             uses: [
                 "APIModel", "CCurl", "Chunking", "CLinuxFiles", "Coding", "Crypto", "Descriptors",
-                "IgnoreRules", "JSON", "Platform", "World",
+                "IgnoreRules", "JSON", "Platform", "Vault", "World",
             ]),
         module(
             "Commands", in: "Tools",
@@ -129,6 +129,7 @@ let package = Package(
                 "Commands", "Crypto", "IgnoreRules", "JSON", "MountStore", "Platform", "Reconcile",
                 "Sync", "SyncDisk", "World",
             ]),
+        module("Vault", in: "Tools", uses: ["Coding", "COpenSSL", "Crypto", "JSON", "Names"]),
         module(
             "SyncDisk", in: "Tools",
             uses: ["CLinuxFiles", "Descriptors", "Reconcile", "SQLite", "Sync", "World"]),

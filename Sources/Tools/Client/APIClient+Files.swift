@@ -10,13 +10,16 @@ package func secondsText(_ time: String) -> String {
 
 extension APIClient {
     /// Looks up the item at `path`, in any syntax that `RemotePath` accepts. Errors don't name the
-    /// path; the caller adds it.
+    /// path; the caller adds it. A path inside a vault is refused before the server sees it.
     package func item(at path: String) throws -> RemoteItem {
         let path = RemotePath(path)
         if let link, path.root != .link(link.address) {
             throw Refused(
                 status: 400, code: "other_link",
                 description: "a link cannot be combined with other paths; run a command for each")
+        }
+        if let vault = try knownVaults().entry(containing: path), vault.path != path {
+            throw VaultAccessError.unsupported(in: vault.path)
         }
         var get = API.GetItem { $0.id = "root" }
         switch path.root {
@@ -43,7 +46,7 @@ extension APIClient {
         }
     }
 
-    private static let notFound = Refused(
+    static let notFound = Refused(
         status: 404, code: "no_item", description: "no such file or folder")
     static let uploadOnly = Refused(
         status: 403, code: "upload_only",
@@ -112,7 +115,12 @@ extension APIClient {
             }
             return known
         }
-        return try makeFolder(name, inFolder: makeFolders(at: path.parent.text).id)
+        if let vault = try knownVaults().entry(containing: path) {
+            throw VaultAccessError.replaced(vault.path)
+        }
+        let parent = try makeFolders(at: path.parent.text)
+        try refuseVault(parent, at: path.parent)
+        return try makeFolder(name, inFolder: parent.id)
     }
 
     func makeFolder(

@@ -27,6 +27,10 @@ package final class APIClient: @unchecked Sendable {
     package var supervision: Supervision?
     /// The cached result of `sharedItems`.
     var knownSharedItems: [API.IncomingShare]?
+    /// The cached result of `knownVaults`.
+    var cachedVaults: KnownVaults?
+    /// The roots of the vaults that this client has verified, by their paths.
+    var vaultRoots: [String: RemoteItem] = [:]
 
     var link: PublicLinkSession? { login.link }
     /// False for the guest of a public link.

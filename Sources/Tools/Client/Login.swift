@@ -85,12 +85,16 @@ package struct UserConfigFolder: Sendable {
     }
 
     func write(text: String, to name: String) throws {
+        try create()
+        try SmallFile.write(text, to: path(name))
+    }
+
+    func create() throws {
         var folder = root.hasPrefix("/") ? "" : "."
         for name in root.split(separator: "/") {
             folder += "/" + name
             try SmallFile.makeFolder(folder)
         }
-        try SmallFile.write(text, to: path(name))
     }
 
     package func removeLogin() { _ = unsafe unlink(path("login.json")) }

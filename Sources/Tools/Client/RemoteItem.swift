@@ -7,6 +7,8 @@ package struct RemoteItem: Sendable {
     package let metadata: API.Item
     /// The server's answer, if it had other fields than those of an item.
     private var answer: JSONValue?
+    /// Set for a vault's root and the items in it, whose metadata then describes the plaintext.
+    package internal(set) var vault: VaultItem?
 
     /// A symbolic link is stored as a file of this media type, whose content is its target.
     static let symbolicLinkType = "inode/symlink"

@@ -18,7 +18,7 @@ package struct DownloadPlan: Sendable {
         /// The same download, of the version that the file has now.
         func current(_ client: APIClient) throws -> File {
             let item = RemoteItem(try client.call(API.GetItem { $0.id = self.remote.id }))
-            let remote = try RemoteFile(item.json)
+            let remote = try RemoteFile(item)
             return File(
                 source: source, remote: remote, destination: destination, existing: existing,
                 isLink: item.isSymbolicLink(byteCount: remote.byteCount), depth: depth,
@@ -225,7 +225,7 @@ extension Transfers {
                     continue
                 }
                 let remote =
-                    try past?.version(of: entry.item, client) ?? RemoteFile(entry.item.json)
+                    try past?.version(of: entry.item, client) ?? RemoteFile(entry.item)
                 plan.files.append(
                     DownloadPlan.File(
                         source: entry.source, remote: remote, destination: path, existing: status,

@@ -1,6 +1,7 @@
 internal import APIModel
 internal import Crypto
 internal import JSON
+internal import Vault
 internal import World
 
 /// One version of a file in the cluster.
@@ -20,11 +21,16 @@ struct RemoteFile: Sendable {
     /// The permission bits as the API writes them.
     let mode: UInt32?
 
-    /// Reads a file object of the API.
-    init(_ json: JSONValue) throws {
+    /// Set for a file in a vault. Its size is that of the plaintext, and it has no checksum.
+    private(set) var encrypted: RemoteItem?
+
+    init(_ item: RemoteItem) throws {
+        if let damage = item.vault?.damage { throw damage }
+        let json = item.json
         try self.init(
             json, id: json["file_id"]?.string, version: json["version"]?.integer,
             modified: json["modified_at"]?.string, saved: json["version_created_at"]?.string)
+        if item.vault != nil { encrypted = item }
     }
 
     /// Reads an entry of a file's list of versions.
@@ -82,7 +88,7 @@ extension APIClient {
     /// Passes the file's bytes to `sink`, which returns false to abort. Throws at the end if they
     /// don't match the checksum.
     package func download(_ item: RemoteItem, _ sink: @escaping ([UInt8]) -> Bool) throws {
-        let file = try RemoteFile(item.json)
+        let file = try RemoteFile(item)
         var hasher = SHA256()
         try download(file, from: 0) { bytes in
             hasher.update(array: bytes)
@@ -97,6 +103,10 @@ extension APIClient {
         _ file: RemoteFile, from start: Int, upTo limit: Int? = nil,
         _ sink: @escaping ([UInt8]) throws -> Void
     ) throws {
+        if let item = file.encrypted {
+            precondition(start == 0 && limit == nil, "a file of a vault is downloaded whole")
+            return try download(decrypting: item, sink)
+        }
         let end = limit ?? file.byteCount
         let last = limit.map { "\($0 - 1)" } ?? ""
         var position = start

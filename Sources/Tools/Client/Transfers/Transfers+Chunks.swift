@@ -15,7 +15,7 @@ struct ChunkedFile: Sendable {
 // Resumable uploads. The chunks are declared page by page, and each page's missing chunks are sent
 // before the next page. A later run repeats the same requests, and so finds the same upload.
 extension Transfers {
-    private static let chunkCountPerPage = 1_024
+    static let chunkCountPerPage = 1_024
     /// Consecutive chunks share a request up to this size.
     private static let requestByteCountMax = 8 << 20
 
@@ -56,7 +56,7 @@ extension Transfers {
         }
     }
 
-    private static func fields(of chunks: ArraySlice<ChunkedFile.Chunk>) -> API.ChunkFields {
+    static func fields(of chunks: ArraySlice<ChunkedFile.Chunk>) -> API.ChunkFields {
         var fields = API.ChunkFields()
         (fields.hashes, fields.sizes) = (chunks.map(\.hash), chunks.map(\.range.count))
         return fields
@@ -162,7 +162,7 @@ extension Transfers {
 
     /// Completes an upload. For a very large file this takes several requests, while the server
     /// checks its chunks.
-    private static func complete(_ upload: String, _ client: APIClient) throws -> API.Item? {
+    static func complete(_ upload: String, _ client: APIClient) throws -> API.Item? {
         var request = API.CompleteUpload { $0.upload = upload }
         while true {
             let response = try client.send(request)

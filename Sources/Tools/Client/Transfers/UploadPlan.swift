@@ -227,7 +227,7 @@ extension Transfers {
                     plan.files.append(
                         UploadPlan.File(
                             source: entry.source, status: entry.status, folder: folder,
-                            name: entry.name, existing: try item.map { try RemoteFile($0.json) }))
+                            name: entry.name, existing: try item.map { try RemoteFile($0) }))
                     continue
                 }
                 let remote =

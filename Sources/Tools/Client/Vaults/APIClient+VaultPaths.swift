@@ -1,0 +1,111 @@
+internal import APIModel
+internal import Vault
+
+// Paths that may lead into vaults. The functions here describe the items of a vault in plain, while
+// `item(at:)` and `items(in:)` see a vault as a folder of ciphertext.
+extension APIClient {
+    package func knownVaults() throws -> KnownVaults {
+        let vaults = try cachedVaults ?? KnownVaults(login)
+        cachedVaults = vaults
+        return vaults
+    }
+
+    /// Looks up the item at `text`, through a vault if there is one.
+    package func resolve(_ text: String) throws -> RemoteItem {
+        let path = RemotePath(text)
+        guard let known = try knownVaults().entry(containing: path) else {
+            return try item(at: text)
+        }
+        var item = try root(of: known)
+        for name in path.names.dropFirst(known.path.names.count) {
+            guard item.isFolder, let next = try self.item(named: name, in: open(item)) else {
+                throw Self.notFound
+            }
+            item = next
+        }
+        return item
+    }
+
+    /// Returns nil if the item doesn't exist.
+    package func resolveIfExists(_ path: String) throws -> RemoteItem? {
+        do { return try resolve(path) } catch let error as Refused where error.status == 404 {
+            return nil
+        }
+    }
+
+    /// Returns the root of the vault if `item`, from a listing, is at the path of one.
+    package func entering(_ item: RemoteItem, at path: RemotePath) throws -> RemoteItem {
+        guard item.vault == nil, let known = try knownVaults().entry(containing: path) else {
+            return item
+        }
+        return try root(of: known)
+    }
+
+    /// Lists the folder at `path`, through a vault if there is one.
+    package func listing(of folder: RemoteItem, at path: RemotePath) throws -> FolderListing {
+        let folder = try entering(folder, at: path)
+        guard folder.vault != nil else { return FolderListing(items: try items(in: folder)) }
+        return try listing(of: open(folder))
+    }
+
+    /// Creates the folder and any missing folders above it, through a vault if there is one.
+    package func resolveOrMakeFolders(at text: String) throws -> RemoteItem {
+        let path = RemotePath(text)
+        guard let known = try knownVaults().entry(containing: path) else {
+            return try makeFolders(at: text)
+        }
+        var item = try root(of: known)
+        for name in path.names.dropFirst(known.path.names.count) {
+            let folder = try open(item)
+            item = try self.item(named: name, in: folder) ?? makeFolder(name, in: folder)
+            guard item.isFolder else {
+                throw VaultAccessError("\"\(name)\" is a file; choose another name")
+            }
+        }
+        return item
+    }
+
+    /// Throws if a plain folder that is about to be written to is a vault's folder. This finds the
+    /// vaults that were never unlocked on this machine, and costs at most one request.
+    package func refuseVault(_ folder: RemoteItem, at path: RemotePath) throws {
+        guard folder.vault == nil, folder.metadata.childCount ?? 0 >= 2, link?.isUploadOnly != true,
+            try child(VaultConfiguration.name, of: folder.id) != nil
+        else { return }
+        throw VaultAccessError.locked(path)
+    }
+
+    /// Verifies, once for each client, that the server still has the vault that was unlocked.
+    private func root(of known: KnownVaults.Entry) throws -> RemoteItem {
+        if let root = vaultRoots[known.path.text] { return root }
+        guard let key = try UnlockedKeys().key(of: known) else {
+            throw VaultAccessError.locked(known.path)
+        }
+        guard var root = try itemIfExists(at: known.path.text), root.isFolder,
+            let file = try child(VaultConfiguration.name, of: root.id),
+            case let bytes = try content(of: file),
+            let configuration = try? VaultConfiguration(bytes, key: key),
+            configuration.id == known.id
+        else { throw VaultAccessError.replaced(known.path) }
+        let tree = VaultTree(key: key, names: VaultNames(key, configuration), folderID: root.id)
+        root.vault = VaultItem(tree: tree, parent: nil, entry: root.metadata)
+        vaultRoots[known.path.text] = root
+        return root
+    }
+
+    /// Returns the stored item at a relative path, or nil if there is none.
+    func child(_ path: String, of folder: String) throws -> API.Item? {
+        do {
+            return try call(API.GetItem { ($0.id, $0.path) = (folder, "/" + path) })
+        } catch let error as Refused where error.status == 404 { return nil }
+    }
+
+    /// Downloads one of the small files that describe a vault.
+    func content(of file: API.Item) throws -> [UInt8] {
+        guard file.kind == .file, file.size ?? 0 <= 16 << 10 else {
+            throw VaultError.damaged("\(file.name) is not a small file")
+        }
+        var bytes: [UInt8] = []
+        try download(RemoteFile(RemoteItem(file)), from: 0) { bytes += $0 }
+        return bytes
+    }
+}
