@@ -70,7 +70,7 @@ let package = Package(
             "cairn", at: "Sources/Program/cairn",
             uses: [
                 "Accounts", "Admin", "AllocatorOptions", "Backup", "CommandLine", "Commands",
-                "Gateway", "HTTP",
+                "Encryption", "Gateway", "HTTP",
                 "Identity", "JSON", "Mount", "NativeClient", "Node", "OfficeText", "Platform",
                 "Replication", "Schema", "SyncClient", "Telemetry", "World",
             ]),
@@ -83,8 +83,7 @@ let package = Package(
             "Admin", in: "Tools",
             uses: [
                 "Accounts", "Backup", "BackupDriver", "Cluster", "CommandLine", "Control", "Crypto",
-                "Embeddings",
-                "JSON",
+                "Embeddings", "Encryption", "JSON",
                 "NativeClient", "Outbound", "Placement", "Platform", "Raft", "Replication",
                 "Requests",
                 "Schema", "World",
@@ -136,7 +135,8 @@ let package = Package(
         module(
             "Node", in: "Server",
             uses: [
-                "Accounts", "Backup", "Chunks", "Cluster", "Control", "Crypto", "Drive", "Journal",
+                "Accounts", "Backup", "Chunks", "Cluster", "Control", "Crypto", "Drive",
+                "Encryption", "Journal",
                 "JSON", "KeyValue", "NativeClient", "Placement", "Platform", "Raft", "Replication",
                 "Requests", "RocksDB", "Schema", "Storage", "Telemetry", "World",
             ]),

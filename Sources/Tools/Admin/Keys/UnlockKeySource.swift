@@ -1,4 +1,5 @@
 package import CommandLine
+package import Encryption
 internal import Glibc
 
 /// A pair of options that say where an unlock key comes from.
@@ -51,8 +52,7 @@ package enum UnlockKeySource: Sendable, CustomStringConvertible {
     }
 
     static let secondsMax = 30
-    /// Keys aren't stretched as passwords are, so they must be long and random.
-    private static let byteCounts = 32...4096
+    private static let byteCountMax = 4096
 
     /// The systemd credential `cairn.key`, if the unit has loaded one.
     static var credential: UnlockKeySource? {
@@ -68,25 +68,18 @@ package enum UnlockKeySource: Sendable, CustomStringConvertible {
         }
     }
 
-    /// Returns the key, without trailing line breaks. Throws `Absent`, or a `UsageError` if trying
-    /// again is pointless. This call blocks.
-    package func read() throws -> [UInt8] {
-        var bytes =
+    /// Throws `Absent`, or a `UsageError` if trying again is pointless. This call blocks.
+    package func read() throws -> UnlockKey {
+        let bytes =
             switch self {
             case .file(let path): try content(of: path)
             case .command(let line): try output(of: line)
             }
         // A pipeline succeeds without output if only its first command has failed.
         guard !bytes.isEmpty else { throw Absent(description: "\(self) gives no key") }
-        guard Self.byteCounts.contains(bytes.count) else {
-            throw UsageError(
-                description: "\(self) must give \(Self.byteCounts.lowerBound) to "
-                    + "\(Self.byteCounts.upperBound) random bytes; `cairn key new` creates a key")
+        do { return try UnlockKey(text: String(decoding: bytes, as: UTF8.self)) } catch {
+            throw UsageError(description: "\(self): \(error)")
         }
-        while bytes.last == UInt8(ascii: "\n") || bytes.last == UInt8(ascii: "\r") {
-            bytes.removeLast()
-        }
-        return bytes
     }
 
     private func content(of path: String) throws -> [UInt8] {
@@ -113,7 +106,7 @@ package enum UnlockKeySource: Sendable, CustomStringConvertible {
         guard let stream = unsafe popen(limited, "re") else { throw failure(code: errno) }
         let bytes = unsafe Self.bytes(of: stream)
         let status = unsafe pclose(stream)
-        guard status == 0 || bytes.count > Self.byteCounts.upperBound else {
+        guard status == 0 || bytes.count == Self.byteCountMax else {
             throw Absent(
                 description: status & 0x7f == 0
                     ? "\(self) failed with exit code \(status >> 8)"
@@ -122,9 +115,8 @@ package enum UnlockKeySource: Sendable, CustomStringConvertible {
         return bytes
     }
 
-    /// Reads one byte more than a key may have.
     private static func bytes(of stream: UnsafeMutablePointer<FILE>) -> [UInt8] {
-        var bytes = [UInt8](repeating: 0, count: byteCounts.upperBound + 1)
+        var bytes = [UInt8](repeating: 0, count: byteCountMax)
         let count = unsafe fread(&bytes, 1, bytes.count, stream)
         return Array(bytes[..<count])
     }
