@@ -82,7 +82,8 @@ let package = Package(
         module(
             "Admin", in: "Tools",
             uses: [
-                "Accounts", "Backup", "BackupDriver", "Cluster", "CommandLine", "Control", "Crypto",
+                "Accounts", "Archives", "Backup", "BackupDriver", "Cluster", "CommandLine",
+                "Control", "Crypto",
                 "Embeddings", "Encryption", "JSON",
                 "NativeClient", "Outbound", "Placement", "Platform", "Raft", "Replication",
                 "Requests",
@@ -168,6 +169,11 @@ let package = Package(
             "S3", in: "Server",
             uses: ["Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "World", "XML"]),
         module(
+            "Archives", in: "Server",
+            uses: [
+                "Backup", "Coding", "Crypto", "Encryption", "Outbound", "Platform", "World", "XML",
+            ]),
+        module(
             "Embeddings", in: "Server", uses: ["Control", "JSON", "Outbound", "Schema", "World"]),
         module("Frontend", in: "Server", uses: ["Coding", "Files", "HTTP", "Identity", "World"]),
         module(
@@ -201,7 +207,7 @@ let package = Package(
         module(
             "Backup", in: "Services",
             uses: [
-                "Cluster", "Crypto", "KeyValue", "Raft", "Replication", "Schema", "World",
+                "Cluster", "Coding", "Crypto", "KeyValue", "Raft", "Replication", "Schema", "World",
             ]),
         module(
             "Cluster", in: "Services",

@@ -14,6 +14,32 @@ extension BackupArchive {
         return chunks.ids
     }
 
+    /// The chunks that a new backup needs and the store lacks. If the backup continues a complete
+    /// one, the cost follows the new part of its logs.
+    func chunksToCopy(for manifest: BackupManifest) throws(BackupError) -> [Digest] {
+        var last = try lastReadable()
+        if let found = last, try !isComplete(found) { last = nil }
+        if let last, last.sharesStates(with: manifest), let absent = try? absentChunks(of: last) {
+            let known = Set(last.groups.flatMap(\.chunks).map { $0.sum.array })
+            let lists = manifest.groups.flatMap(\.chunks).map { $0.sum.array }
+            var ids = absent
+            for (_, list) in blobs(lists.filter { !known.contains($0) }) {
+                ids.formUnion(Digest.split(try list.get()))
+            }
+            return try missing(of: ids.sorted().map(\.array)).map { Digest(array: $0) }
+        }
+        let stored = try sums()
+        let needed = try chunks(of: manifest)
+        var wanted = needed.filter { !stored.contains($0.array) }
+        if store.threads != nil {
+            // A remote listing may still show chunks that a sweep has removed.
+            let kept = try? last.map { try chunks(of: $0).subtracting(absentChunks(of: $0)) }
+            let doubted = needed.subtracting(wanted).subtracting(kept ?? [])
+            wanted.formUnion(try missing(of: doubted.map(\.array)).map { Digest(array: $0) })
+        }
+        return wanted.sorted()
+    }
+
     /// Chunks of unfinished uploads and of deleted files, which no node had.
     package func absentChunks(of manifest: BackupManifest) throws(BackupError) -> Set<Digest> {
         guard let absent = manifest.absent else { return [] }
@@ -39,16 +65,21 @@ extension BackupArchive {
     func add(_ manifest: BackupManifest, to chunks: inout ChunkSet) throws(BackupError) {
         let references = BackupRowScanner(keysFrom: StateMachineFactory.referencePrefix)
         for group in manifest.groups where StateMachineFactory.hasDrives(group.group) {
-            for list in group.chunks where chunks.blobs.insert(list.sum.array).inserted {
-                chunks.ids.formUnion(Digest.split(try blob(list.sum.array)))
+            let lists = group.chunks.map { $0.sum.array }.filter {
+                chunks.blobs.insert($0).inserted
             }
+            for (_, list) in blobs(lists) { chunks.ids.formUnion(Digest.split(try list.get())) }
             var keyBefore: [UInt8] = []
+            var sums: [[UInt8]] = []
             for block in try blocks(of: group) {
                 defer { keyBefore = block.keyLast }
                 guard references.areExpected(after: keyBefore, through: block.keyLast),
                     chunks.blobs.insert(block.sum.array).inserted
                 else { continue }
-                let body = try blob(block.sum.array)
+                sums.append(block.sum.array)
+            }
+            for (_, block) in blobs(sums) {
+                let body = try block.get()
                 do throws(RestoreError) {
                     try references.forEach(in: body, of: group.group) { rest in
                         chunks.ids.formUnion(Digest.split(Array(rest.prefix(Digest.byteCount))))

@@ -1,4 +1,6 @@
+internal import Replication
 package import Schema
+internal import World
 
 extension BackupArchive {
     /// Starts the next backup of these groups. It copies their states, or with `isLogOnly`
@@ -16,26 +18,61 @@ extension BackupArchive {
     private func next(
         of cluster: FixedBytes<16>, _ groups: [UInt64], isLogOnly: Bool, made: UInt64
     ) throws -> BackupRun {
-        let last = try list().backups.last?.manifest
+        let last = try lastReadable()
         if let last, last.cluster != cluster {
             throw BackupError.otherCluster("\(last.cluster)")
         }
-        let stored = try sums()
         guard isLogOnly else {
+            var stored = try sums()
             var previous: [UInt64: [BackupBlock]] = [:]
             for group in last?.groups ?? [] {
                 // If the previous backup's list of a group's blocks is damaged, all of the group's
                 // blocks are fetched again.
                 previous[group.group] = try? blocks(of: group)
             }
+            if store.threads != nil {
+                // A remote listing may still show blobs that a sweep has removed.
+                let kept = try last.map(isComplete) == true ? Array(previous.values.joined()) : []
+                stored.formIntersection(kept.map { $0.sum.array })
+            }
             return BackupRun(
                 cluster: cluster, groups: groups, previous: previous, stored: stored, made: made)
         }
         guard let last else { throw BackupRun.Failure.needsStates(group: groups[0]) }
-        for group in last.groups where try !has(group, stored) {
-            throw BackupRun.Failure.needsStates(group: group.group)
+        // The sample notices a store that was emptied behind the archive's back.
+        let sample = last.groups.prefix(2).flatMap { $0.lists.suffix(1) + $0.logs.suffix(1) }
+        if try !isComplete(last) || !missing(of: sample.map { $0.sum.array }).isEmpty {
+            let stored = try sums()
+            for group in last.groups where try !has(group, stored) {
+                throw BackupRun.Failure.needsStates(group: group.group)
+            }
         }
         return try BackupRun(continuing: last, groups: groups, made: made)
+    }
+
+    func lastReadable() throws(BackupError) -> BackupManifest? {
+        for name in try names().reversed() {
+            if let entry = try list(named: [name]).backups.first { return entry.manifest }
+        }
+        return nil
+    }
+
+    /// Whether the backup lacked nothing when it was made, and no damage was found since.
+    func isComplete(_ manifest: BackupManifest) throws(BackupError) -> Bool {
+        do throws(FileError) {
+            return try store.readIfPresent(Self.complete) == sum(of: encoded(manifest))
+        } catch {
+            guard error.kind == .corrupt || error.kind == .inputOutput else { throw .store(error) }
+            return false
+        }
+    }
+
+    /// Records that the store has all that the manifest needs. This may precede `publish`, because
+    /// it says nothing about any other manifest.
+    func noteComplete(_ manifest: BackupManifest) throws(BackupError) {
+        try stored { () throws(FileError) in
+            try store.write(Self.complete, sum(of: encoded(manifest)))
+        }
     }
 
     /// Whether all blobs of a group exist. Their contents aren't verified.

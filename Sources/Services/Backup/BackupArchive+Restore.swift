@@ -36,12 +36,12 @@ extension BackupArchive {
     ) throws {
         var restoring = PartialRestore(group.group, group.state)
         try applier.beginRestoring(restoring)
-        for block in try blocks(of: group) {
-            try applier.add(try blob(block.sum.array), to: &restoring)
+        for (_, block) in blobs(try blocks(of: group).map { $0.sum.array }) {
+            try applier.add(try block.get(), to: &restoring)
         }
         try applier.finish(restoring)
-        for blob in group.logs {
-            let log = try log(blob.sum.array)
+        for blob in blobs(group.logs.map { $0.sum.array }) {
+            let log = try log(blob)
             guard
                 try applier.replay(group.group, log.entries, first: log.first, through: time)
             else { break }

@@ -46,11 +46,12 @@ extension BackupArchive {
     private func verifyChunks(
         of manifest: BackupManifest, _ settingAside: Bool, _ verdict: inout BackupVerification
     ) throws(BackupError) {
-        for chunk in try chunks(of: manifest).subtracting(absentChunks(of: manifest)).sorted() {
+        let chunks = try chunks(of: manifest).subtracting(absentChunks(of: manifest)).sorted()
+        for chunk in blobs(chunks.map(\.array)) {
             do throws(BackupError) {
-                verdict.byteCount += try blob(chunk.array).count
+                verdict.byteCount += try chunk.bytes.get().count
                 verdict.blobCount += 1
-            } catch { try note(error, chunk.array, nil, settingAside, &verdict) }
+            } catch { try note(error, chunk.sum, nil, settingAside, &verdict) }
         }
     }
 
@@ -66,9 +67,9 @@ extension BackupArchive {
                 continue
             }
             verdict.blobCount += 1
-            for block in blocks {
+            for block in blobs(blocks.map { $0.sum.array }) {
                 do throws(BackupError) {
-                    let body = try blob(block.sum.array)
+                    let body = try block.bytes.get()
                     verdict.blobCount += 1
                     verdict.byteCount += body.count
                     do { try restoring.count(body) } catch {
@@ -76,7 +77,7 @@ extension BackupArchive {
                             BackupFinding(group: group.group, reason: "\(error)"))
                     }
                 } catch {
-                    try note(error, block.sum.array, group.group, settingAside, &verdict)
+                    try note(error, block.sum, group.group, settingAside, &verdict)
                 }
             }
         }
@@ -92,9 +93,9 @@ extension BackupArchive {
         of group: BackupGroup, _ settingAside: Bool, _ verdict: inout BackupVerification
     ) throws(BackupError) {
         var next = group.state.start.index + 1
-        for blob in group.logs {
+        for (blob, read) in zip(group.logs, blobs(group.logs.map { $0.sum.array })) {
             do throws(BackupError) {
-                let log = try log(blob.sum.array)
+                let log = try log(read)
                 verdict.blobCount += 1
                 verdict.byteCount += Int(clamping: blob.byteCount)
                 if log.group != group.group || log.first != next {

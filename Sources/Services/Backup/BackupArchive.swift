@@ -8,6 +8,7 @@ package import World
 ///
 ///     backups/20261121T201503.000000000Z   SHA-256 of what follows (32) | BackupManifest
 ///     blobs/ab/ab…                         named by the SHA-256 of its bytes
+///     complete                             SHA-256 of the last manifest that lacked nothing
 ///
 /// A backup is named by its point in time, its **cut**. Blobs are blocks of states, lists of these,
 /// pieces of logs, and the chunks of files, which have the same hashes in the cluster. Backups
@@ -18,43 +19,60 @@ package import World
 ///    from an interrupted backup; the next one uses or removes them.
 /// 3. Every blob that is read is checked against its hash. A damaged blob is renamed to
 ///    `ab….damaged`, and kept until it is stored again or no manifest names it.
+/// 4. A log-only backup relies on the blobs of the backup before it only if `complete` names that
+///    backup. Otherwise it lists all blobs. Finding damage removes `complete`.
 package struct BackupArchive: Sendable {
-    static let blobs = "blobs"
-    static let backups = "backups"
-    private static let aside = ".damaged"
+    package static let blobs = "blobs"
+    package static let backups = "backups"
+    static let aside = ".damaged"
+    static let complete = "complete"
     /// Ends the name of a full backup that was made in place of a log-only one.
     private static let fallback = "-fallback"
     static let version: UInt32 = 1
 
-    let store: any BackupStore
+    package let store: any BackupStore
 
     package init(_ store: any BackupStore) {
         self.store = store
     }
 
     package typealias Entry = (name: String, manifest: BackupManifest)
+    package typealias ReadBlob = (sum: [UInt8], bytes: Result<[UInt8], BackupError>)
 
     // MARK: Backups
 
-    /// Whether there is no backup, not even an unreadable one.
-    package func isEmpty() throws(BackupError) -> Bool {
-        try stored { () throws(FileError) in try store.names(in: Self.backups).isEmpty }
+    /// The names of all backups, earliest first. It reads none of them.
+    package func names() throws(BackupError) -> [String] {
+        try stored { () throws(FileError) in try store.names(in: Self.backups) }
+            .map { String($0.dropFirst(Self.backups.utf8.count + 1)) }
     }
+
+    /// Whether there is no backup, not even an unreadable one.
+    package func isEmpty() throws(BackupError) -> Bool { try names().isEmpty }
 
     /// Lists the backups, earliest first, and the names of unreadable ones. Safe while another
     /// process writes.
     package func list() throws(BackupError) -> (backups: [Entry], damaged: [String]) {
+        try list(named: names())
+    }
+
+    func list(named names: [String]) throws(BackupError) -> (backups: [Entry], damaged: [String]) {
         var backups: [Entry] = []
         var damaged: [String] = []
-        for path in try stored({ () throws(FileError) in try store.names(in: Self.backups) }) {
-            let name = String(path.dropFirst(Self.backups.utf8.count + 1))
-            do throws(BackupError) { backups.append((name, try manifest(name))) } catch {
-                switch error {
-                case .damaged: damaged.append(name)
-                // Skip a backup that another process has removed since the listing.
-                case .noBackup: continue
-                default: throw error
-                }
+        let results = try store.map(names) {
+            name throws(BackupError) -> Result<BackupManifest, BackupError> in
+            do throws(BackupError) { return .success(try manifest(name)) } catch {
+                if case .store = error { throw error }
+                return .failure(error)
+            }
+        }
+        for (name, result) in zip(names, results) {
+            switch result {
+            case .success(let manifest): backups.append((name, manifest))
+            case .failure(.damaged): damaged.append(name)
+            // Skip a backup that another process has removed since the listing.
+            case .failure(.noBackup): continue
+            case .failure(let error): throw error
             }
         }
         return (backups, damaged)
@@ -94,24 +112,44 @@ package struct BackupArchive: Sendable {
     /// The backup that commands use when none is named. If the newest one is damaged, this throws
     /// instead of choosing an older one.
     package func newest() throws(BackupError) -> Entry {
-        let (backups, damaged) = try list()
-        if let name = damaged.last, backups.last.map({ $0.name < name }) ?? true {
-            throw .newestDamaged(name)
+        var missing: String?
+        while true {
+            guard let name = try names().last else { throw .noBackups }
+            do throws(BackupError) { return (name, try manifest(name)) } catch {
+                if case .damaged = error { throw .newestDamaged(name) }
+                // Another process may have replaced the backup since the listing.
+                guard case .noBackup = error, missing.map({ $0 < name }) ?? true else {
+                    throw error
+                }
+                missing = name
+            }
         }
-        guard let newest = backups.last else { throw .noBackups }
-        return newest
     }
 
     /// Removes a backup, even an unreadable one. The next sweep removes its blobs.
     package func remove(_ name: String) throws(BackupError) {
-        let path = "\(Self.backups)/\(name)"
-        let isRemoved = try stored { () throws(FileError) -> Bool in
-            guard try store.names(in: Self.backups).contains(path) else { return false }
-            try store.remove(path)
-            try store.sync()
-            return true
+        guard try names().contains(name) else { throw .noBackup(name) }
+        try remove(listed: [name])
+    }
+
+    private func remove(listed names: [String]) throws(BackupError) {
+        try remove(paths: names.map { "\(Self.backups)/\($0)" })
+        try stored { () throws(FileError) in try store.sync() }
+    }
+
+    private func remove(paths: [String]) throws(BackupError) {
+        _ = try stored { () throws(FileError) in
+            try store.map(paths) { path throws(FileError) in try store.remove(path) }
         }
-        guard isRemoved else { throw .noBackup(name) }
+    }
+
+    /// Removes the backup before the newest if both are log-only and continue the same full backup,
+    /// as `keep` would. The newest covers its moments. Reads three manifests, however many exist.
+    package func removeSuperseded() throws(BackupError) {
+        let last = try list(named: names().suffix(3)).backups
+        guard last.count == 3, last.allSatisfy({ $0.manifest.sharesStates(with: last[0].manifest) })
+        else { return }
+        try remove(listed: [last[1].name])
     }
 
     /// Prunes old backups, keeping the newest `stateCount` full backups. Of each full backup and
@@ -135,7 +173,7 @@ package struct BackupArchive: Sendable {
         let names =
             (chains[..<start].joined()
             + chains[start...].flatMap { $0.dropFirst().dropLast() }).map(\.name)
-        for name in names { try remove(name) }
+        try remove(listed: names)
         return names
     }
 
@@ -143,7 +181,10 @@ package struct BackupArchive: Sendable {
     /// unreadable backups. These may name any blob, so nothing is removed if there are any.
     package func sweep() throws(BackupError) -> (count: Int, damaged: [String]) {
         try stored { () throws(FileError) in try store.sweep() }
-        var (backups, damaged) = try list()
+        let listed = try names()
+        var (backups, damaged) = try list(named: listed)
+        // A sweep has the lock, so a backup that is listed and can't be found wasn't removed.
+        damaged += Set(listed).subtracting(backups.map(\.name) + damaged).sorted()
         var named: Set<[UInt8]> = []
         var chunks = ChunkSet()
         for (name, manifest) in backups {
@@ -170,9 +211,7 @@ package struct BackupArchive: Sendable {
         let unnamed = stored.filter { !isNamed($0) }.map { path(of: $0) }.sorted()
         let aside = try sums(aside: true).filter { stored.contains($0) || !isNamed($0) }
             .map { path(of: $0) + Self.aside }.sorted()
-        for path in unnamed + aside {
-            try self.stored { () throws(FileError) in try store.remove(path) }
-        }
+        try remove(paths: unnamed + aside)
         return (unnamed.count, [])
     }
 
@@ -200,17 +239,45 @@ package struct BackupArchive: Sendable {
         return sum
     }
 
+    /// Stores several blobs, at once if the store is remote, and returns their hashes.
+    package func put(all blobs: [[UInt8]]) throws(BackupError) -> [[UInt8]] {
+        try store.map(blobs) { blob throws(BackupError) in try put(blob) }
+    }
+
+    /// Returns those of the blobs that the store lacks. It asks for each one, and lists nothing.
+    package func missing(of sums: [[UInt8]]) throws(BackupError) -> [[UInt8]] {
+        let found = try stored { () throws(FileError) in
+            try store.map(sums) { sum throws(FileError) in try store.contains(path(of: sum)) }
+        }
+        return zip(sums, found).filter { !$1 }.map { $0.0 }
+    }
+
+    /// Reads blobs in order. A remote store is asked for several at once.
+    package func blobs(_ sums: [[UInt8]]) -> some Sequence<ReadBlob> {
+        let count = store.threads?.countMax ?? 1
+        return stride(from: 0, to: sums.count, by: count).lazy.flatMap { start in
+            store.map(Array(sums[start...].prefix(count))) { sum -> ReadBlob in
+                (sum, Result { () throws(BackupError) in try blob(sum) })
+            }
+        }
+    }
+
     /// Reads a blob, and checks it against its hash (invariant 3).
     package func blob(_ sum: [UInt8]) throws(BackupError) -> [UInt8] {
         var found: [UInt8]?
-        let isThere = try read(path(of: sum)) { bytes in
-            guard Backup.sum(of: bytes) == sum else { return false }
-            found = bytes
-            return true
+        func isWhole(_ bytes: [UInt8]) -> Bool {
+            if Backup.sum(of: bytes) == sum { found = bytes }
+            return found != nil
         }
-        guard isThere else { throw .damaged("blob \(hex(sum)) is missing") }
-        guard let found else { throw .damaged("blob \(hex(sum)) has a wrong checksum") }
-        return found
+        let isThere = try read(path(of: sum), until: isWhole)
+        // A store that gave wrong answers for a while may have had an intact blob set aside.
+        if !isThere { _ = try read(path(of: sum) + Self.aside, until: isWhole) }
+        if let found { return found }
+        throw .damaged("blob \(hex(sum)) \(isThere ? "has a wrong checksum" : "is missing")")
+    }
+
+    package func readBack(all sums: [[UInt8]]) throws(BackupError) {
+        _ = try store.map(sums) { sum throws(BackupError) in try readBack(sum) }
     }
 
     /// Checks a blob that was just stored. If the blob is damaged, it is set aside, and the next
@@ -246,9 +313,9 @@ package struct BackupArchive: Sendable {
         return list.blocks
     }
 
-    func log(_ sum: [UInt8]) throws(BackupError) -> BackupLog {
-        guard let log = decoded(BackupLog.self, try blob(sum)) else {
-            throw .damaged("log \(hex(sum))")
+    func log(_ blob: ReadBlob) throws(BackupError) -> BackupLog {
+        guard let log = decoded(BackupLog.self, try blob.bytes.get()) else {
+            throw .damaged("log \(hex(blob.sum))")
         }
         return log
     }
@@ -263,7 +330,14 @@ package struct BackupArchive: Sendable {
     /// Renames a damaged blob, so that the next backup stores it again.
     package func setAside(_ sum: [UInt8]) throws(BackupError) {
         let path = path(of: sum)
-        try stored { () throws(FileError) in try store.rename(path, to: path + Self.aside) }
+        try stored { () throws(FileError) in
+            // Invariant 4.
+            if try store.contains(Self.complete) {
+                try store.remove(Self.complete)
+                try store.sync()
+            }
+            try store.rename(path, to: path + Self.aside)
+        }
     }
 
     private func path(of sum: [UInt8]) -> String {
@@ -271,7 +345,7 @@ package struct BackupArchive: Sendable {
         return "\(Self.blobs)/\(name.prefix(2))/\(name)"
     }
 
-    private func stored<Result>(
+    func stored<Result>(
         _ body: () throws(FileError) -> Result
     ) throws(BackupError) -> Result {
         do throws(FileError) { return try body() } catch { throw .store(error) }
@@ -292,7 +366,7 @@ package enum BackupError: Error, CustomStringConvertible {
         switch self {
         case .store(let error): "\(error); earlier backups are not affected"
         case .noBackups:
-            "there is no backup in this folder; create one with `cairn admin backup create --new`"
+            "there is no backup in this archive; create one with `cairn admin backup create --new`"
         case .newestDamaged(let name):
             "the newest backup, \(name), is damaged; restore an earlier time with `--at`, create a "
                 + "new backup with `cairn admin backup create`, and remove this one with "
@@ -306,7 +380,7 @@ package enum BackupError: Error, CustomStringConvertible {
             "backup \(name) has format version \(version), which this release does not support; "
                 + "use the release that created it"
         case .otherCluster(let cluster):
-            "this folder holds backups of cluster \(cluster); each cluster needs a folder of its own"
+            "this archive holds backups of cluster \(cluster); each cluster needs a folder of its own"
         case .notCovered(let time, let ranges):
             "no backup goes back to \(time); covered times: "
                 + (ranges.isEmpty ? "none" : ranges.joined(separator: ", "))

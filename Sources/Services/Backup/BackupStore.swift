@@ -1,4 +1,4 @@
-internal import KeyValue
+internal import Synchronization
 package import World
 
 /// Stores backups as named objects, as in a folder or an S3-compatible store. There is only one
@@ -15,101 +15,70 @@ package protocol BackupStore: Sendable {
     func sync() throws(FileError)
     /// Removes the leftovers of interrupted writes.
     func sweep() throws(FileError)
+    /// Whether the object exists. If it does, it is durable after `sync`.
+    func contains(_ name: String) throws(FileError) -> Bool
+    /// Nil for a disk. A store behind a network has threads, so that its round trips overlap.
+    var threads: (any BackupThreads)? { get }
 }
 
-/// Stores backups in a folder. An object is written under a temporary name, synced, and then
-/// renamed. So an object with its final name is complete.
-package struct FolderBackupStore: BackupStore {
-    private let files: any FileSystem
+/// Runs blocking calls side by side.
+package protocol BackupThreads: Sendable {
+    var countMax: Int { get }
+    /// Calls `body` on up to `count` threads at once, and returns when all calls have returned.
+    func run(count: Int, _ body: @escaping @Sendable () -> Void)
+}
 
-    private static let draft = ".part"
+extension BackupStore {
+    package var threads: (any BackupThreads)? { nil }
 
-    package init(_ files: any FileSystem) {
-        self.files = files
+    package func contains(_ name: String) throws(FileError) -> Bool {
+        try readIfPresent(name) != nil
     }
 
-    package func names(in folder: String) throws(FileError) -> [String] {
-        try list(folder).filter { !$0.hasSuffix(Self.draft) }
-    }
-
-    private func list(_ folder: String) throws(FileError) -> [String] {
-        var names: [String] = []
-        let found: [String]
-        do throws(FileError) { found = try files.list(folder) } catch {
-            guard error.kind == .notFound || error.kind == .notFolder else { throw error }
-            return []
-        }
-        for name in found {
-            let path = "\(folder)/\(name)"
-            // A name of two characters is a subfolder of blobs, so list its contents too.
-            if name.utf8.count == 2 { names += try list(path) } else { names.append(path) }
-        }
-        return names
-    }
-
-    package func read(_ name: String) throws(FileError) -> [UInt8] {
-        let file = try files.open(name, OpenMode(.mustExist, isReadOnly: true))
-        let page = AlignedBuffer.alignment
-        let byteCount = try file.byteCount()
-        let buffer = AlignedBuffer(capacity: max(page, (byteCount + page - 1) / page * page))
-        try file.read(into: buffer, at: 0)
-        return buffer.withBytes {
-            [UInt8](copying: $0.extracting(0..<min(byteCount, $0.byteCount)))
+    package func readIfPresent(_ name: String) throws(FileError) -> [UInt8]? {
+        do throws(FileError) { return try read(name) } catch {
+            guard error.kind == .notFound else { throw error }
+            return nil
         }
     }
 
-    package func write(_ name: String, _ bytes: [UInt8]) throws(FileError) {
-        try makeFolders(above: name)
-        let draft = name + Self.draft
-        let file = try files.open(draft, OpenMode(.createIfMissing))
-        do throws(FileError) {
-            try file.truncate(byteCount: 0)
-            let page = AlignedBuffer.alignment
-            let buffer = AlignedBuffer(
-                capacity: max(page, (bytes.count + page - 1) / page * page))
-            _ = unsafe buffer.append(bytes.span.bytes)
-            if !bytes.isEmpty { try file.write([buffer], at: 0) }
-            try file.syncData()
-            try files.rename(draft, to: name)
-        } catch {
-            // Remove the temporary file to free its space, in case the disk is full.
-            do throws(FileError) { try files.remove(draft) } catch {}
-            throw error
-        }
-    }
-
-    private func makeFolders(above name: String) throws(FileError) {
-        var path = ""
-        for part in name.split(separator: "/").dropLast() {
-            path += path.isEmpty ? String(part) : "/\(part)"
-            try files.makeFolderIfMissing(path)
-        }
-    }
-
-    package func rename(_ name: String, to other: String) throws(FileError) {
-        try files.rename(name, to: other)
-    }
-
-    package func remove(_ name: String) throws(FileError) {
-        try files.remove(name)
-    }
-
-    package func sync() throws(FileError) {
-        let found = try files.list(".")
-        for folder in [BackupArchive.blobs, BackupArchive.backups] where found.contains(folder) {
-            for name in try files.list(folder) where name.utf8.count == 2 {
-                try files.syncFolder("\(folder)/\(name)")
-            }
-            try files.syncFolder(folder)
-        }
-        try files.syncFolder(".")
-    }
-
-    package func sweep() throws(FileError) {
-        for folder in [BackupArchive.blobs, BackupArchive.backups] {
-            for name in try list(folder) where name.hasSuffix(Self.draft) {
-                try files.remove(name)
+    /// Transforms the items, several at once if the store has threads. Stops at the first error.
+    package func map<Item: Sendable, Output: Sendable, Failure: Error>(
+        _ items: [Item], _ transform: @escaping @Sendable (Item) throws(Failure) -> Output
+    ) throws(Failure) -> [Output] {
+        guard let threads, items.count > 1 else { return try items.map(transform) }
+        let work = SharedWork<Output, Failure>(count: items.count)
+        threads.run(count: min(items.count, threads.countMax)) {
+            while let index = work.next() {
+                do throws(Failure) { work.finish(index, try transform(items[index])) } catch {
+                    work.fail(error)
+                }
             }
         }
+        return try work.result.get()
+    }
+}
+
+/// Hands the indexes of some items to threads, and collects the results.
+private final class SharedWork<Output: Sendable, Failure: Error>: Sendable {
+    private let state: Mutex<(next: Int, outputs: [Output?], failure: Failure?)>
+
+    init(count: Int) {
+        state = Mutex((0, [Output?](repeating: nil, count: count), nil))
+    }
+
+    func next() -> Int? {
+        state.withLock {
+            guard $0.failure == nil, $0.next < $0.outputs.count else { return nil }
+            $0.next += 1
+            return $0.next - 1
+        }
+    }
+
+    func finish(_ index: Int, _ output: Output) { state.withLock { $0.outputs[index] = output } }
+    func fail(_ error: Failure) { state.withLock { $0.failure = $0.failure ?? error } }
+
+    var result: Result<[Output], Failure> {
+        state.withLock { $0.failure.map { .failure($0) } ?? .success($0.outputs.compactMap { $0 }) }
     }
 }

@@ -55,8 +55,7 @@ package struct ChunkBackup: Sendable {
         for manifest: inout BackupManifest,
         progress: (_ copiedCount: Int, _ count: Int) -> Void = { _, _ in }
     ) async throws -> ChunkCopyResult {
-        let stored = try archive.sums()
-        var wanted = try archive.chunks(of: manifest).filter { !stored.contains($0.array) }.sorted()
+        var wanted = try archive.chunksToCopy(for: manifest)
         let count = wanted.count
         var copied = ChunkCopyResult()
         for turn in 0..<Self.attemptCountMax where !wanted.isEmpty {
@@ -82,6 +81,7 @@ package struct ChunkBackup: Sendable {
         copied.lost = wanted
         copied.absent.sort()
         try archive.note(absent: copied.absent, in: &manifest)
+        if copied.lost.isEmpty { try archive.noteComplete(manifest) }
         return copied
     }
 
@@ -110,19 +110,26 @@ package struct ChunkBackup: Sendable {
             guard !contents.chunks.isEmpty else {
                 throw BackupError.damaged("a node returned no data for chunk \(first)")
             }
+            var received: [(id: Digest, bytes: [UInt8])] = []
             for (id, content) in zip(rest, contents.chunks) {
                 begun += content.data
                 // The next answer has the rest of this chunk.
                 if !content.data.isEmpty, begun.count < content.byteCount { break }
                 if content.byteCount == 0 {
                     attempt.absent.append(id)
-                } else if try save(begun, as: id) {
-                    attempt.byteCounts.append(begun.count)
                 } else {
-                    attempt.unread.append(id)
+                    received.append((id, begun))
                 }
                 rest.removeFirst()
                 begun = []
+            }
+            let saved = try archive.store.map(received) { try save($0.bytes, as: $0.id) }
+            for (chunk, isSaved) in zip(received, saved) {
+                if isSaved {
+                    attempt.byteCounts.append(chunk.bytes.count)
+                } else {
+                    attempt.unread.append(chunk.id)
+                }
             }
         }
         return attempt

@@ -16,7 +16,8 @@ internal import Synchronization
     var status: Int { unsafe cairn_status(handle) }
 
     private let handle: UnsafeMutableRawPointer
-    private let multi: UnsafeMutableRawPointer
+    private let connections: ConnectionCache
+    private var multi: UnsafeMutableRawPointer { unsafe connections.multi }
     private var lists: [UnsafeMutablePointer<curl_slist>?] = unsafe []
     private var unsent: ArraySlice<UInt8>
     private var responseByteCountLeft: Int
@@ -28,14 +29,16 @@ internal import Synchronization
     /// `protocols` lists the allowed URL schemes, such as `smtp,smtps`.
     init(
         _ url: String, protocols: String, sending body: [UInt8], timeout: Duration,
-        responseByteCountMax: Int
+        responseByteCountMax: Int, reusing connections: ConnectionCache? = nil
     ) throws(OutboundError) {
         try Self.requireOneLine(url)
-        guard let handle = unsafe curl_easy_init(), let multi = unsafe curl_multi_init() else {
+        guard let connections = connections ?? ConnectionCache(),
+            let handle = unsafe curl_easy_init()
+        else {
             throw OutboundError(.failed, "libcurl can't be used")
         }
         unsafe self.handle = handle
-        unsafe self.multi = multi
+        self.connections = connections
         unsent = body[...]
         // Headers count as well, and get an allowance of their own.
         responseByteCountLeft = responseByteCountMax + 64 << 10
@@ -53,7 +56,6 @@ internal import Synchronization
     }
 
     deinit {
-        unsafe curl_multi_cleanup(multi)
         unsafe curl_easy_cleanup(handle)
         while let list = unsafe lists.popLast() { unsafe curl_slist_free_all(list) }
     }
@@ -151,6 +153,12 @@ internal import Synchronization
         guard code == CURLE_OK else { throw error(for: code) }
     }
 
+    /// Runs the request on this thread, and keeps its connection. Asks `isStopped` every second.
+    func runBlocking(until isStopped: () -> Bool) throws(OutboundError) {
+        let code = perform(until: isStopped)
+        guard code == CURLE_OK else { throw error(for: code) }
+    }
+
     private func cancel() {
         isCancelled.store(true, ordering: .releasing)
         unsafe _ = curl_multi_wakeup(multi)
@@ -158,13 +166,15 @@ internal import Synchronization
 
     private func startThread(resuming continuation: CheckedContinuation<CURLcode, Never>) {
         completion = continuation
+        // Closing a kept connection can block, so it has to happen on the request's thread.
+        set(CURLOPT_FORBID_REUSE, 1)
         var thread = pthread_t()
         let context = unsafe Unmanaged.passRetained(self).toOpaque()
         let code = unsafe pthread_create(
             &thread, nil,
             { context in
                 let transfer = unsafe Transfer.from(context)
-                let code = transfer.perform()
+                let code = transfer.perform { transfer.isCancelled.load(ordering: .acquiring) }
                 transfer.completion?.resume(returning: code)
                 unsafe Unmanaged.passUnretained(transfer).release()
                 return nil
@@ -176,14 +186,12 @@ internal import Synchronization
         pthread_detach(thread)
     }
 
-    private func perform() -> CURLcode {
-        // Closing a kept connection can block, so it has to happen on this thread.
-        set(CURLOPT_FORBID_REUSE, 1)
+    private func perform(until isStopped: () -> Bool) -> CURLcode {
         guard unsafe curl_multi_add_handle(multi, handle) == CURLM_OK else {
             return CURLE_FAILED_INIT
         }
         defer { unsafe curl_multi_remove_handle(multi, handle) }
-        while !isCancelled.load(ordering: .acquiring) {
+        while !isStopped() {
             var runningCount: Int32 = 0
             guard unsafe curl_multi_perform(multi, &runningCount) == CURLM_OK else {
                 return CURLE_FAILED_INIT
@@ -211,4 +219,18 @@ internal import Synchronization
             }
         return OutboundError(kind, unsafe String(cString: curl_easy_strerror(code)))
     }
+}
+
+/// The open connections that consecutive requests share.
+///
+/// `@unchecked Sendable`: only one request uses it at a time.
+@safe final class ConnectionCache: @unchecked Sendable {
+    fileprivate let multi: UnsafeMutableRawPointer
+
+    init?() {
+        guard let multi = unsafe curl_multi_init() else { return nil }
+        unsafe self.multi = multi
+    }
+
+    deinit { unsafe curl_multi_cleanup(multi) }
 }

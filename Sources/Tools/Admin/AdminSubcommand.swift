@@ -19,6 +19,7 @@ package enum AdminSubcommand: Sendable {
     case mailSet, mailTest, mailShow, mailOff
     case upgradeStatus, upgradeFinish
     case backupCreate, backupList, backupVerify, backupRemove, backupRestore, backupExport
+    case backupKeyList, backupKeyAdd, backupKeyRemove
     case storageStatus, storageList, storageVerify, storageGarbage, chunkLocate
     case storageDrain, storageWeight, storageRepair
     case jobs, jobsDead, jobsRetry, jobsDrop
@@ -67,6 +68,8 @@ package enum AdminSubcommand: Sendable {
         case .backupCreate, .backupList, .backupVerify, .backupRemove, .backupRestore,
             .backupExport:
             try await BackupCommands(settings, folders).run(self)
+        case .backupKeyList, .backupKeyAdd, .backupKeyRemove:
+            try await ArchiveKeyCommands(settings: settings).run(self)
         case .storageStatus, .storageList, .storageVerify, .storageGarbage, .chunkLocate,
             .storageDrain, .storageWeight, .storageRepair:
             try await StorageCommands(admin: AdminCommands(settings)).run(self)

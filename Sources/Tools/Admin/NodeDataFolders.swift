@@ -15,7 +15,7 @@ package protocol NodeDataFolders: Sendable {
 
     /// Throws unless a backup has all shards that its control group names.
     func requireShards(
-        of manifest: BackupManifest, in archive: BackupArchive, _ files: any FileSystem
+        of manifest: BackupManifest, in archive: BackupArchive
     ) async throws
 
     /// Creates a single-node cluster in an empty folder, from a backup's state at `time`.

@@ -99,10 +99,8 @@ package struct ClusterBackup: Sendable {
             var written: [[UInt8]] = []
             var byteCountNew = 0
             while true {
-                for blob in effects.blobs {
-                    written.append(try archive.put(blob))
-                    byteCountNew += blob.count
-                }
+                written += try archive.put(all: effects.blobs)
+                byteCountNew += effects.blobs.reduce(0) { $0 + $1.count }
                 if let failure = effects.failure { throw failure }
                 if var manifest = effects.manifest {
                     let chunks = try await copyChunks(for: &manifest)
@@ -153,7 +151,7 @@ package struct ClusterBackup: Sendable {
     private func publish(
         _ manifest: BackupManifest, _ written: [[UInt8]], isFallback: Bool
     ) throws -> String {
-        for sum in written where isVerified { try archive.readBack(sum) }
+        if isVerified { try archive.readBack(all: written) }
         let name = try archive.publish(manifest, isFallback: isFallback)
         if isVerified { _ = try archive.manifest(name) }
         return name

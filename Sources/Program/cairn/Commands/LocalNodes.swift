@@ -20,9 +20,9 @@ struct LocalNodes: NodeDataFolders {
     }
 
     func requireShards(
-        of manifest: BackupManifest, in archive: BackupArchive, _ files: any FileSystem
+        of manifest: BackupManifest, in archive: BackupArchive
     ) async throws {
-        try await ClusterRestore.requireShards(of: manifest, in: archive, files)
+        try await ClusterRestore.requireShards(of: manifest, in: archive)
     }
 
     func restore(

@@ -146,8 +146,8 @@ package struct BackupExport {
                 break
             }
             if let data = answer.data { try write(data, to: file, &offset) }
-            for (id, _) in ChunkList.decoded(answer.chunks) {
-                try write(archive.blob(id.array), to: file, &offset)
+            for chunk in archive.blobs(ChunkList.decoded(answer.chunks).map { $0.id.array }) {
+                try write(chunk.bytes.get(), to: file, &offset)
             }
             page += 1
             if page >= answer.pageCount { break }

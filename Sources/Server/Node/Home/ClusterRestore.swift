@@ -112,12 +112,13 @@ package struct ClusterRestore {
     /// Restores only the control group, in memory, to check that the backup has all shards that
     /// existed at its point in time.
     package static func requireShards(
-        of manifest: BackupManifest, in archive: BackupArchive, _ files: any FileSystem
+        of manifest: BackupManifest, in archive: BackupArchive
     ) async throws {
         let lane = try EventLoop(name: "verify", mayBlock: true)
         defer { lane.stop() }
         try await onLane(lane) {
             // No snapshots are restored here, so the `Applier` creates no files.
+            let files = try OSFileSystem(root: "/")
             let applier = Self.applier(on: MemoryStore(on: InMemoryDisk()), files, lane)
             try applier.assumeIsolated { applier in
                 for group in manifest.groups where group.group == StateMachineFactory.control {

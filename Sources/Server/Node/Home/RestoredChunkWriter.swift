@@ -41,8 +41,9 @@ struct RestoredChunkWriter {
                 return true
             }
         }
-        for id in chunks.sorted() {
-            do throws(BackupError) { add(try archive.blob(id.array), id) } catch {
+        for blob in archive.blobs(chunks.sorted().map(\.array)) {
+            let id = Digest(array: blob.sum)
+            do throws(BackupError) { add(try blob.bytes.get(), id) } catch {
                 guard case .damaged = error else { throw error }
                 missing.insert(id)
             }

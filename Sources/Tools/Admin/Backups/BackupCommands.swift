@@ -1,8 +1,10 @@
+internal import Archives
 internal import Backup
 internal import BackupDriver
 internal import Cluster
 internal import CommandLine
 internal import Crypto
+internal import Encryption
 internal import JSON
 internal import NativeClient
 internal import Platform
@@ -10,17 +12,15 @@ internal import Replication
 internal import Schema
 internal import World
 
-/// Commands that back up to a folder and restore a cluster from it.
+/// Commands that back up to an archive and restore a cluster from it.
 struct BackupCommands {
-    private static let backups = Key(
-        required: "backups", .path,
-        help: "The backup folder, ideally on another machine's disk.",
-        reach: .outsideFile)
     private static let new = Key(
         "new", .boolean, default: false,
         help:
-            "Allow a folder that has no backups yet. Without this flag an empty folder is refused, "
+            "Allow an archive that has no backups yet. Without this flag an empty one is refused, "
             + "because the backup disk may not be mounted.", reach: .flag)
+    private static let plain = Key(
+        flag: "plain", help: "Allow an archive without encryption for an encrypted cluster.")
     private static let logOnly = Key(
         "log-only", .boolean, default: false,
         help: "Back up only the log since the last backup. This is fast, and allows point-in-time "
@@ -51,7 +51,8 @@ struct BackupCommands {
                 discussion: "A backup holds accounts, settings, and all files with their versions. "
                     + "Only changes since the last backup are copied. An interrupted backup "
                     + "leaves earlier ones intact, and the next run resumes it. A run waits "
-                    + "while another one uses the folder.",
+                    + "while another one uses the archive. With a key, a new archive is compressed and "
+                    + "encrypted, and can't be restored without that key.",
                 examples: [
                     Example(
                         "cairn admin backup create --backups /mnt/backups --new",
@@ -62,26 +63,36 @@ struct BackupCommands {
                     Example(
                         "cairn admin backup create --backups /mnt/backups --log-only",
                         "Run every minute in between, for point-in-time restore."),
+                    Example(
+                        "cairn admin backup create --backups s3://backups/cairn --new "
+                            + "--endpoint https://s3.example.org --credentials s3.txt "
+                            + "--key-file backup.key",
+                        "Create the first backup in a bucket, encrypted."),
                 ],
                 sections: [
+                    ArchiveFlags.section,
                     HelpSection(
-                        "Backup", [backups, new, logOnly, keep, unverified, AdminCommands.dryRun]),
+                        "Backup", [new, plain, logOnly, keep, unverified, AdminCommands.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
                 action: .backupCreate),
             Command(
-                "list", summary: "List the backups in a folder.",
-                sections: [HelpSection("Backup", [backups, Terminal.json])], action: .backupList),
+                "list", summary: "List the backups in an archive.",
+                sections: [ArchiveFlags.section, HelpSection("Backup", [Terminal.json])],
+                action: .backupList),
             Command(
                 "verify", summary: "Verify a backup; exit code 1 if it is damaged.",
                 discussion: "Damaged files are renamed to NAME.damaged, so that the next backup "
                     + "stores them again.",
-                sections: [HelpSection("Backup", [backups, backup, Terminal.json])],
+                sections: [ArchiveFlags.section, HelpSection("Backup", [backup, Terminal.json])],
                 action: .backupVerify),
             Command(
                 "remove", summary: "Remove a backup, and the data that no other backup needs.",
                 arguments: [name],
-                sections: [HelpSection("Backup", [backups, AdminCommands.dryRun, Terminal.json])],
+                sections: [
+                    ArchiveFlags.section,
+                    HelpSection("Backup", [AdminCommands.dryRun, Terminal.json]),
+                ],
                 action: .backupRemove),
             Command(
                 "restore", summary: "Restore a backup as a single-node cluster in an empty folder.",
@@ -97,10 +108,11 @@ struct BackupCommands {
                         "Restore the newest backup.")
                 ],
                 sections: [
-                    HelpSection("Backup", [backups, at, AdminCommands.dryRun]),
+                    ArchiveFlags.section, HelpSection("Backup", [at, AdminCommands.dryRun]),
                     HelpSection("Cluster", [InitFlags.data, InitFlags.name, Terminal.json]),
                 ],
                 action: .backupRestore),
+            ArchiveKeyCommands.command,
         ])
 
     private static let to = Key(
@@ -126,14 +138,17 @@ struct BackupCommands {
                     + "--at 2026-11-21T20:15:00Z",
                 "Export a folder as it was at that time, even if it has been deleted since."),
         ],
-        sections: [HelpSection("Backup", [backups, at, to, user, path, Terminal.json])],
+        sections: [
+            ArchiveFlags.section, HelpSection("Backup", [at, to, user, path, Terminal.json]),
+        ],
         action: .backupExport)
 
     private let settings: Settings
     private let nodeFolders: any NodeDataFolders
-    private var folder: String { settings[Self.backups] }
+    private let storage: ArchiveStorage
 
-    init(_ settings: Settings, _ folders: any NodeDataFolders) {
+    init(_ settings: Settings, _ folders: any NodeDataFolders) throws {
+        storage = ArchiveStorage(try ArchiveFlags.location(settings))
         self.settings = settings
         nodeFolders = folders
     }
@@ -150,26 +165,13 @@ struct BackupCommands {
     }
 
     private func archive() throws -> BackupArchive {
-        BackupArchive(FolderBackupStore(try OSFileSystem(root: folder)))
+        try storage.open(key: ArchiveFlags.key(settings))
     }
 
-    /// Locks the backup folder, for commands that write to it or need a backup to stay complete.
-    /// Waits for the lock, because scheduled hourly and per-minute backups overlap. Returns nil if
-    /// the folder is read-only.
-    private func lock() async throws -> FolderLock? {
-        for second in 0..<600 {
-            do throws(FileError) { return try FolderLock(folder: folder) } catch {
-                if error.kind == .readOnly { return nil }
-                guard FolderLock.isTaken(error) else { throw error }
-            }
-            if second == 0 {
-                Terminal.say("Waiting for another command that is using \(folder).\n")
-            }
-            try await Task.sleep(for: .seconds(1))
-        }
-        throw AdminCommands.Refused(
-            description: "another command has locked \(folder) for ten minutes; try again when it "
-                + "has finished")
+    /// An exit skips `defer`, and a bucket would stay locked for minutes.
+    private func fail(releasing lock: ArchiveLock?) -> Never {
+        lock?.release()
+        Terminal.exit(.failed)
     }
 
     private func say(_ text: String, _ json: JSONValue) {
@@ -180,18 +182,21 @@ struct BackupCommands {
 
     private func create() async throws {
         let cluster = try ClusterConnection(settings)
-        if settings.isDryRun { return try await plan(cluster) }
-        let lock = try await lock()
-        defer { withExtendedLifetime(lock) {} }
-        let archive = try archive()
-        try requireExpected()
+        let key = try ArchiveFlags.key(settings)
+        try await requireConsent(for: key, cluster)
+        if settings.isDryRun { return try await plan(cluster, key: key) }
+        let lock = try await storage.waitForLock()
+        defer { lock.release() }
+        let archive = try storage.open(key: key, mayCreate: settings[Self.new])
+        try requireExpected(archive)
         let backup = ClusterBackup(
             try cluster.forBackups(), archive, isVerified: !settings[Self.unverified]
         ) { Terminal.say($0 + "\n") }
         let made = try await backup.make(isLogOnly: settings[Self.logOnly])
         let keep = settings[Self.keep]
         if keep > 0 { _ = try archive.keep(keep) }
-        let sweptCount = try sweep(archive)
+        // A sweep lists every blob, so it is left to the next full backup.
+        let sweptCount = try settings[Self.logOnly] ? 0 : sweep(archive)
         let chunks = made.chunks
         say(
             "Created backup \(made.name): \(made.manifest.byteCount) bytes in "
@@ -212,7 +217,7 @@ struct BackupCommands {
             "\(chunks.lost.count) chunks can't be read on any node and are missing from this "
                 + "backup; see `cairn admin storage status`. An earlier backup may have them: "
                 + "\(chunks.lost.prefix(5).map { "\($0)" }.joined(separator: " "))\n")
-        Terminal.exit(.failed)
+        fail(releasing: lock)
     }
 
     /// A message about chunks that a backup couldn't include, but that no current file needs.
@@ -225,18 +230,43 @@ struct BackupCommands {
             + "lists such files as lost."
     }
 
-    private func requireExpected() throws {
-        guard try !settings[Self.new] && archive().isEmpty() else { return }
-        throw AdminCommands.Refused(
-            description:
-                "there is no backup in \(folder): check that its disk is mounted, or add --new if "
-                + "this is the first backup")
+    private func requireExpected(_ archive: BackupArchive) throws {
+        if try !settings[Self.new] && archive.isEmpty() {
+            throw ArchiveError.empty(storage.location)
+        }
     }
 
-    private func plan(_ cluster: ClusterConnection) async throws {
-        try requireExpected()
+    /// A plain archive would reveal what an encrypted cluster protects.
+    private func requireConsent(for key: UnlockKey?, _ cluster: ClusterConnection) async throws {
+        guard key == nil || !settings[Self.plain] else {
+            throw UsageError(description: "--plain can't be combined with a key")
+        }
+        guard key == nil, !settings[Self.plain] else { return }
+        let nodes = try await cluster.nodes().filter { $0.row.state != .removed }
+        let isEncrypted = await withTaskGroup(of: Bool.self) { tasks in
+            for node in nodes {
+                tasks.addTask {
+                    await ClusterStatus.look(at: node, cluster).report?.encryption != nil
+                }
+            }
+            return await tasks.contains(true)
+        }
+        guard isEncrypted else { return }
+        throw AdminCommands.Refused(
+            description: "this cluster encrypts its disks, and the backup would not be encrypted; "
+                + "add --key-file or --key-command, or allow it with --plain")
+    }
+
+    private func plan(_ cluster: ClusterConnection, key: UnlockKey?) async throws {
+        var archive: BackupArchive?
+        do throws(ArchiveError) { archive = try storage.open(key: key) } catch {
+            guard case .empty = error, settings[Self.new], !settings[Self.logOnly] else {
+                throw error
+            }
+        }
+        if let archive { try requireExpected(archive) }
         let names = try await cluster.shards().map { "\($0.shard)" }.joined(separator: ", ")
-        let before = try settings[Self.logOnly] ? archive().newest().name : nil
+        let before = try settings[Self.logOnly] ? archive?.newest().name : nil
         var steps = [
             before.map { "copy the log of groups \(names) since backup \($0)" }
                 ?? "copy the changes in groups \(names)"
@@ -284,15 +314,17 @@ struct BackupCommands {
     }
 
     private func verify() async throws {
-        let files = try OSFileSystem(root: folder)
-        let archive = BackupArchive(FolderBackupStore(files))
-        let lock = try await lock()
-        defer { withExtendedLifetime(lock) {} }
+        let archive = try archive()
+        let lock = try await storage.waitForLock()
+        defer { lock.release() }
+        if (try? storage.repairKeyring()) == true {
+            Terminal.say("A copy of the keyring was damaged, and has been written again.\n")
+        }
         let name = try settings[Self.backup] ?? archive.newest().name
         var verdict = try archive.verify(name, settingAside: true)
         if verdict.findings.isEmpty {
             do {
-                try await nodeFolders.requireShards(of: archive.manifest(name), in: archive, files)
+                try await nodeFolders.requireShards(of: archive.manifest(name), in: archive)
             } catch let error as RestoreError {
                 verdict.findings.append(
                     BackupFinding(group: StateMachineFactory.control, reason: "\(error)"))
@@ -321,7 +353,7 @@ struct BackupCommands {
                 ("bytes", number(verdict.byteCount)), ("blobs", number(verdict.blobCount)),
                 ("chunks_absent", number(absentCount)), ("findings", array(findings)),
             ]))
-        if !findings.isEmpty { Terminal.exit(.failed) }
+        if !findings.isEmpty { fail(releasing: lock) }
     }
 
     private func remove() async throws {
@@ -333,8 +365,8 @@ struct BackupCommands {
             }
             return settings.plan(["remove backup \(name), and the data that no other backup needs"])
         }
-        let lock = try await lock()
-        defer { withExtendedLifetime(lock) {} }
+        let lock = try await storage.waitForLock()
+        defer { lock.release() }
         try archive.remove(name)
         let count = try sweep(archive)
         say(
@@ -364,8 +396,8 @@ struct BackupCommands {
 
     private func export() async throws {
         let archive = try archive()
-        let lock = try await lock()
-        defer { withExtendedLifetime(lock) {} }
+        let lock = try await storage.waitForLock()
+        defer { lock.release() }
         let (backup, moment) = try chosen(in: archive)
         let folder = settings[Self.to]
         let files = try await nodeFolders.export(
@@ -385,13 +417,13 @@ struct BackupCommands {
             ]))
         guard !files.failures.isEmpty else { return }
         for failure in files.failures { Terminal.say(Terminal.escaped(failure) + "\n") }
-        Terminal.exit(.failed)
+        fail(releasing: lock)
     }
 
     private func restore() async throws {
         let archive = try archive()
-        let lock = try await settings.isDryRun ? nil : lock()
-        defer { withExtendedLifetime(lock) {} }
+        let lock = try await settings.isDryRun ? nil : storage.waitForLock()
+        defer { lock?.release() }
         let (backup, moment) = try chosen(in: archive)
         let path = settings[InitFlags.data]
         if settings.isDryRun {
@@ -443,6 +475,6 @@ struct BackupCommands {
         Terminal.say(
             "The backup lacks the content of these files, so they can't be read in the new "
                 + "cluster. Another backup may have them: `cairn admin export --at TIME`\n")
-        Terminal.exit(.failed)
+        fail(releasing: lock)
     }
 }

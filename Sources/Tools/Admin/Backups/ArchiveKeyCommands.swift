@@ -1,0 +1,88 @@
+internal import Archives
+internal import CommandLine
+internal import Encryption
+internal import JSON
+
+/// Commands that change which keys unlock an encrypted archive.
+struct ArchiveKeyCommands {
+    private static let added = UnlockKeyFlags(prefix: "new-", purpose: "is to be added")
+    private static let id = Key(
+        required: "id", .string, help: "The key's ID, from `cairn admin backup key list`.")
+
+    static let command = AdminCLICommand(
+        group: "key", summary: "Manage the keys of an encrypted archive.",
+        commands: [
+            Command(
+                "list", summary: "List the IDs of the keys that unlock an archive.",
+                sections: [ArchiveFlags.section, HelpSection("Output", [Terminal.json])],
+                action: .backupKeyList),
+            Command(
+                "add", summary: "Let another key unlock an archive, up to four.",
+                discussion: "To rotate a key, add the new one and remove the old one. No backup is "
+                    + "rewritten.",
+                examples: [
+                    Example(
+                        "cairn admin backup key add --backups /mnt/backups --key-file old.key "
+                            + "--new-key-file new.key", "Add a key.")
+                ],
+                sections: [ArchiveFlags.section, HelpSection("Key", added.keys + [Terminal.json])],
+                action: .backupKeyAdd),
+            Command(
+                "remove", summary: "Stop a key from unlocking an archive.",
+                discussion: "Unlock the archive with a key that stays. If the removed key has "
+                    + "leaked together with a copy of the archive, start a new archive.",
+                arguments: [id],
+                sections: [ArchiveFlags.section, HelpSection("Output", [Terminal.json])],
+                action: .backupKeyRemove),
+        ])
+
+    let settings: Settings
+
+    func run(_ job: AdminSubcommand) async throws {
+        let storage = ArchiveStorage(try ArchiveFlags.location(settings))
+        let key = try ArchiveFlags.key(settings)
+        if job == .backupKeyList { return show(try keyring(of: storage), marking: key) }
+        _ = try keyring(of: storage)
+        guard let key else { throw ArchiveError.needsKey(storage.location) }
+        let lock = try await storage.waitForLock()
+        defer { lock.release() }
+        var keyring = try keyring(of: storage)
+        if job == .backupKeyAdd {
+            guard let added = try Self.added.source(settings)?.read() else {
+                throw UsageError(description: "add --new-key-file or --new-key-command")
+            }
+            try keyring.add(added, unlockingWith: key)
+        } else {
+            _ = try keyring.unlock(with: key)
+            guard let id = KeyID(settings[Self.id]), id != key.id else {
+                throw UsageError(
+                    description: "give an ID from `cairn admin backup key list`, and unlock the "
+                        + "archive with another key, which stays")
+            }
+            try keyring.remove(unlockKey: id)
+        }
+        try storage.write(keyring)
+        show(keyring, marking: key)
+    }
+
+    private func keyring(of storage: ArchiveStorage) throws -> Keyring {
+        guard let keyring = try storage.keyring() else {
+            throw AdminCommands.Refused(
+                description: "there is no encrypted archive in \(storage.location); `cairn admin "
+                    + "backup create --new --key-file FILE` starts one in an empty place")
+        }
+        return keyring
+    }
+
+    private func show(_ keyring: Keyring, marking given: UnlockKey?) {
+        let ids = keyring.unlockKeyIDs
+        settings.say(
+            ids.map { "\($0)" + ($0 == given?.id ? "  (the given key)" : "") }.joined(
+                separator: "\n"),
+            JSONValue(
+                array(
+                    ids.map {
+                        object([("id", .string("\($0)")), ("is_given", .boolean($0 == given?.id))])
+                    })))
+    }
+}
