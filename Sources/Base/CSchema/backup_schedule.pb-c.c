@@ -1032,7 +1032,7 @@ const ProtobufCMessageDescriptor cairn__backup_policy__descriptor =
   (ProtobufCMessageInit) cairn__backup_policy__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__client_test_backups__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__client_test_backups__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1070,30 +1070,18 @@ static const ProtobufCFieldDescriptor cairn__client_test_backups__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
-  {
-    NULL, /* CODE_SIZE */
-    4,
-    PROTOBUF_C_LABEL_REQUIRED,
-    PROTOBUF_C_TYPE_BOOL,
-    0,   /* quantifier_offset */
-    offsetof(Cairn__ClientTestBackups, is_plain),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
 };
 static const ProtobufCIntRange cairn__client_test_backups__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__client_test_backups__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClientTestBackups),
-  4,
+  3,
   cairn__client_test_backups__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__client_test_backups__number_ranges,

@@ -348,14 +348,10 @@ struct  Cairn__ClientTestBackups
    * Allows a destination that has no archive yet.
    */
   protobuf_c_boolean is_new;
-  /*
-   * Allows an archive without encryption in a cluster that encrypts its disks.
-   */
-  protobuf_c_boolean is_plain;
 };
 #define CAIRN__CLIENT_TEST_BACKUPS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__client_test_backups__descriptor) \
-    , NULL, NULL, 0, 0 }
+    , NULL, NULL, 0 }
 
 
 /* Cairn__BackupDestination methods */

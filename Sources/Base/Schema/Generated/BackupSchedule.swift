@@ -626,15 +626,11 @@ package struct ClientTestBackups: Message {
     package var secrets: BackupSecrets
     /// Allows a destination that has no archive yet.
     package var isNew: Bool
-    /// Allows an archive without encryption in a cluster that encrypts its disks.
-    package var isPlain: Bool
 
-    package init(destination: BackupDestination, secrets: BackupSecrets, isNew: Bool, isPlain: Bool)
-    {
+    package init(destination: BackupDestination, secrets: BackupSecrets, isNew: Bool) {
         self.destination = destination
         self.secrets = secrets
         self.isNew = isNew
-        self.isPlain = isPlain
     }
 
     package static let layout = unsafe Layout(cairn__client_test_backups__init)
@@ -644,7 +640,6 @@ package struct ClientTestBackups: Message {
         destination = unsafe try BackupDestination(Native(c.pointee.destination))
         secrets = unsafe try BackupSecrets(Native(c.pointee.secrets))
         isNew = unsafe c.pointee.is_new != 0
-        isPlain = unsafe c.pointee.is_plain != 0
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -653,7 +648,6 @@ package struct ClientTestBackups: Message {
             to: Cairn__BackupDestination.self)
         unsafe c.pointee.secrets = try secrets.fill(arena).bound(to: Cairn__BackupSecrets.self)
         unsafe c.pointee.is_new = isNew ? 1 : 0
-        unsafe c.pointee.is_plain = isPlain ? 1 : 0
         return unsafe Native(c)
     }
 }
