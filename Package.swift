@@ -105,7 +105,7 @@ let package = Package(
             "Commands", in: "Tools",
             uses: [
                 "Accounts", "APIModel", "Client", "CommandLine", "Crypto", "JSON", "Platform",
-                "World",
+                "Vault", "World",
             ]),
         module(
             "Mount", in: "Tools",

@@ -13,6 +13,8 @@ package struct Login: Sendable {
     package var name: String?
     /// The file with the cluster's CA certificate. Nil if a public CA is used.
     package var authority: String?
+    /// Nil unless the user has logged in with a password.
+    package var passwordCheck: PasswordCheck?
     /// Set for a guest of a public link, who has no token.
     var link: PublicLinkSession?
 
@@ -37,9 +39,11 @@ package struct Login: Sendable {
         guard let token = value["token"]?.string, let gateway = value["gateway"]?.string else {
             throw LoginFileError(description: "\(path) is damaged; run `cairn login URL` again")
         }
-        return Login(
+        var login = Login(
             gateway: gateway, token: token, name: value["name"]?.string,
             authority: value["authority"]?.string)
+        login.passwordCheck = value["password_check"]?.string.map { PasswordCheck(text: $0) }
+        return login
     }
 
     package func write(to folder: UserConfigFolder) throws {
@@ -47,6 +51,7 @@ package struct Login: Sendable {
             ("gateway", .string(gateway)), ("name", name.map { .string($0) } ?? .null),
             ("token", .string(token)),
             ("authority", authority.map { .string($0) } ?? .null),
+            ("password_check", passwordCheck.map { .string($0.text) } ?? .null),
         ])
         try folder.write(value, to: "login.json")
     }

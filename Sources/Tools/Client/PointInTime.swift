@@ -21,6 +21,9 @@ package struct PointInTime: Sendable {
         guard path.root == .drive else {
             throw TransferError("--at works only for paths in your own drive")
         }
+        if let vault = try client.knownVaults().entry(containing: path), vault.path != path {
+            throw TransferError("--at doesn't work inside the vault \(vault.path.text)")
+        }
         var item = try client.item(at: "/")
         for name in path.names {
             guard item.isFolder,

@@ -4,6 +4,7 @@ internal import CommandLine
 internal import Crypto
 internal import Glibc
 internal import JSON
+internal import Vault
 internal import World
 
 /// `ls`, `cat`, `info` and `du`, which only read, and accept public links as paths.
@@ -37,13 +38,15 @@ struct ListCommands {
         var json: [JSONValue] = []
         var separator = ""
         for path in paths {
+            var problems: [(path: RemotePath, error: any Error)] = []
             try operands.attempt("list \"\(path)\"") {
-                let item = try client.item(at: path)
+                let item = try client.resolve(path)
                 let name = paths.count > 1 ? path : item.name
                 let entries =
                     try item.isFolder
                     ? self.entries(
-                        in: item, at: RemotePath(path), recursively: settings[Keys.isRecursive])
+                        in: item, at: RemotePath(path), recursively: settings[Keys.isRecursive]
+                    ) { try content(of: $0, at: $1, problems: &problems) }
                     : [Entry(item: item, path: RemotePath(path), name: name)]
                 guard !settings[Terminal.json] else {
                     json += entries.map { $0.item.answer(adding: "full_path", $0.path.text) }
@@ -55,19 +58,41 @@ struct ListCommands {
                 separator = "\n"
                 show(entries)
             }
+            for problem in problems {
+                try operands.attempt("list all of \"\(problem.path.text)\"") { throw problem.error }
+            }
         }
         settings.say("", JSONValue(array(json)))
         operands.finish()
     }
 
+    /// Lists a folder through vaults. What is locked or damaged there is added to `problems`.
+    private func content(
+        of folder: RemoteItem, at path: RemotePath,
+        problems: inout [(path: RemotePath, error: any Error)]
+    ) throws -> [RemoteItem] {
+        do {
+            let listing = try client.listing(of: folder, at: path)
+            problems += listing.problems.map { (path, $0) }
+            if APIClient.isVault(holding: listing.items) {
+                Terminal.say(Terminal.escaped("\(VaultAccessError.locked(path))") + "\n")
+            }
+            return listing.items
+        } catch  where error is VaultError || error is VaultAccessError {
+            problems.append((path, error))
+            return []
+        }
+    }
+
     /// Lists the entries. Each folder is followed by its content.
     private func entries(
-        in folder: RemoteItem, at path: RemotePath, recursively: Bool
+        in folder: RemoteItem, at path: RemotePath, recursively: Bool,
+        content: (RemoteItem, RemotePath) throws -> [RemoteItem]
     ) throws -> [Entry] {
         func children(of folder: RemoteItem, at path: RemotePath, _ prefix: String) throws
             -> [Entry]
         {
-            try client.items(in: folder).map {
+            try content(folder, path).map {
                 Entry(item: $0, path: path.appending($0.name), name: prefix + $0.name)
             }
         }
@@ -129,7 +154,7 @@ struct ListCommands {
         var operands = PathArgumentRunner(settings)
         for path in paths {
             try operands.attempt("print \"\(path)\"") {
-                let item = try client.item(at: path)
+                let item = try client.resolve(path)
                 guard !item.isFolder else {
                     throw FileCommandError("it is a folder; use `cairn ls`")
                 }
@@ -205,7 +230,9 @@ struct ListCommands {
             for item in root.isFolder ? try client.items(in: root) : [root] {
                 let below =
                     try item.isFolder
-                    ? entries(in: item, at: RemotePath(path), recursively: true).map(\.item)
+                    ? entries(in: item, at: RemotePath(path), recursively: true) { folder, _ in
+                        try client.items(in: folder)
+                    }.map(\.item)
                     : [item]
                 let byteCount = below.reduce(0) { $0 &+ $1.byteCount }
                 if item.isFolder { rows.append((item.name + "/", byteCount)) }

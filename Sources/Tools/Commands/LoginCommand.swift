@@ -78,9 +78,10 @@ struct LoginCommand {
         request.clientName = "cairn on \(hostName)"
         request.newPassword = settings[Self.newPassword]
         request.code = settings[Self.code]
-        guard let token = try send(request, with: client).token else { throw notCairn }
+        guard let token = try send(&request, with: client).token else { throw notCairn }
         login.name = user
         login.token = token
+        login.passwordCheck = try PasswordCheck(of: request.newPassword ?? password)
         try login.write(to: UserConfigFolder())
         try APIClient(login).refreshGateways()
         settings.say(
@@ -117,8 +118,7 @@ struct LoginCommand {
     }
 
     /// Sends the login request, and prompts for each further field that the server demands.
-    private func send(_ request: API.LogIn, with client: APIClient) throws -> API.Session {
-        var request = request
+    private func send(_ request: inout API.LogIn, with client: APIClient) throws -> API.Session {
         while true {
             do {
                 return try client.call(request)

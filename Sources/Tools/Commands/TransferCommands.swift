@@ -52,7 +52,7 @@ struct TransferCommands {
         guard !destination.hasPrefix("/"), RemotePath(destination).root == .drive,
             !sources.contains(destination),
             unsafe stat(destination, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
-            try await pool.run({ try $0.itemIfExists(at: destination) })?.isFolder != true
+            try await pool.run({ try $0.resolveIfExists(destination) })?.isFolder != true
         else { return }
         throw UsageError(
             description:

@@ -52,7 +52,7 @@ struct TreeCommands {
         var operands = PathArgumentRunner(settings)
         for path in settings[Keys.newFolders] {
             try operands.attempt("create \"\(path)\"") {
-                settings.say("", try client.makeFolders(at: path).json)
+                settings.say("", try client.resolveOrMakeFolders(at: path).json)
             }
         }
         operands.finish()
@@ -69,6 +69,21 @@ struct TreeCommands {
         var operands = PathArgumentRunner(settings)
         for source in sources {
             try operands.attempt("\(verb) \"\(source)\" to \"\(destination)\"") {
+                let vaults = try client.knownVaults()
+                let from = try enclosingVault(of: source)
+                let to = vaults.entry(containing: RemotePath(destination))
+                if let vault = from ?? to {
+                    guard from == to else {
+                        throw FileCommandError(
+                            "files cross the border of the vault \(vault.path.text) only with "
+                                + "`cairn get` and `cairn put`")
+                    }
+                    guard isMove else { throw VaultAccessError.unsupported(in: vault.path) }
+                    let item = try client.resolve(source)
+                    let (folder, name) = try target(destination, mayRename: sources.count == 1)
+                    try client.move(item, to: name ?? item.name, in: client.open(folder))
+                    return settings.say("", object([]))
+                }
                 let item = try client.item(at: source)
                 let command = [user, verb, item.id, destination]
                 if let begun = try interrupted(command) {
@@ -77,22 +92,33 @@ struct TreeCommands {
                 let (folder, newName) = try target(destination, mayRename: sources.count == 1)
                 let name = newName ?? item.name
                 let operation = request(item.id, folder.id, name)
+                let above =
+                    newName == nil ? RemotePath(destination) : RemotePath(destination).parent
+                try client.refuseVault(folder, at: above)
                 // An item's ID begins with the ID of its drive. A move within a drive is atomic.
                 if isMove,
                     item.id.prefix(while: { $0 != "-" }) == folder.id.prefix(while: { $0 != "-" })
                 {
-                    return settings.say("", try client.change(operation)?.json ?? object([]))
+                    settings.say("", try client.change(operation)?.json ?? object([]))
+                } else {
+                    guard try client.itemIfExists(at: "id:\(folder.id)/\(name)") == nil else {
+                        throw FileCommandError(
+                            "\"\(name)\" exists there; choose another name, or remove it first")
+                    }
+                    try run(
+                        operation,
+                        as: UnfinishedTransfer(beginning: command, folder: folder.id, name: name))
                 }
-                guard try client.itemIfExists(at: "id:\(folder.id)/\(name)") == nil else {
-                    throw FileCommandError(
-                        "\"\(name)\" exists there; choose another name, or remove it first")
-                }
-                try run(
-                    operation,
-                    as: UnfinishedTransfer(beginning: command, folder: folder.id, name: name))
+                try vaults.follow(RemotePath(source), to: above.appending(name), isMove: isMove)
             }
         }
         operands.finish()
+    }
+
+    /// The vault that a path is inside of. A vault's own folder is moved and removed like any other.
+    private func enclosingVault(of text: String) throws -> KnownVaults.Entry? {
+        try client.knownVaults().entry(containing: RemotePath(text).parent)
+            .flatMap { $0.path == RemotePath(text) ? nil : $0 }
     }
 
     /// Returns the transfer that an earlier run of the command has left, if its copy still exists.
@@ -158,15 +184,15 @@ struct TreeCommands {
         let path = RemotePath(destination)
         guard mayRename, let name = path.names.last, !destination.hasSuffix("/"),
             !Self.endsInDots(destination)
-        else { return (try client.makeFolders(at: destination), nil) }
-        if let known = try client.itemIfExists(at: destination) {
+        else { return (try client.resolveOrMakeFolders(at: destination), nil) }
+        if let known = try client.resolveIfExists(destination) {
             guard known.isFolder else {
                 throw FileCommandError(
                     "the destination exists; choose another name, or remove it first")
             }
             return (known, nil)
         }
-        guard let folder = try client.itemIfExists(at: path.parent.text), folder.isFolder else {
+        guard let folder = try client.resolveIfExists(path.parent.text), folder.isFolder else {
             throw FileCommandError(
                 "there is no folder \(path.parent.text); `cairn mkdir` creates it")
         }
@@ -185,10 +211,14 @@ struct TreeCommands {
                 guard !Self.endsInDots(path) else {
                     throw FileCommandError("the path ends in . or ..; write the folder's name")
                 }
-                if settings[Keys.ignoresMissing], try client.itemIfExists(at: path) == nil {
-                    return
-                }
-                let id = try client.item(at: path).id
+                let isInVault = try enclosingVault(of: path) != nil
+                let item: RemoteItem
+                do {
+                    item = try isInVault ? client.resolve(path) : client.item(at: path)
+                } catch let error as APIClient.Refused
+                    where error.status == 404 && settings[Keys.ignoresMissing]
+                { return }
+                let id = item.id
                 if settings[Keys.dryRun] {
                     let action =
                         settings[Keys.isPermanent] ? "delete permanently" : "move to the trash"
@@ -196,11 +226,15 @@ struct TreeCommands {
                         Terminal.escaped("would \(action): \(path)"),
                         object([("path", .string(path)), ("file_id", .string(id))]))
                 }
+                if isInVault {
+                    return try client.remove(item, isPermanent: settings[Keys.isPermanent])
+                }
                 try client.call(
                     API.DeleteItem {
                         $0.id = id
                         $0.isPermanent = settings[Keys.isPermanent] ? true : nil
                     })
+                try client.knownVaults().forget(atOrBelow: RemotePath(path))
             }
         }
         operands.finish()
@@ -224,6 +258,11 @@ struct TreeCommands {
         var operands = PathArgumentRunner(settings)
         for path in settings[Keys.trashedPaths] {
             try operands.attempt("restore \"\(path)\"") {
+                if let vault = try enclosingVault(of: path) {
+                    throw FileCommandError(
+                        "the trash has only encrypted names for the vault; restore by ID what "
+                            + "`cairn ls -l --trash \(vault.path.text)` shows for that time")
+                }
                 let id = try Self.find(path, in: trash).item.id
                 let answer = try client.change(API.RestoreItem { $0.id = id })
                 trash.removeAll { $0.item.id == id }

@@ -31,7 +31,7 @@ struct FileStatus: Equatable, Sendable {
 
     let kind: Kind
     let identity: Identity
-    let byteCount: Int
+    var byteCount: Int
     /// The mtime, clamped to the range that the cluster stores.
     let modified: WallTime
     /// The ctime. Programs can set the mtime back, but not this time.

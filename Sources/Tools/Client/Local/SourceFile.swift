@@ -2,6 +2,7 @@ internal import Descriptors
 internal import Crypto
 internal import Glibc
 internal import Platform
+internal import Vault
 internal import World
 
 /// A local file that is open for reading, and detects whether it changes meanwhile.
@@ -24,17 +25,28 @@ struct SourceFile: Sendable {
 
     let status: FileStatus
     private let content: Content
+    /// If set, reads return the ciphertext for a vault.
+    private var cipher: FileCipher?
 
     private enum Content: Sendable {
         case file(OwnedFileDescriptor)
         /// The content of a symbolic link is its target.
         case link(target: [UInt8])
+        /// A temporary file with the ciphertext of a pipe.
+        case encryptedSpool(OwnedFileDescriptor)
+    }
+
+    /// The number of bytes that `read` offers.
+    var byteCount: Int {
+        cipher == nil
+            ? status.byteCount : FileCipher.ciphertextByteCount(ofPlaintext: status.byteCount)
     }
 
     /// Opens the file, and waits briefly if it has just been written, because a second write within
     /// the timestamps' granularity wouldn't change its `stat` result. After the wait every write
     /// does, so the uploaded mtime identifies the content that is read.
-    init(_ path: LocalPath, isLink: Bool = false) throws {
+    init(_ path: LocalPath, isLink: Bool = false, encryptedWith key: VaultKey? = nil) throws {
+        cipher = try key.map { try FileCipher(key: $0) }
         if isLink {
             let target = try path.linkTarget()
             guard let status = try path.status(), status.kind == .symbolicLink,
@@ -55,8 +67,9 @@ struct SourceFile: Sendable {
     }
 
     /// Copies a pipe to an unnamed temporary file. The upload can then state its checksum and be
-    /// retried like any other.
-    init(spooling stream: OwnedFileDescriptor) throws {
+    /// retried like any other. With a key, only ciphertext reaches the disk.
+    init(spooling stream: OwnedFileDescriptor, encryptedWith key: VaultKey?) throws {
+        let cipher = try key.map { try FileCipher(key: $0) }
         let variable = unsafe getenv("TMPDIR").map { unsafe String(cString: $0) } ?? ""
         let folder = variable.isEmpty ? "/var/tmp" : variable
         func explained<Result>(_ body: () throws -> Result) throws -> Result {
@@ -71,20 +84,33 @@ struct SourceFile: Sendable {
         }
         _ = unsafe unlink(template)
         var offset = 0
+        try explained { try file.write(cipher?.header ?? [], at: 0) }
         while true {
             let bytes = try stream.read(Self.bufferByteCount, at: nil)
-            try explained { try file.write(bytes, at: offset) }
+            let chunk = offset / FileCipher.chunkByteCount
+            let stored = try cipher?.encrypt(bytes, firstChunk: chunk) ?? bytes
+            let position = cipher == nil ? offset : FileCipher.offset(ofChunk: chunk)
+            try explained { try file.write(stored, at: position) }
             offset += bytes.count
             if bytes.count < Self.bufferByteCount { break }
         }
-        content = .file(file)
-        status = try file.status()
+        var status = try file.status()
+        status.byteCount = offset
+        self.status = status
+        self.cipher = cipher
+        content = cipher == nil ? .file(file) : .encryptedSpool(file)
     }
 
     func read(_ range: Range<Int>) throws -> [UInt8] {
+        if case .encryptedSpool = content { return try readContent(range) }
+        return try cipher?.ciphertext(in: range, ofPlaintext: status.byteCount, read: readContent)
+            ?? readContent(range)
+    }
+
+    private func readContent(_ range: Range<Int>) throws -> [UInt8] {
         switch content {
         case .link(let target): return Array(target[range])
-        case .file(let descriptor):
+        case .file(let descriptor), .encryptedSpool(let descriptor):
             let bytes = try descriptor.read(range.count, at: range.lowerBound)
             guard bytes.count == range.count else { throw ChangedWhileReading() }
             return bytes
@@ -100,7 +126,7 @@ struct SourceFile: Sendable {
 
     /// Reads the whole file. Throws if the file changed during the read.
     func readAll() throws -> [UInt8] {
-        let bytes = try read(0..<status.byteCount)
+        let bytes = try read(0..<byteCount)
         try verifyUnchanged()
         return bytes
     }
@@ -115,8 +141,8 @@ struct SourceFile: Sendable {
 
     /// Cuts the file into consecutive ranges.
     func ranges(of byteCount: Int) -> [Range<Int>] {
-        stride(from: 0, to: status.byteCount, by: byteCount).map {
-            $0..<min($0 + byteCount, status.byteCount)
+        stride(from: 0, to: self.byteCount, by: byteCount).map {
+            $0..<min($0 + byteCount, self.byteCount)
         }
     }
 }

@@ -101,7 +101,7 @@ extension Transfers {
         for source in sources {
             let path = RemotePath(source)
             do {
-                let item = try past?.item(at: path, client) ?? client.item(at: path.text)
+                let item = try past?.item(at: path, client) ?? client.resolve(path.text)
                 guard !item.isFolder || source.lastName != nil else {
                     entries += try self.entries(in: item, at: path, [(item.id, "")], past, client)
                     hasContentSource = true
@@ -181,8 +181,14 @@ extension Transfers {
         _ past: PointInTime?, _ client: APIClient
     ) throws -> [RemoteEntry] {
         let folders = ancestors.dropFirst().map(\.name)
-        let items = try past?.items(in: folder, client) ?? client.items(in: folder)
-        return items.compactMap { item in
+        let listing =
+            try past.map { FolderListing(items: try $0.items(in: folder, client)) }
+            ?? client.listing(of: folder, at: path)
+        for problem in listing.problems { report(.failed(path.text, problem)) }
+        if APIClient.isVault(holding: listing.items) {
+            report(.warning(path.text, message: "this vault is downloaded as ciphertext"))
+        }
+        return listing.items.compactMap { item in
             let source = path.appending(item.name)
             guard !options.exclusions.contains(item.name, in: folders, isFolder: item.isFolder)
             else {
@@ -191,6 +197,7 @@ extension Transfers {
             }
             do {
                 let name = try FileName(item.name)
+                let item = past == nil ? try client.entering(item, at: source) : item
                 return RemoteEntry(source: source, item: item, name: name, ancestors: ancestors)
             } catch {
                 report(.failed(source.text, error))

@@ -22,7 +22,7 @@ extension Transfers {
     /// Returns the saved file, or nil for an upload-only link.
     func upload(_ file: ChunkedFile) async throws -> API.Item? {
         let start = API.StartUpload {
-            ($0.upload.file, $0.upload.size) = (file.fields, file.source.status.byteCount)
+            ($0.upload.file, $0.upload.size) = (file.fields, file.source.byteCount)
             $0.upload.chunks = Self.fields(of: file.chunks.prefix(Self.chunkCountPerPage))
             $0.upload.hasMore = file.chunks.count > Self.chunkCountPerPage
         }

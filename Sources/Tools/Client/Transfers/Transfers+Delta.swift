@@ -13,6 +13,8 @@ extension Transfers {
 
     /// Returns no chunks if the server refuses the list, for example because the version is gone.
     static func chunks(of remote: RemoteFile, _ client: APIClient) throws -> [ChunkInfo] {
+        // Each version of a file in a vault has its own key, so no chunk is used twice.
+        guard remote.encrypted == nil else { return [] }
         do {
             let chunks = try client.chunkList(ofFile: remote.id, version: remote.version)
             return chunks.reduce(0) { $0 + $1.byteCount } == remote.byteCount ? chunks : []
@@ -29,7 +31,7 @@ extension Transfers {
     {
         let known = try await run { client in try base.map { try Self.chunks(of: $0, client) } ?? []
         }
-        var step = CuttingStep(chunker: Chunker(byteCount: source.status.byteCount, base: known))
+        var step = CuttingStep(chunker: Chunker(byteCount: source.byteCount, base: known))
         var chunks: [ChunkInfo] = []
         var hasher = SHA256()
         // Three threads share the work: one cuts the next step, and two hash the previous one.
@@ -79,7 +81,7 @@ extension Transfers {
         throws
     {
         // Each range would count against the download limit of a public link.
-        guard client.login.link == nil, let existing = file.existing,
+        guard client.login.link == nil, file.remote.encrypted == nil, let existing = file.existing,
             min(existing.byteCount, file.remote.byteCount) > Self.wholeByteCountMax,
             let local = try? SourceFile(file.destination)
         else { return }

@@ -18,7 +18,9 @@ extension Transfers {
     /// Appends as much of the file as the storage nodes offer. The caller downloads the rest.
     func downloadDirectly(_ file: RemoteFile, into partial: PartialFile) async throws {
         let resumed = partial.byteCount
-        guard file.byteCount - resumed >= Self.directByteCountMin else { return }
+        guard file.encrypted == nil, file.byteCount - resumed >= Self.directByteCountMin else {
+            return
+        }
         var request = API.ListFileChunks { ($0.id, $0.version) = (file.id, file.version) }
         request.paging.limit = 1_000
         var end = 0

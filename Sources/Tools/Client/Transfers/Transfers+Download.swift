@@ -90,7 +90,8 @@ extension Transfers {
         do {
             try await download(file, mayUseParts: true)
         } catch  where Self.isForbidden(error) {
-            guard let current = try? await run({ try file.current($0) }),
+            guard file.remote.encrypted == nil,
+                let current = try? await run({ try file.current($0) }),
                 current.remote.version != file.remote.version, current.isLink == file.isLink
             else { throw error }
             plannedByteCount.wrappingAdd(current.remote.byteCount, ordering: .relaxed)

@@ -4,6 +4,7 @@ internal import Crypto
 internal import Glibc
 internal import JSON
 internal import Synchronization
+internal import Vault
 internal import World
 
 // Uploads.
@@ -12,6 +13,7 @@ internal import World
 // 2. Every save has a precondition on the ETag, so a concurrent save is never overwritten.
 // 3. Small files are sent in batches. For a large file, only the chunks that the cluster lacks are
 //    sent.
+// 4. For a vault, `SourceFile` supplies the ciphertext, and `slot` its encrypted name.
 extension Transfers {
     private typealias File = UploadPlan.File
 
@@ -64,7 +66,7 @@ extension Transfers {
         }
         await inParallel(plan.emptyFolders) { entry in
             do {
-                _ = try await entry.folder.id(self)
+                _ = try await entry.folder.target(self)
                 await entry.folder.keep()
             } catch { self.report(.failed(entry.source, error)) }
         }
@@ -79,11 +81,12 @@ extension Transfers {
 
     private func upload(_ file: File) async {
         for attempt in 1...Self.attemptCountMax {
+            var prepared: APIClient.Slot?
             do {
-                let source = try await run { _ in
+                let source = try await run { [key = file.folder.vaultKey] _ in
                     try file.status == nil
-                        ? SourceFile(spooling: file.source.openStream())
-                        : SourceFile(file.source, isLink: file.isLink)
+                        ? SourceFile(spooling: file.source.openStream(), encryptedWith: key)
+                        : SourceFile(file.source, isLink: file.isLink, encryptedWith: key)
                 }
                 if file.status == nil {
                     plannedByteCount.wrappingAdd(source.status.byteCount, ordering: .relaxed)
@@ -95,12 +98,15 @@ extension Transfers {
                 }
                 let limit =
                     file.existing == nil ? Self.newWholeByteCountMax : Self.wholeByteCountMax
+                let slot = try await slot(for: file)
+                prepared = slot
                 let save =
-                    source.status.byteCount > limit
-                    ? try await saveInChunks(file, from: source)
-                    : try await saveWhole(file, from: source)
-                return await finish(file, save)
+                    source.byteCount > limit
+                    ? try await saveInChunks(file, from: source, in: slot)
+                    : try await saveWhole(file, from: source, in: slot)
+                return await finish(file, save, in: slot)
             } catch {
+                if let prepared { await abandon(prepared, after: error) }
                 // A pipe can't be read twice.
                 let mayRetry = attempt < Self.attemptCountMax && file.status != nil
                 guard error is SourceFile.ChangedWhileReading, mayRetry else {
@@ -108,6 +114,23 @@ extension Transfers {
                 }
             }
         }
+    }
+
+    /// Returns where the file is saved, and creates its folder if it is missing.
+    private func slot(for file: File) async throws -> APIClient.Slot {
+        switch try await file.folder.target(self) {
+        case .plain(let id): APIClient.Slot(folderID: id, name: file.name.text)
+        case .encrypted(let folder):
+            try await run {
+                try $0.slot(
+                    for: file.name.text, in: folder, isLink: file.isLink,
+                    replacing: file.existing?.encrypted)
+            }
+        }
+    }
+
+    private func abandon(_ slot: APIClient.Slot, after error: any Error) async {
+        if slot.destination != nil { _ = try? await run { $0.abandon(slot, after: error) } }
     }
 
     /// The content that was sent for a file, and the server's answer.
@@ -118,21 +141,16 @@ extension Transfers {
         let answer: Result<API.Item?, any Error>
     }
 
-    private func saveWhole(_ file: File, from source: SourceFile) async throws -> UploadResult {
-        let folder = try await file.folder.id(self)
-        await budget.acquire(source.status.byteCount)
-        defer { budget.release(source.status.byteCount) }
+    private func saveWhole(_ file: File, from source: SourceFile, in slot: APIClient.Slot)
+        async throws -> UploadResult
+    {
+        await budget.acquire(source.byteCount)
+        defer { budget.release(source.byteCount) }
         return try await run { client in
             let bytes = try source.readAll()
             let checksum = SHA256.digest(array: bytes)
-            let fields = Self.fields(of: file, source.status, checksum, in: folder)
-            let request = API.UploadFile {
-                ($0.folder, $0.name) = (folder, file.name.text)
-                ($0.content.modified, $0.content.mode) = (fields.modified, fields.mode)
-                $0.content.checksum.sha256 = checksum
-                $0.content.conditions.headers.ifMatch = fields.conditions.ifMatch
-                $0.content.conditions.headers.ifNoneMatch = fields.conditions.ifNoneMatch
-            }
+            let fields = Self.fields(of: file, source.status, checksum, in: slot)
+            let request = API.UploadFile(fields, checksum: checksum)
             let headers = fields.mediaType.map { ["Content-Type: \($0.text)"] } ?? []
             do {
                 let answer = try client.call(request, body: .bytes(bytes), headers: headers).item
@@ -145,15 +163,16 @@ extension Transfers {
         }
     }
 
-    private func saveInChunks(_ file: File, from source: SourceFile) async throws -> UploadResult {
+    private func saveInChunks(_ file: File, from source: SourceFile, in slot: APIClient.Slot)
+        async throws -> UploadResult
+    {
         let (cuts, checksum) = try await cut(source, like: file.existing)
         var end = 0
         let chunks: [ChunkedFile.Chunk] = cuts.map { chunk in
             end += chunk.byteCount
             return (chunk.hash, end - chunk.byteCount..<end)
         }
-        let fields = Self.fields(
-            of: file, source.status, checksum, in: try await file.folder.id(self))
+        let fields = Self.fields(of: file, source.status, checksum, in: slot)
         do {
             let item = try await upload(ChunkedFile(source: source, fields: fields, chunks: chunks))
             return UploadResult(status: source.status, checksum: checksum, answer: .success(item))
@@ -164,16 +183,18 @@ extension Transfers {
     }
 
     private static func fields(
-        of file: File, _ status: FileStatus, _ checksum: Digest, in folder: String
+        of file: File, _ status: FileStatus, _ checksum: Digest, in slot: APIClient.Slot
     ) -> API.FileFields {
         var fields = API.FileFields()
-        (fields.name, fields.parent) = (file.name.text, folder)
+        (fields.name, fields.parent) = (slot.name, slot.folderID)
         (fields.checksum, fields.modified) = (checksum, status.modified)
         fields.conditions.ifMatch = file.existing?.etag
         fields.conditions.ifNoneMatch = file.existing == nil ? "*" : nil
         // A pipe has no permissions of its own.
         if file.status != nil { fields.mode = API.Mode(status.permissions) }
-        if file.isLink { fields.mediaType = API.MediaType(RemoteItem.symbolicLinkType) }
+        if file.isLink, file.folder.vaultKey == nil {
+            fields.mediaType = API.MediaType(RemoteItem.symbolicLinkType)
+        }
         return fields
     }
 
@@ -209,7 +230,9 @@ extension Transfers {
 
     /// Returns nil if the file can't be part of a batch: it is unreadable, changing or has grown.
     private static func readSmall(_ file: File) -> SmallFile? {
-        guard let source = try? SourceFile(file.source, isLink: file.isLink),
+        guard
+            let source = try? SourceFile(
+                file.source, isLink: file.isLink, encryptedWith: file.folder.vaultKey),
             source.status.byteCount <= smallByteCountMax, let bytes = try? source.readAll()
         else { return nil }
         return SmallFile(
@@ -225,22 +248,23 @@ extension Transfers {
             seen.insert(ObjectIdentifier($0)).inserted
         }
         // Missing folders are created in parallel here. The loop below reports any errors.
-        await inParallel(folders) { folder in _ = try? await folder.id(self) }
-        var sent: [SmallFile] = []
+        await inParallel(folders) { folder in _ = try? await folder.target(self) }
+        var sent: [(SmallFile, APIClient.Slot)] = []
         var body: [UInt8] = []
         for small in readable {
             do {
-                let folder = try await small.file.folder.id(self)
-                let fields = Self.fields(of: small.file, small.status, small.checksum, in: folder)
+                let slot = try await slot(for: small.file)
+                let fields = Self.fields(of: small.file, small.status, small.checksum, in: slot)
                 let entry = API.BatchEntry { ($0.file, $0.size) = (fields, small.bytes.count) }
                 body += Array((entry.body.text + "\n").utf8) + small.bytes
-                sent.append(small)
+                sent.append((small, slot))
             } catch { report(.failed(small.file.source.text, error)) }
         }
-        for (small, answer) in zip(sent, await send(batch: body, count: sent.count)) {
+        for ((small, slot), answer) in zip(sent, await send(batch: body, count: sent.count)) {
             await finish(
                 small.file,
-                UploadResult(status: small.status, checksum: small.checksum, answer: answer))
+                UploadResult(status: small.status, checksum: small.checksum, answer: answer),
+                in: slot)
         }
         for (file, content) in zip(files, contents) where content == nil { await upload(file) }
     }
@@ -273,7 +297,7 @@ extension Transfers {
 
     // MARK: Outcomes
 
-    private func finish(_ file: File, _ save: UploadResult) async {
+    private func finish(_ file: File, _ save: UploadResult, in slot: APIClient.Slot) async {
         do {
             let confirmed = try save.answer.get()?.checksum
             // Responses for an upload-only link contain no checksum. In another user's drive, the
@@ -283,6 +307,7 @@ extension Transfers {
                 throw TransferError(
                     "the server did not confirm the file's checksum; it may need an upgrade")
             }
+            if slot.destination != nil { try await run { _ = try $0.publish(slot) } }
             await file.folder.keep()
             reportUploaded(file, save.status, isPreview: false)
         } catch let refusal as APIClient.Refused where refusal.status == 412 {
@@ -291,7 +316,10 @@ extension Transfers {
             let isSame = current?.metadata.checksum == save.checksum
             let path = file.source.text
             report(isSame ? .unchanged(path) : .failed(path, Self.conflict(file)))
-        } catch { report(.failed(file.source.text, error)) }
+        } catch {
+            await abandon(slot, after: error)
+            report(.failed(file.source.text, error))
+        }
     }
 
     private static func conflict(_ file: File) -> TransferError {
@@ -312,8 +340,10 @@ extension Transfers {
         let message =
             isPreview
             ? "would replace \(newer)"
-            : "replaced \(newer); `cairn versions \(Self.quoted(file.destination)) "
-                + "--restore \(existing.version)` brings it back"
+            : existing.encrypted != nil
+                ? "replaced \(newer)"
+                : "replaced \(newer); `cairn versions \(Self.quoted(file.destination)) "
+                    + "--restore \(existing.version)` brings it back"
         report(.warning(path, message: message))
     }
 

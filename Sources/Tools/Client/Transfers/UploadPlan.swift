@@ -95,7 +95,7 @@ extension Transfers {
         if sources.count == 1, !path.names.isEmpty, destination.lastName != nil,
             !destination.hasTrailingSlash,
             (try? LocalPath(root: sources[0]).status())?.kind != .folder,
-            try client.itemIfExists(at: path.text)?.isFolder != true
+            try client.resolveIfExists(path.text)?.isFolder != true
         {
             (path, newName) = (path.parent, path.names.last)
         }
@@ -211,10 +211,14 @@ extension Transfers {
         var plan = UploadPlan()
         var pairs: [FolderMapping] = []
         for entry in entries {
-            let item = items[entry.name.text]
+            var item = items[entry.name.text]
             let path = folder.path.appending(entry.name.text)
             let kind = entry.status?.kind ?? .file
             do {
+                // The listing doesn't decide this, because the server could hide the vault.
+                if folder.vaultKey == nil, try client.knownVaults().entry(containing: path) != nil {
+                    item = try client.resolve(path.text)
+                }
                 guard kind == .file || kind == .folder || kind == .symbolicLink else {
                     throw TransferError("is \(kind.noun), which cannot be uploaded")
                 }
@@ -231,7 +235,7 @@ extension Transfers {
                     continue
                 }
                 let remote =
-                    item.map { RemoteFolder($0, at: path) }
+                    try item.map { try RemoteFolder($0, at: path, client) }
                     ?? RemoteFolder(missing: entry.name.text, in: folder, like: entry.status)
                 if item == nil { plan.missingFolders.append(remote) }
                 if let item, let status = entry.status, client.link == nil,
@@ -257,7 +261,7 @@ extension Transfers {
         else { return (file, .differs) }
         var current = status
         if options.comparesContent || !existing.isEvidentCopy(of: status) {
-            guard let checksum = existing.checksum,
+            guard let checksum = await checksum(of: existing),
                 let read = try? await checksumAndStatus(of: file.source, isLink: file.isLink),
                 read.checksum == checksum
             else { return (file, .differs) }
@@ -270,6 +274,16 @@ extension Transfers {
         }
         report(.unchanged(file.source.text))
         return (file, .equal)
+    }
+
+    /// The server knows no checksum of a file in a vault, so the file is read.
+    private func checksum(of file: RemoteFile) async -> Digest? {
+        guard file.encrypted != nil else { return file.checksum }
+        return try? await run { client in
+            var hasher = SHA256()
+            try client.download(file, from: 0) { hasher.update(array: $0) }
+            return hasher.finish()
+        }
     }
 
     func checksumAndStatus(

@@ -35,9 +35,9 @@ extension APIClient {
 
     /// Returns the root of the vault if `item`, from a listing, is at the path of one.
     package func entering(_ item: RemoteItem, at path: RemotePath) throws -> RemoteItem {
-        guard item.vault == nil, let known = try knownVaults().entry(containing: path) else {
-            return item
-        }
+        guard item.vault == nil, let known = try knownVaults().entry(containing: path),
+            known.path == path
+        else { return item }
         return try root(of: known)
     }
 
@@ -74,6 +74,20 @@ extension APIClient {
         throw VaultAccessError.locked(path)
     }
 
+    /// Whether a folder is a vault, while a local folder with these names is no copy of one.
+    package func wouldAddPlaintext(_ names: [String], toFolder id: String, at path: RemotePath)
+        throws -> Bool
+    {
+        guard !names.contains(VaultConfiguration.name) else { return false }
+        return try knownVaults().entry(containing: path) != nil
+            || child(VaultConfiguration.name, of: id) != nil
+    }
+
+    /// Whether these are the items of a vault's folder.
+    package static func isVault(holding items: [RemoteItem]) -> Bool {
+        items.count >= 2 && items.contains { $0.vault == nil && $0.name == VaultConfiguration.name }
+    }
+
     /// Verifies, once for each client, that the server still has the vault that was unlocked.
     private func root(of known: KnownVaults.Entry) throws -> RemoteItem {
         if let root = vaultRoots[known.path.text] { return root }
@@ -82,7 +96,7 @@ extension APIClient {
         }
         guard var root = try itemIfExists(at: known.path.text), root.isFolder,
             let file = try child(VaultConfiguration.name, of: root.id),
-            case let bytes = try content(of: file),
+            let bytes = try contentIfExists(of: file),
             let configuration = try? VaultConfiguration(bytes, key: key),
             configuration.id == known.id
         else { throw VaultAccessError.replaced(known.path) }
@@ -90,6 +104,13 @@ extension APIClient {
         root.vault = VaultItem(tree: tree, parent: nil, entry: root.metadata)
         vaultRoots[known.path.text] = root
         return root
+    }
+
+    /// Status 404 must not leave `root(of:)`, because callers create a missing folder in plain.
+    private func contentIfExists(of file: API.Item) throws -> [UInt8]? {
+        do { return try content(of: file) } catch let error as Refused where error.status == 404 {
+            return nil
+        }
     }
 
     /// Returns the stored item at a relative path, or nil if there is none.

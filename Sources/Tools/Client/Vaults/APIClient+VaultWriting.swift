@@ -12,8 +12,8 @@ package import World
 extension APIClient {
     static let stagingPrefix = ".cairn-staging-"
 
-    /// Where the encrypted content of a file is saved.
-    struct VaultSlot: Sendable {
+    /// Where the content of a file is saved.
+    struct Slot: Sendable {
         let folderID: String
         let name: String
         /// Set if the folder is a staging folder, which `publish` moves to this place.
@@ -23,14 +23,14 @@ extension APIClient {
     /// Prepares the save of a file or symbolic link. `publish` or `abandon` must follow.
     func slot(
         for name: String, in folder: VaultFolder, isLink: Bool, replacing existing: RemoteItem?
-    ) throws -> VaultSlot {
+    ) throws -> Slot {
         if let item = existing?.vault, let payload = item.payload {
             let parent = item.entry.kind == .folder ? item.entry.id : folder.storageID
-            return VaultSlot(folderID: parent, name: payload.name)
+            return Slot(folderID: parent, name: payload.name)
         }
         let entry = try folder.tree.names.entry(for: name, inDirectory: folder.directoryID)
         guard isLink || entry.longName != nil else {
-            return VaultSlot(folderID: folder.storageID, name: entry.name)
+            return Slot(folderID: folder.storageID, name: entry.name)
         }
         return try stage(
             entry, in: folder,
@@ -40,35 +40,37 @@ extension APIClient {
     private func stage(
         _ entry: VaultNames.Entry, in folder: VaultFolder, for payload: String,
         like status: FileStatus? = nil
-    ) throws -> VaultSlot {
+    ) throws -> Slot {
         let name = Self.stagingPrefix + (try randomUUID())
         let id = try makeFolder(name, inFolder: folder.tree.folderID, like: status).id
         if let long = entry.longName { try save(Array(long.utf8), as: VaultNames.longNameFile, id) }
-        return VaultSlot(folderID: id, name: payload, destination: (folder.storageID, entry.name))
+        return Slot(folderID: id, name: payload, destination: (folder.storageID, entry.name))
     }
 
     /// Returns the entry, if it was staged.
     @discardableResult
-    func publish(_ slot: VaultSlot) throws -> API.Item? {
+    func publish(_ slot: Slot) throws -> API.Item? {
         guard let (folder, name) = slot.destination else { return nil }
         return try move(slot.folderID, to: name, in: folder)
     }
 
     /// Runs the steps that fill and publish a slot, and cleans up if they fail.
-    private func filling<Value>(_ slot: VaultSlot, _ steps: () throws -> Value) throws -> Value {
+    private func filling<Value>(_ slot: Slot, _ steps: () throws -> Value) throws -> Value {
         do { return try steps() } catch {
             abandon(slot, after: error)
             throw error
         }
     }
 
-    func abandon(_ slot: VaultSlot, after error: any Error) {
+    /// Returns whether a staging folder was removed.
+    @discardableResult
+    func abandon(_ slot: Slot, after error: any Error) -> Bool {
         // The folder may have been published by a request whose answer was lost.
         guard slot.destination != nil, !Self.affectsAllRequests(error),
             let folder = try? call(API.GetItem { $0.id = slot.folderID }),
             folder.name.hasPrefix(Self.stagingPrefix)
-        else { return }
-        try? delete(folder.id)
+        else { return false }
+        return (try? delete(folder.id)) != nil
     }
 
     // MARK: Files and folders
@@ -115,13 +117,16 @@ extension APIClient {
         let id = Array(try randomUUID().utf8)
         let storage = try makeStorage(forDirectory: id, in: parent.tree)
         let slot = try stage(entry, in: parent, for: VaultNames.directoryFile, like: status)
-        return try filling(slot) {
+        do {
             let file = try save(id, as: slot.name, slot.folderID)
             guard let entry = try publish(slot) else { throw Refused.malformed }
             return (
                 Self.item(name, stored: entry, holding: [slot.name: file], in: parent),
                 VaultFolder(tree: parent.tree, storageID: storage, lineage: parent.lineage + [id])
             )
+        } catch {
+            if abandon(slot, after: error) { try? delete(storage) }
+            throw error
         }
     }
 

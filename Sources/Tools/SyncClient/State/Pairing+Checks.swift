@@ -3,6 +3,7 @@ internal import Client
 internal import CommandLine
 internal import Commands
 internal import Glibc
+internal import Platform
 internal import Sync
 
 extension Pairing {
@@ -28,11 +29,23 @@ extension Pairing {
             return
         }
         if isRemembered { locateRemote(login) }
+        if kind == .sync { try refusePlaintext(in: folder, FileCommands.client(settings)) }
         guard !isDryRun else { return }
         try folder.create(mode: 0o777)
         deviceID = try RESTSyncServer.registerDevice(
             named: deviceName, of: folder.names.last, login)
         if kind == .sync { ControlFolder(in: folder).remember(remoteID: remoteID) }
+    }
+
+    /// A vault is synced as it is stored, so other local files would reach it unencrypted.
+    private func refusePlaintext(in folder: RealPath, _ client: APIClient) throws {
+        let names = folder.exists ? try SmallFile.names(in: folder.description) : []
+        guard names.contains(where: { $0 != ".cairn" }),
+            try client.wouldAddPlaintext(names, toFolder: remoteID, at: RemotePath(remote))
+        else { return }
+        throw SyncClientError(
+            "\(remote) is a vault, and sync doesn't encrypt; use `cairn put` or `cairn mount` for "
+                + "the files of \(folder), or sync the vault's ciphertext to an empty folder")
     }
 
     private static func defaultRemote(of folder: RealPath) throws -> String {
