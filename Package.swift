@@ -145,7 +145,8 @@ let package = Package(
         module(
             "Gateway", in: "Server",
             uses: [
-                "APIModel", "Cluster", "Coding", "Control", "Crypto", "DAV", "Embeddings", "Files",
+                "APIModel", "Cluster", "Coding", "Control", "Crypto", "DAV", "Embeddings",
+                "Encryption", "Files",
                 "Frontend",
                 "HTTP", "Identity", "Jobs", "JSON", "Mail", "Node", "Platform", "Push",
                 "Replication",
@@ -278,7 +279,11 @@ let package = Package(
             uses: ["CMicroHTTPD", "CombiningMarks", "CWslay", "Platform", "World"]),
         module("Platform", in: "System", uses: ["CEvent", "CLinux", "COpenSSL", "World"]),
         module(
-            "RocksDB", in: "System", uses: ["Coding", "CRocksDB", "CRocksDBFailures", "KeyValue"]),
+            "RocksDB", in: "System",
+            uses: [
+                "Coding", "CRocksDB", "CRocksDBEncryption", "CRocksDBFailures", "Crypto",
+                "Encryption", "KeyValue",
+            ]),
         module("OfficeText", in: "System", uses: ["CArchive", "CExpat"]),
         module("Outbound", in: "System", uses: ["CCurl", "Coding", "World"]),
         module("SQLite", in: "System", uses: ["CSQLite"]),
@@ -298,6 +303,7 @@ let package = Package(
         library("COpenSSL"),
         library("CProtobufC"),
         library("CRocksDB"),
+        .target(name: "CRocksDBEncryption", path: "Sources/CLibraries/CRocksDBEncryption"),
         .target(name: "CRocksDBFailures", path: "Sources/CLibraries/CRocksDBFailures"),
         library("CSQLite"),
         library("CStemmer"),
@@ -480,7 +486,7 @@ let package = Package(
             of: "Replication",
             uses: ["Journal", "KeyValue", "Raft", "Schema", "VirtualWorld", "World"]),
         tests(of: "Requests", uses: ["Schema"]),
-        tests(of: "RocksDB", uses: ["KeyValue"]),
+        tests(of: "RocksDB", uses: ["Crypto", "Encryption", "KeyValue", "Platform", "World"]),
         tests(
             of: "Scenarios",
             uses: ["cairn-sim", "JSON", "KeyValue", "Raft", "Replication", "VirtualWorld", "World"]),

@@ -21,7 +21,7 @@ package import KeyValue
     private let familyNames: [String]
     private let families: [OpaquePointer]
     let handle: OpaquePointer
-    /// The options object is retained because it owns the statistics.
+    /// The options object is retained because it owns the statistics and the environment.
     private let nativeOptions: NativeOptions
     private let writeOptions: OpaquePointer
     private let readOptions: OpaquePointer
@@ -37,6 +37,7 @@ package import KeyValue
         }
         precondition(
             Set(families.map(\.name)).count == families.count, "a family is named twice")
+        try EncryptingEnvironment.checkDatabase(at: path, isEncrypted: options.keys != nil)
         let native = NativeOptions(options)
         var familyOptions: [NativeOptions] = []
         for family in families {

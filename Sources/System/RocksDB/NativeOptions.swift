@@ -1,14 +1,21 @@
 internal import CRocksDB
+internal import Encryption
 internal import KeyValue
 
 /// `Options` and `ColumnFamilyOptions` in RocksDB's form. RocksDB has one type for both, and a database
 /// or family reads only its own part.
 @safe final class NativeOptions: @unchecked Sendable {
     let handle: OpaquePointer
+    private let environment: EncryptingEnvironment?
 
-    /// Sets a family's options. The database's options keep their defaults.
-    init(_ family: ColumnFamilyOptions, cache: BlockCache) throws(StoreError) {
+    /// Sets a family's options. The database's options keep their defaults, except that a
+    /// `SortedFileWriter` needs its `keys`.
+    init(
+        _ family: ColumnFamilyOptions, cache: BlockCache, keys: DataKeys? = nil
+    ) throws(StoreError) {
         unsafe handle = try unsafe NativeOptions.create(prefix: family.prefix)
+        environment = keys.map(EncryptingEnvironment.init)
+        unsafe environment?.apply(to: handle)
         unsafe NativeOptions.set(handle, family)
         unsafe NativeOptions.setTables(handle, family, cache: cache)
     }
@@ -16,6 +23,8 @@ internal import KeyValue
     /// Sets the database's options.
     init(_ options: Options) {
         unsafe handle = rocksdb_options_create()
+        environment = options.keys.map(EncryptingEnvironment.init)
+        unsafe environment?.apply(to: handle)
         unsafe NativeOptions.set(handle, options)
     }
 

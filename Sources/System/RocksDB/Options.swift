@@ -1,3 +1,5 @@
+package import Encryption
+
 /// The options for opening a database.
 package struct Options: Sendable {
     package enum CreateMode: Sendable {
@@ -32,6 +34,8 @@ package struct Options: Sendable {
     package var openFileCountMax: Int = 1024
     /// Collects statistics, which costs 5 to 10 % of speed.
     package var collectsStatistics = false
+    /// Encrypts all files of the database.
+    package var keys: DataKeys?
 
     package init(cache: BlockCache) {
         self.cache = cache

@@ -1,3 +1,4 @@
+package import Encryption
 internal import Glibc
 package import KeyValue
 internal import Synchronization
@@ -21,6 +22,8 @@ package final class RocksStore: Store {
         /// Whether a flush follows most writes at once. A Bloom filter of unflushed changes is then
         /// hardly ever read, so the store builds none.
         package var isFlushedAfterWrites = false
+        /// Encrypts all files of the store. A plain store must first be converted to the mode `ctr`.
+        package var keys: DataKeys?
 
         package init() {}
     }
@@ -45,6 +48,7 @@ package final class RocksStore: Store {
         options.memtableByteCountMax = settings.byteCountUnflushed
         options.backgroundJobCountMax = settings.backgroundJobCount
         options.collectsStatistics = settings.collectsStatistics
+        options.keys = settings.keys
         var familyOptions = ColumnFamilyOptions()
         familyOptions.prefix = .capped(byteCount: Self.prefixByteCount)
         familyOptions.filtersMemtables = !settings.isFlushedAfterWrites
@@ -157,7 +161,8 @@ package final class RocksStore: Store {
         // complete file has been moved into the store by then.
         defer { _ = unsafe unlink(file) }
         let native = RocksLoader(
-            try SortedFileWriter(path: file, family: familyOptions, cache: cache))
+            try SortedFileWriter(
+                path: file, family: familyOptions, cache: cache, keys: database.options.keys))
         var loader: any StoreLoader = native
         try fill(&loader)
         guard let (first, last) = native.bounds else { return }

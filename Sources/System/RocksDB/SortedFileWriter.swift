@@ -1,4 +1,5 @@
 internal import CRocksDB
+package import Encryption
 package import KeyValue
 
 /// Writes keys in ascending order into a file that `Database.ingest` adds to a database.
@@ -9,11 +10,11 @@ package import KeyValue
     private let handle: OpaquePointer
     private let options: NativeOptions
 
-    /// Overwrites any file at `path`. `family` is the family that will ingest the file.
+    /// Overwrites any file at `path`. `family` and `keys` are those of the ingesting database.
     package init(
-        path: String, family: ColumnFamilyOptions, cache: BlockCache
+        path: String, family: ColumnFamilyOptions, cache: BlockCache, keys: DataKeys? = nil
     ) throws(StoreError) {
-        let options = try NativeOptions(family, cache: cache)
+        let options = try NativeOptions(family, cache: cache, keys: keys)
         let environment = unsafe rocksdb_envoptions_create()
         defer { unsafe rocksdb_envoptions_destroy(environment) }
         let handle: OpaquePointer = unsafe rocksdb_sstfilewriter_create(environment, options.handle)

@@ -61,9 +61,14 @@ extension EncryptedFileSystem {
         _ file: EncryptedFile, at path: String, to mode: CipherMode
     ) throws(FileError) -> Int? {
         var source: any File = file
+        var zeroTail: Int?
         switch try file.content() {
         case .damaged: throw file.damage("convert")
-        case .encrypted(let cipher): if cipher.header.keyID == keys.current.id { return nil }
+        case .encrypted(let cipher):
+            if cipher.header.keyID == keys.current.id { return nil }
+            if cipher.header.mode == .ctr {
+                zeroTail = try AppendOnlyFile.zeroTail(of: file.stored)
+            }
         case .plain: break
         case .empty:
             // A short plain file of zeros looks like a header that a crash has lost.
@@ -75,7 +80,9 @@ extension EncryptedFileSystem {
         try base.replace(path) { draft throws(FileError) in
             let target = try base.open(draft, OpenMode(.mustBeNew))
             try target.write([header.block], at: 0)
-            try copy(byteCount, from: source, to: target, FileCipher(header, keys.current))
+            try copy(
+                byteCount, zerosFrom: zeroTail ?? byteCount, from: source, to: target,
+                FileCipher(header, keys.current))
             try target.syncData()
         }
         return byteCount
@@ -83,7 +90,8 @@ extension EncryptedFileSystem {
 
     /// Zeros are written like any content, because a journal needs its space to stay allocated.
     private func copy(
-        _ byteCount: Int, from source: any File, to target: any File, _ cipher: FileCipher
+        _ byteCount: Int, zerosFrom end: Int, from source: any File, to target: any File,
+        _ cipher: FileCipher
     ) throws(FileError) {
         let capacity = min(1 << 20, (byteCount + 1).rounded(upTo: FileCipher.pageByteCount))
         let content = AlignedBuffer(capacity: capacity)
@@ -91,7 +99,10 @@ extension EncryptedFileSystem {
         for offset in stride(from: 0, to: byteCount, by: capacity) {
             content.removeAll()
             ciphertext.removeAll()
-            try source.read(into: content, at: offset)
+            try content.withCapacityLimit(max(0, end - offset)) { () throws(FileError) in
+                try source.read(into: content, at: offset)
+            }
+            content.appendZeros(byteCount: min(capacity, byteCount - offset) - content.byteCount)
             let rest =
                 cipher.header.mode == .xts ? content.byteCount % FileCipher.sectorByteCount : 0
             if rest > 0 { content.appendZeros(byteCount: FileCipher.sectorByteCount - rest) }
