@@ -41,6 +41,8 @@ struct ChunkIndex: Sendable {
         /// holes.
         var holes: [ChunkLocation] = []
         var blockChecksums: [Digest: BlockChecksums] = [:]
+        /// Deleted chunks at their new locations.
+        var movedDeleted: [DeletedChunk] = []
 
         /// The chunks that are added, removed or moved.
         var ids: [Digest] { order }
@@ -126,6 +128,9 @@ struct ChunkIndex: Sendable {
             }
         }
         for id in changes.purged { batch.remove(Self.deletedKey(id)) }
+        for chunk in changes.movedDeleted {
+            batch.put(Self.deletedKey(chunk.id), chunk.place.bytes + chunk.time.littleEndianBytes)
+        }
         for place in changes.holes { batch.put(Self.holeKey(place), []) }
         batch.put(
             Self.position, [position.volume, position.blockCount].flatMap(\.littleEndianBytes))
@@ -177,14 +182,20 @@ struct ChunkIndex: Sendable {
     }
 
     func forEachDeleted(_ body: (DeletedChunk) -> Void) throws(ChunkError) {
+        try forEachDeleted(after: nil) { chunk in
+            body(chunk)
+            return true
+        }
+    }
+
+    /// Visits the deleted chunks after `after`, in hash order, until `body` returns false.
+    func forEachDeleted(after: Digest?, _ body: (DeletedChunk) -> Bool) throws(ChunkError) {
+        let range = KeyRange(from: after.map { Self.deletedKey($0) + [0] } ?? [4], to: [5])
         try translated { () throws(StoreError) in
-            try store.scan(KeyRange(prefix: [4])) { key, value in
-                if let id = Digest(copying: key.extracting(1...)) {
-                    body(
-                        DeletedChunk(
-                            id: id, place: ChunkLocation(value), time: value.uint64(at: 12)))
-                }
-                return true
+            try store.scan(range) { key, value in
+                guard let id = Digest(copying: key.extracting(1...)) else { return true }
+                return body(
+                    DeletedChunk(id: id, place: ChunkLocation(value), time: value.uint64(at: 12)))
             }
         }
     }

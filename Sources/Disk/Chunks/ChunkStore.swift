@@ -63,6 +63,7 @@ package final class ChunkStore {
     /// The active volume; nil until the next write creates one.
     var current: Volume?
     var sliced: SlicedWrite?
+    var retirement: Retirement?
     var volumeNext: UInt32 = 1
     /// The locations in volume files where holes were punched since the last checkpoint.
     private var punched: Set<ChunkLocation> = []
@@ -185,7 +186,7 @@ package final class ChunkStore {
 
     /// Writes removal records, and punches holes where the removed chunks were. `note` updates the
     /// index for each removal.
-    private func freeRecords(
+    func freeRecords(
         _ removals: [ChunkRemovalRecord.Removal],
         _ note: (inout ChunkIndex.Changes, ChunkRemovalRecord.Removal) -> Void
     ) throws(ChunkError) {
@@ -377,7 +378,7 @@ package final class ChunkStore {
     // MARK: Volumes
 
     /// Writes and syncs records at the end of the current volume, and indexes them.
-    private func finish(
+    func finish(
         _ records: [AlignedBuffer], _ changes: ChunkIndex.Changes
     ) throws(ChunkError) {
         guard let volume = current else { preconditionFailure("records have a volume") }

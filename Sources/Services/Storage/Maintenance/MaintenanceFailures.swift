@@ -18,6 +18,7 @@ package struct MaintenanceFailures: Sendable {
         case owedClearing = "clearing an owed replica"
         case dropping = "dropping replicas that have moved"
         case repair = "repairing a replica"
+        case retirement = "encrypting older volumes"
 
         /// Whether the step fails when another node is down, which has a report of its own.
         fileprivate var needsPeers: Bool { [.condemning, .deleting, .repair].contains(self) }

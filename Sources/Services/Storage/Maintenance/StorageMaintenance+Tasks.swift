@@ -19,6 +19,8 @@ extension StorageMaintenance {
         case poll
         /// After a pause that doubles with each failure in a row.
         case retry(within: Duration = retryTimeMax)
+        /// The task's work is done.
+        case never
     }
 
     private typealias Step = @Sendable (isolated StorageMaintenance) async -> Next
@@ -40,6 +42,7 @@ extension StorageMaintenance {
             start(after: deletionInterval) { await $0.deleteDueGarbage() },
             start(after: settings.purgeInterval) { await $0.purgeOldChunks() },
             start { await $0.searchForLosses() },
+            start { await $0.retireVolumes() },
             start(every: short) { maintenance, _ in await maintenance.recheckLostChunks() },
             start(every: Self.interval) { maintenance, _ in await maintenance.node.probeDisk() },
         ]
@@ -74,6 +77,7 @@ extension StorageMaintenance {
             case .every(let interval):
                 backoff = Self.pollInterval
                 await pause(untilStep(of: interval))
+            case .never: return
             case .poll: await pause(Self.pollInterval)
             case .retry(let limit):
                 await pause(backoff)

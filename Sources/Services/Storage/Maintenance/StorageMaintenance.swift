@@ -12,6 +12,7 @@ internal import World
 /// - `+Scrub`: reads every chunk again, and replaces damaged replicas.
 /// - `+GarbageCollection`: deletes chunks that no file refers to.
 /// - `+Losses`: finds chunks that files refer to and no node has.
+/// - `+Retirement`: empties and removes the volumes of a former data key.
 package actor StorageMaintenance {
     package struct Settings: Sendable {
         /// The interval between anti-entropy comparisons with other nodes. The short interval

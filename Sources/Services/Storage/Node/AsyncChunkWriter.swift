@@ -25,6 +25,7 @@ actor AsyncChunkWriter {
         let index: any Store
         do throws(StoreError) { index = try disk.openIndex() } catch { throw .index(error) }
         let store = try ChunkStore(files: disk.files, index: index, settings)
+        try store.retire(volumesNamed: disk.retiredVolumes)
         self.store = store
         owed = HintedHandoffQueue(index)
         return (lanes.map { AsyncChunkReader(store.reader(), on: $0) }, store.inventory)
@@ -92,6 +93,14 @@ actor AsyncChunkWriter {
     }
 
     func purge(_ chunks: [Digest]) throws(ChunkError) { try store?.purge(chunks) }
+
+    // MARK: Retiring volumes
+
+    var byteCountToRetire: Int? { store?.byteCountToRetire }
+
+    func continueRetirement() throws(ChunkError) -> ChunkStore.RetirementStep {
+        try store?.continueRetirement(at: time) ?? .finished
+    }
 
     // MARK: Scrubbing
 

@@ -35,6 +35,8 @@ package actor StorageNode {
     package struct Disk: Sendable {
         package let files: any FileSystem
         package let openIndex: @Sendable () throws(StoreError) -> any Store
+        /// The names of the volume files that maintenance empties and removes.
+        package var retiredVolumes: [String] = []
 
         package init(
             _ files: any FileSystem,
@@ -361,6 +363,23 @@ package actor StorageNode {
         do throws(ChunkError) { try await disk.verified(through: last, since: began) } catch {
             throw StorageError(error)
         }
+    }
+
+    // MARK: Retiring volumes
+
+    /// Nil once the volumes of `Disk.retiredVolumes` are durably removed.
+    package var byteCountToRetire: Int? {
+        get async { await disk.byteCountToRetire }
+    }
+
+    func continueRetirement() async throws(StorageError) -> ChunkStore.RetirementStep {
+        let step: ChunkStore.RetirementStep
+        do throws(ChunkError) { step = try await disk.continueRetirement() } catch {
+            throw StorageError(error)
+        }
+        if case .moved(let byteCount) = step { byteCountUnsaved += byteCount }
+        if case .blocked(let chunks) = step { damaged.formUnion(chunks) }
+        return step
     }
 
     // MARK: Garbage
