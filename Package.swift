@@ -121,7 +121,7 @@ let package = Package(
             ]),
         module(
             "NativeClient", in: "Tools",
-            uses: ["Coding", "Platform", "Requests", "Schema", "World"]),
+            uses: ["Coding", "Descriptors", "Platform", "Requests", "Schema", "World"]),
         module(
             "SyncClient", in: "Tools",
             uses: [

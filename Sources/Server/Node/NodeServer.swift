@@ -61,6 +61,7 @@ package final class NodeServer: Sendable {
     private let native: NativeService
     private let metrics: NodeMetrics
     private let spans: SpanExporter?
+    private let conversion: Task<Void, Never>?
     package let node: UInt64
     private let nodeTLS: TLS
     private let nativeTLS: TLS
@@ -186,6 +187,7 @@ package final class NodeServer: Sendable {
                 warn: { reconciler.warning("quorum", ["note": .text($0)]) }))
         addresses = [nodeEndpoint, nativeEndpoint, storage.endpoint].map(settings.advertised)
         advertised = settings.advertised
+        conversion = Self.finishConversion(of: folder, storage, log.logger(for: "encryption"))
     }
 
     /// Starts taking part in the cluster, and announces `endpoint` as the node's HTTP address.
@@ -244,6 +246,7 @@ package final class NodeServer: Sendable {
             look.process = ProcessStatistics()
             look.room = DiskSpace(of: folder.path)
             look.chunkSpace = DiskSpace(of: folder.path + "/chunks")
+            look.encryption = await encryptionReport(of: folder, storage)
             look.chunkDiskFailure = await storage.disk.diskFailure
             let failures = await storage.maintenance.failures
             look.maintenanceProblems = failures.problems(at: SystemClock.shared.now())
@@ -271,6 +274,7 @@ package final class NodeServer: Sendable {
 
     /// Transfers leaderships, answers the requests that finish in time, and flushes.
     package func stop() async {
+        conversion?.cancel()
         await maintenance.end()
         await storage.stop()
         native.stop()

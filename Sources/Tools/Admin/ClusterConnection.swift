@@ -59,7 +59,7 @@ enum ClusterConnectionFlags {
                     + "replace it; use --data FOLDER on the machine of the first node, "
                     + "or set --admin-token or CAIRN_ADMIN_TOKEN")
         }
-        do throws(FileError) { return try LocalAdminAccess(in: folder).readToken() } catch {
+        do { return try LocalAdminAccess(in: folder).readToken() } catch let error as FileError {
             if error.kind == .notFound, let text = settings[token] { return text }
             let advice =
                 error.kind == .notFound

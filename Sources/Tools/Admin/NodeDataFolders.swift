@@ -1,5 +1,6 @@
 package import Backup
 package import CommandLine
+package import Encryption
 package import NativeClient
 package import Schema
 package import World
@@ -18,10 +19,11 @@ package protocol NodeDataFolders: Sendable {
         of manifest: BackupManifest, in archive: BackupArchive
     ) async throws
 
-    /// Creates a single-node cluster in an empty folder, from a backup's state at `time`.
+    /// Creates a single-node cluster in an empty folder, from a backup's state at `time`. With a
+    /// `key`, the folder is encrypted.
     func restore(
         _ archive: BackupArchive, _ manifest: BackupManifest, at time: UInt64,
-        to folder: String, naming node: String
+        to folder: String, naming node: String, key: UnlockKey?
     ) async throws -> RestoredCluster
 
     /// Writes the files of a backup as plain files: for one account or for all.
@@ -74,4 +76,9 @@ package enum InitFlags {
     package static let name = Key(
         "name", .string, default: "node-1",
         help: "The node's name: lowercase letters, digits and hyphens.")
+    /// The key of a data folder, for `cairn init` and `cairn server`.
+    package static let key = UnlockKeyFlags(purpose: "encrypts the data folder")
+    /// The same, for commands in which `--key-file` is the key of an archive.
+    package static let nodeKey = UnlockKeyFlags(
+        prefix: "node-", purpose: "encrypts the data folder")
 }

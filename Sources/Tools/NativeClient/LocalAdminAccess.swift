@@ -5,22 +5,32 @@ package import World
 /// Only the folder's owner can read them. All methods block.
 package struct LocalAdminAccess: Sendable {
     package static let tokenName = "admin-token"
+    /// The file that marks a folder as encrypted.
+    package static let keyringName = "keyring"
 
-    private let tokenPath: String
+    private let folder: String
     private let addressPath: String
 
     package init(in folder: String) {
-        tokenPath = folder + "/" + Self.tokenName
+        self.folder = folder
         addressPath = folder + "/admin-address"
     }
 
-    /// Only the node that created the cluster has a token.
-    package func readToken() throws(FileError) -> String {
-        String(try SmallFile.text(at: tokenPath).prefix { !$0.isNewline })
+    /// If the folder is encrypted, only its running node can hand out tokens (`AdminSocket`).
+    package var isEncrypted: Bool {
+        (try? SmallFile.names(in: folder))?.contains(Self.keyringName) == true
     }
 
-    package func write(_ token: AccessToken) throws(FileError) {
-        try SmallFile.write(token.text + "\n", to: tokenPath)
+    /// Only the node that created the cluster has a token.
+    package func readToken() throws -> String {
+        let path = folder + "/" + Self.tokenName
+        guard isEncrypted else {
+            return String(try SmallFile.text(at: path).prefix { !$0.isNewline })
+        }
+        guard let token = try AdminSocket.tokens(in: folder).admin else {
+            throw FileError(kind: .notFound, operation: "read", path: path, reason: "it is missing")
+        }
+        return token
     }
 
     /// The address at which the node last listened for admin commands, or nil if it is unknown.

@@ -8,6 +8,7 @@ internal import SyncClient
 enum Subcommand: Sendable {
     case initCluster
     case server
+    case key(KeyCommand)
     case client(CommandAction)
     case admin(AdminSubcommand)
     case completion(Shell)
@@ -18,6 +19,7 @@ enum Subcommand: Sendable {
         switch self {
         case .server: preconditionFailure("the server runs by itself")
         case .initCluster: try await makeCluster(settings)
+        case .key(let command): try command.run(settings)
         case .client(let action): try await action.run(settings)
         case .admin(let job): try await job.run(settings, with: LocalNodes())
         case .completion(let shell): Terminal.put(program.completion(for: shell))
@@ -42,7 +44,8 @@ let program = Program<Subcommand>(
         })
 
 private let clusterCommands: [Command<Subcommand>] =
-    ([initCommand, serverCommand] + AdminSubcommand.commands.map { $0.map(Subcommand.admin) })
+    ([initCommand, serverCommand, KeyCommand.command.map(Subcommand.key)]
+    + AdminSubcommand.commands.map { $0.map(Subcommand.admin) })
     .map { $0.listed(under: "Cluster commands") }
 
 private let initCommand = Command<Subcommand>(
@@ -56,6 +59,7 @@ private let initCommand = Command<Subcommand>(
     ],
     sections: [
         HelpSection("Cluster", [InitFlags.data, InitFlags.name, Terminal.json]),
+        HelpSection("Encryption at rest", InitFlags.key.keys),
         HelpSection("Testing upgrades", [ServerConfigKeys.formatVersionMax]),
     ],
     action: .initCluster)

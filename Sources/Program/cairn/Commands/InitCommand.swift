@@ -1,4 +1,5 @@
 internal import Admin
+internal import Encryption
 internal import NativeClient
 internal import JSON
 internal import CommandLine
@@ -9,7 +10,8 @@ func makeCluster(_ settings: Settings) async throws {
     var founding = ClusterBootstrap(
         nodeName: settings[InitFlags.name], addresses: LocalNodes.addresses)
     founding.versions = ServerConfigKeys.versions(settings)
-    let folder = try DataFolder(path)
+    let source = try InitFlags.key.sourceOrCredential(settings)
+    let folder = try DataFolder(path, key: source?.read())
     let made = try await founding.found(in: folder)
     if settings[Terminal.json] {
         return Terminal.put(
@@ -19,13 +21,20 @@ func makeCluster(_ settings: Settings) async throws {
                 ("token", .string(made.token.text)),
             ]).text + "\n")
     }
+    let keyFlag =
+        switch source {
+        case .file(let file): " --key-file \(file)"
+        case .command: " --key-command COMMAND"
+        case nil: ""
+        }
+    let saved = source == nil ? "saved" : "encrypted"
     Terminal.put(
         """
         Created cluster \(made.cluster.hex) in \(path). Next steps:
 
         1. Start the node (with the Debian package: systemctl enable --now cairn):
 
-            cairn server --data \(path)
+            cairn server --data \(path)\(keyFlag)
 
         2. Create your account. This prints a link to the web page, where you set your password:
 
@@ -35,7 +44,7 @@ func makeCluster(_ settings: Settings) async throws {
 
             cairn login https://127.0.0.1:7400 --fingerprint \(try folder.readFingerprint())
 
-        The admin token grants full access. It is saved in \(path)/\(LocalAdminAccess.tokenName).
+        The admin token grants full access. It is \(saved) in \(path)/\(LocalAdminAccess.tokenName).
         To run admin commands on another machine:
 
             export CAIRN_ADMIN_TOKEN=\(made.token.text)

@@ -1,5 +1,6 @@
 internal import Admin
 internal import Backup
+internal import Encryption
 internal import NativeClient
 internal import Node
 internal import Schema
@@ -27,10 +28,10 @@ struct LocalNodes: NodeDataFolders {
 
     func restore(
         _ archive: BackupArchive, _ manifest: BackupManifest, at time: UInt64,
-        to folder: String, naming node: String
+        to folder: String, naming node: String, key: UnlockKey?
     ) async throws -> RestoredCluster {
         let made = try await ClusterRestore(nodeName: node, addresses: Self.addresses)
-            .restore(archive, manifest, at: time, as: DataFolder(folder))
+            .restore(archive, manifest, at: time, as: DataFolder(folder, key: key))
         return RestoredCluster(
             cluster: made.cluster.hex, node: made.node, administrator: made.administrator,
             token: made.token, lost: made.lost)

@@ -35,7 +35,10 @@ struct NodeProcess {
 
     func runUntilStopped() async throws {
         FileDescriptorLimit.raiseLimit()
-        let folder = try DataFolder(settings[ServerConfigKeys.data])
+        let folder = try await DataFolder.open(
+            settings[ServerConfigKeys.data],
+            unlockingWith: InitFlags.key.sourceOrCredential(settings),
+            logger: log.logger(for: "encryption"))
         let firstStart = FirstStartBootstrap(settings, folder)
         try await firstStart?.createClusterIfNeeded()
         let loops = try makeLoops()
@@ -54,6 +57,11 @@ struct NodeProcess {
             on: loops)
         // A full disk must not stop the node. Admin commands then need --address.
         try? LocalAdminAccess(in: folder.path).write(address: node.nativeEndpoint.reachableLocally)
+        var adminSocket: AdminSocket?
+        do { adminSocket = try folder.openAdminSocket() } catch {
+            logger.warning(
+                "admin commands need --address and --admin-token", ["reason": .text("\(error)")])
+        }
         await node.begin(
             servingHTTPAt: clients.endpoints[0], publicURL: settings[ServerConfigKeys.publicURL])
         logger.info(
@@ -82,6 +90,7 @@ struct NodeProcess {
         }
         logger.info("stopping")
         setup.cancel()
+        adminSocket?.close()
         await clients.stopJobs()
         await node.stop()
         await clients.stop(within: Self.stopTimeout)

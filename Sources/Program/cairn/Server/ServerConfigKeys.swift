@@ -15,6 +15,7 @@ enum ServerConfigKeys {
     static let sections = [
         HelpSection("Configuration", [config, check]),
         HelpSection("Node", [data, autoInit, name, loops, cacheShare]),
+        HelpSection("Encryption at rest", InitFlags.key.keys),
         HelpSection("Joining a cluster", [join, token, roles]),
         HelpSection(
             "Addresses",

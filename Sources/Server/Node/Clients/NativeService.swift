@@ -231,7 +231,7 @@ package final class NativeService: Sendable {
         return NodeReport(
             status: await replicas.look { self.status($0) }, problems: problems,
             metrics: metrics, storage: await storage?.report(), loads: look.loads,
-            jobs: await jobs.take())
+            jobs: await jobs.take(), encryption: look.encryption)
     }
 
     private static let metricsByteCountMax = 3 << 20

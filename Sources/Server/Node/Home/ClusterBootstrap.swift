@@ -61,7 +61,7 @@ package struct ClusterBootstrap {
         record.hasStarted = true
         let token = AccessToken(
             .admin, authority: authority.fingerprint, account: account, secret: secret)
-        try LocalAdminAccess(in: folder.path).write(token)
+        try folder.writeSecret(token.text + "\n", to: LocalAdminAccess.tokenName)
         if wantsSetupLink { try SetupLink.markPending(in: folder) }
         try folder.finishInitialization(with: record)
         return Result(cluster: cluster, token: token)

@@ -58,8 +58,9 @@ package struct ClusterRestore {
         let lane = try EventLoop(name: "restore", mayBlock: true)
         let disk = try NodeStorage.place(in: folder)
         let (founder, lost) = try await onLane(lane) {
-            let store = try RocksStore(in: "\(folder.replicas)/\(Node.stateFolder)")
-            let applier = Self.applier(on: store, try OSFileSystem(root: folder.replicas), lane)
+            let store = try RocksStore(
+                in: "\(folder.replicas)/\(Node.stateFolder)", folder.storeSettings)
+            let applier = Self.applier(on: store, try folder.files(in: "replicas"), lane)
             return try applier.assumeIsolated { applier in
                 for group in manifest.groups {
                     try archive.restore(group, at: time, into: applier)

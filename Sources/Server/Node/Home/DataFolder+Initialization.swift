@@ -9,9 +9,11 @@ internal import World
 /// with the marker has therefore never served a request, and its contents can be discarded.
 extension DataFolder {
     private static let marker = "initializing"
-    /// The entries that a data folder may have and still count as empty. The last is the temporary
-    /// file of the initialization marker.
-    static let ignoredNames = ["LOCK", "lost+found", marker + ".new"]
+    /// The entries that a data folder may have and still count as empty. An interrupted attempt
+    /// to fill it may have left a keyring, or temporary files.
+    static let ignoredNames = [
+        "LOCK", "lost+found", marker + ".new", keyringName, keyringName + ".rewriting",
+    ]
 
     /// Requires an empty folder, or the remains of an interrupted attempt, which it deletes.
     func beginInitialization() throws {
@@ -21,6 +23,7 @@ extension DataFolder {
         if names.contains(Self.marker), names.allSatisfy({ own.contains($0) }) {
             let root = try OSFileSystem(root: path)
             for name in names where name != Self.marker { try Self.removeTree(name, in: root) }
+            try resetKeyring()
         } else {
             try requireEmpty()
         }
@@ -28,12 +31,12 @@ extension DataFolder {
     }
 
     func finishInitialization(with record: NodeRecord) throws {
-        try SmallFile.write(record.text, to: path + "/" + Self.marker)
+        try SmallFile.write(text(of: record), to: path + "/" + Self.marker)
         try SmallFile.rename(path + "/" + Self.marker, to: path + "/node.json")
     }
 
     /// Symbolic links are removed, not followed.
-    private static func removeTree(_ path: String, in root: OSFileSystem) throws(FileError) {
+    static func removeTree(_ path: String, in root: OSFileSystem) throws(FileError) {
         do throws(FileError) { try root.remove(path) } catch {
             guard error.kind == .folderNotEmpty else { throw error }
             for name in try root.list(path) { try removeTree(path + "/" + name, in: root) }

@@ -1,4 +1,5 @@
 internal import Accounts
+package import Encryption
 internal import Journal
 package import NativeClient
 package import Platform
@@ -13,6 +14,9 @@ package import World
 ///     admin-token      on the first node: the token for `cairn admin --data` (`LocalAdminAccess`)
 ///     admin-address    the address for those commands
 ///     setup-pending    present until the first password is set (`SetupLink`)
+///     admin-socket     of an encrypted node: hands the token to those commands (`AdminSocket`)
+///     keyring          of an encrypted node: its data keys, wrapped by the unlock keys
+///     converting       present while an encrypted node has plain files
 ///     replicas/        journal, states and snapshots of its groups
 ///     chunks/          file contents, if the node stores any
 ///     pictures/        cached thumbnails, which can be rendered again
@@ -25,28 +29,28 @@ package import World
 package struct DataFolder: Sendable {
     package let path: String
     private let lock: FolderLock?
+    /// Nil if the folder is plain.
+    let encryption: FolderEncryption?
+    /// Whether the file with the unlock key is on a device of this folder.
+    package var isKeyBesideData = false
 
-    /// Opens and locks the folder, and creates it if it is missing. This call blocks.
-    package init(_ path: String) throws(FileError) {
+    /// Opens and locks the folder, and creates it if it is missing. An encrypted folder needs its
+    /// `key`. With a key, an empty folder becomes encrypted, and a plain node must run `convert`.
+    /// This call blocks.
+    package init(_ path: String, key: UnlockKey? = nil) throws {
         self.path = path
         lock = try FolderLock(folder: path)
+        encryption = try Self.unlock(path, with: key)
     }
 
     /// Opens the folder without a lock, to read immutable files while the node may be running.
     private init(reading path: String) {
         self.path = path
         lock = nil
+        encryption = nil
     }
 
     package var replicas: String { path + "/replicas" }
-
-    /// The files in a subfolder, which is created if it is missing. They are encrypted if the node
-    /// is. All that a node stores must go through this, or through `openStore`. This call blocks.
-    package func files(in subfolder: String) throws(FileError) -> any FileSystem {
-        try SmallFile.makeFolder("\(path)/\(subfolder)")
-        return try OSFileSystem(root: "\(path)/\(subfolder)")
-    }
-
     private var record: String { path + "/node.json" }
     private func tls(_ name: String) -> String { "\(path)/tls/\(name)" }
 
@@ -60,9 +64,18 @@ package struct DataFolder: Sendable {
         case removed(String, NodeID)
         case lostAlone(String, NodeID)
         case signsNothing(String, NodeID)
+        case needsKey(String)
+        case locked(String, KeyError)
+        case noKeyring(String)
+        case noChunks(String)
 
         /// Whether restarting the node is pointless.
-        package var isPermanent: Bool { if case .removed = self { true } else { false } }
+        package var isPermanent: Bool {
+            switch self {
+            case .removed, .needsKey, .noKeyring, .locked(_, .wrongKey): true
+            default: false
+            }
+        }
 
         package var description: String {
             switch self {
@@ -93,11 +106,25 @@ package struct DataFolder: Sendable {
             case .signsNothing(let path, let node):
                 "\(path) belongs to node \(node), which lacks the cluster's CA key; run this "
                     + "on a node with the metadata role"
+            case .needsKey(let path):
+                "\(path) is encrypted; give its key with --key-file, --key-command or the systemd "
+                    + "credential cairn.key"
+            case .locked(let path, let error): "\(path) can't be unlocked: \(error)"
+            case .noKeyring(let path):
+                "\(path)/\(DataFolder.keyringName) is missing, and no key opens the folder without "
+                    + "it; restore that file from a copy, or start again with an empty folder"
+            case .noChunks(let path):
+                "\(path) has no index, so its files can't get the new data key; if a disk belongs "
+                    + "there, mount it; if it is lost, create the folder \(path)/index"
             }
         }
     }
 
-    package func requireEmpty() throws { try Self.requireEmpty(path) }
+    /// Throws unless the folder is empty, and prepares it for its first files.
+    package func requireEmpty() throws {
+        try Self.requireEmpty(path)
+        try resetKeyring()
+    }
 
     /// Throws unless the folder is empty. A missing folder counts as empty and isn't created.
     package static func requireEmpty(_ path: String) throws {
@@ -137,7 +164,13 @@ package struct DataFolder: Sendable {
     }
 
     package func write(_ record: NodeRecord) throws(FileError) {
-        try SmallFile.write(record.text, to: self.record)
+        try SmallFile.write(text(of: record), to: self.record)
+    }
+
+    func text(of record: NodeRecord) -> String {
+        var record = record
+        record.isEncrypted = encryption != nil
+        return record.text
     }
 
     // MARK: A lost disk
@@ -195,7 +228,7 @@ package struct DataFolder: Sendable {
     /// going back would lose its newer votes and acknowledgements.
     package func restoreFormerIncarnation(_ record: NodeRecord) throws -> NodeRecord? {
         guard !record.former.isEmpty, try SmallFile.names(in: path).contains("replicas"),
-            let owner = try Node.owner(of: OSFileSystem(root: replicas)),
+            let owner = try Node.owner(of: files(in: "replicas")),
             let place = record.former.firstIndex(where: {
                 $0.store == owner.store && $0.incarnation == owner.incarnation
             })
@@ -242,9 +275,9 @@ package struct DataFolder: Sendable {
         try SmallFile.makeFolder(replicas)
         try SmallFile.write(certificates.authority, to: tls("authority.crt"))
         if let key = certificates.authorityKey {
-            try SmallFile.write(key, to: tls("authority.key"))
+            try writeSecret(key, to: "tls/authority.key")
         }
-        try SmallFile.write(certificates.key, to: tls("node.key"))
+        try writeSecret(certificates.key, to: "tls/node.key")
         try SmallFile.write(certificates.certificate, to: tls("node.crt"))
     }
 
@@ -259,24 +292,29 @@ package struct DataFolder: Sendable {
     ) throws -> (node: PeerName, token: AccessToken) {
         let folder = DataFolder(reading: path)
         let record = try folder.readRecord()
-        let certificates = try folder.readCertificates()
-        guard let key = certificates.authorityKey else {
-            throw UnusableFolder.signsNothing(path, record.node)
-        }
-        return (
-            ClusterCertificateAuthority.peerName(of: record.node, in: record.cluster),
-            AccessToken(
-                .admin, authority: try fingerprint(ofAuthority: certificates.authority),
-                secret: Secrets.ofOwner(authorityKey: key, nodeKey: certificates.key))
-        )
+        let token =
+            record.isEncrypted
+            ? try AdminSocket.tokens(in: path).owner.map { try AccessToken(parsing: $0) }
+            : try folder.ownersToken()
+        guard let token else { throw UnusableFolder.signsNothing(path, record.node) }
+        return (ClusterCertificateAuthority.peerName(of: record.node, in: record.cluster), token)
+    }
+
+    /// Nil on a node without the CA's key.
+    func ownersToken() throws -> AccessToken? {
+        let certificates = try readCertificates()
+        guard let key = certificates.authorityKey else { return nil }
+        return AccessToken(
+            .admin, authority: try fingerprint(ofAuthority: certificates.authority),
+            secret: Secrets.ofOwner(authorityKey: key, nodeKey: certificates.key))
     }
 
     package func readCertificates() throws(FileError) -> Certificates {
         let hasKey = try SmallFile.names(in: path + "/tls").contains("authority.key")
         return Certificates(
             certificate: try SmallFile.text(at: tls("node.crt")),
-            key: try SmallFile.text(at: tls("node.key")),
+            key: try readSecret("tls/node.key"),
             authority: try SmallFile.text(at: tls("authority.crt")),
-            authorityKey: hasKey ? try SmallFile.text(at: tls("authority.key")) : nil)
+            authorityKey: hasKey ? try readSecret("tls/authority.key") : nil)
     }
 }

@@ -18,6 +18,8 @@ package struct NodeRecord: Equatable, Sendable {
     package var hasStarted: Bool
     /// Whether the node was removed from its cluster, and so must no longer serve.
     package var isRemoved = false
+    /// Whether the data folder is encrypted.
+    package var isEncrypted = false
     /// The cluster's format version, as this node last learned it.
     package var clusterVersion = FormatVersions.program.min
     /// The highest assigned node number; see `ReplicaHost.nodeLast`. Always written together with
@@ -74,10 +76,12 @@ package struct NodeRecord: Equatable, Sendable {
     }
 
     private static let version = 1
+    /// Older releases refuse this version. They would take encrypted files for damaged ones.
+    private static let encryptedVersion = 2
 
     package var text: String {
         let value = object([
-            "version": number(Self.version),
+            "version": number(isEncrypted ? Self.encryptedVersion : Self.version),
             "cluster": .string(cluster.hex),
             "node": .string(node.description),
             "incarnation": .string(hexDigits(incarnation.rawValue)),
@@ -106,7 +110,8 @@ package struct NodeRecord: Equatable, Sendable {
     package init?(_ text: String) {
         let limits = JSONLimits(byteCountMax: 1 << 20, depthMax: 4)
         guard let value = try? JSONValue(parsing: Array(text.utf8), limits: limits),
-            value["version"]?.integer == Self.version,
+            let version = value["version"]?.integer,
+            version == Self.version || version == Self.encryptedVersion,
             let cluster = value["cluster"]?.string.flatMap(ClusterID.init(hex:)),
             let node = value["node"]?.string.flatMap({ UInt64($0) }),
             let incarnation = value["incarnation"]?.string.flatMap({ UInt64($0, radix: 16) }),
@@ -120,6 +125,7 @@ package struct NodeRecord: Equatable, Sendable {
             store: StoreID(high: store.high, low: store.low), isFounder: isFounder, peers: peers)
         self.hasStarted = hasStarted
         self.isRemoved = isRemoved
+        isEncrypted = version == Self.encryptedVersion
         // `clusterVersion` is absent in records from before a cluster's first version upgrade.
         clusterVersion = value["clusterVersion"]?.integer.flatMap { UInt32(exactly: $0) } ?? 1
         self.clientAddresses = clientAddresses

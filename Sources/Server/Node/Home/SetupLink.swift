@@ -20,7 +20,7 @@ package struct SetupLink: Sendable {
     private let verifier: PasswordVerifier
 
     static func markPending(in folder: DataFolder) throws {
-        try SmallFile.write(noPassword + "\n", to: folder.path + "/" + fileName)
+        try folder.writeSecret(noPassword + "\n", to: fileName)
     }
 
     /// Returns nil if the folder's cluster needs no setup link.
@@ -37,8 +37,7 @@ package struct SetupLink: Sendable {
     /// Activates this setup link and revokes the previous one. Returns nil if setup is already
     /// complete. It is safe to call this again after an error.
     package func activate() async throws -> LoginLink? {
-        let path = folder.path + "/" + Self.fileName
-        let pending = try SmallFile.text(at: path).split(separator: "\n").map { String($0) }
+        let pending = try folder.readSecret(Self.fileName).split(separator: "\n").map { String($0) }
         guard let found = try await administrator(),
             pending.contains(Self.line(for: found.credentials.password))
         else {
@@ -46,7 +45,7 @@ package struct SetupLink: Sendable {
             return nil
         }
         let lines = [Self.line(for: found.credentials.password), Self.line(for: verifier)]
-        try SmallFile.write(lines.joined(separator: "\n") + "\n", to: path)
+        try folder.writeSecret(lines.joined(separator: "\n") + "\n", to: Self.fileName)
         // `SetPassword` is conditional on the account's revision, so it can't overwrite a password
         // that the user sets concurrently.
         let account = found.account

@@ -42,6 +42,13 @@ extension GaugeList {
         counter("cairn_storage_maintenance_failures_total", "Failed steps of background tasks.") {
             Int(clamping: $0.maintenanceFailureCount)
         }
+        gauge("cairn_encrypted", "1 if all of the node's files use its current data key.") {
+            $0.encryption?.isConverting == false ? 1 : 0
+        }
+        gauge("cairn_encryption_pending_bytes", "Size of the chunks that must still be encrypted.")
+        {
+            Int(clamping: $0.encryption?.byteCountLeft ?? 0)
+        }
     }
 
     private mutating func storageGauge(

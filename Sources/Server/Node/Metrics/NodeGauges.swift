@@ -29,6 +29,8 @@ package struct NodeMetricsSnapshot: Sendable {
     /// Why a search index makes no progress.
     package var searchProblem: String?
     package var storage: StorageReport?
+    /// Nil if the data folder is plain.
+    package var encryption: EncryptionReport?
     /// The time until the node's certificate expires. Nil if it can't be read.
     package var certificateTime: Duration?
 

@@ -65,10 +65,13 @@ package final class Replicas: Sendable {
         setup.settings.queryLaneCount = min(max(4, EventLoop.coreCount), 16)
         let cluster = record.cluster
         setup.peerName = { ClusterCertificateAuthority.peerName(of: $0, in: cluster) }
-        let world = try World.system(folder: folder.replicas, tls: tls)
+        let system = try World.system(folder: folder.replicas, tls: tls)
+        let world = World(
+            clock: system.clock, files: try folder.files(in: "replicas"), messages: system.messages,
+            random: system.random, makeLane: system.makeLane)
         let place = folder.replicas
         let (store, waiting, watch) = (LastOpenedStore(), PendingCalls(), DriveChangeNotifier())
-        var settings = RocksStore.Settings()
+        var settings = folder.storeSettings
         // Half of the cache holds rows that the drives' state machines read often, and half holds
         // RocksDB blocks. A cached row takes a tenth of the memory of the blocks that contain it.
         let rowByteCount = cacheByteCount / 2

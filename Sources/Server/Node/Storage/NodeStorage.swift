@@ -32,13 +32,14 @@ package final class NodeStorage: Sendable {
     static func place(in folder: DataFolder) throws -> StorageNode.Disk {
         let path = folder.path + "/chunks"
         try SmallFile.makeFolder(path)
-        try SmallFile.makeFolder(path + "/volumes")
-        return StorageNode.Disk(try OSFileSystem(root: path + "/volumes")) {
+        var disk = StorageNode.Disk(try folder.files(in: DataFolder.volumes)) {
             () throws(StoreError) in
-            var settings = RocksStore.Settings()
+            var settings = folder.storeSettings
             settings.byteCountCached = 64 << 20
             return try RocksStore(in: path + "/index", settings)
         }
+        disk.retiredVolumes = folder.encryption?.outdatedVolumes.withLock { $0 }?.sorted() ?? []
+        return disk
     }
 
     private final class MemberPublicKeys: Sendable {

@@ -110,6 +110,7 @@ struct BackupCommands {
                 sections: [
                     ArchiveFlags.section, HelpSection("Backup", [at, AdminCommands.dryRun]),
                     HelpSection("Cluster", [InitFlags.data, InitFlags.name, Terminal.json]),
+                    HelpSection("Encryption of the new node", InitFlags.nodeKey.keys),
                 ],
                 action: .backupRestore),
             ArchiveKeyCommands.command,
@@ -433,8 +434,13 @@ struct BackupCommands {
                     + BackupTime.text(of: moment)
             ])
         }
+        let key = try InitFlags.nodeKey.source(settings)?.read()
+        if key == nil, try ArchiveFlags.unlock.source(settings) != nil {
+            Terminal.say("The new node won't be encrypted, because --node-key-file is not given.\n")
+        }
         let made = try await nodeFolders.restore(
-            archive, backup.manifest, at: moment, to: path, naming: settings[InitFlags.name])
+            archive, backup.manifest, at: moment, to: path, naming: settings[InitFlags.name],
+            key: key)
         let lostFiles = made.lost.versions.map { version in
             object([
                 ("owner", .string(version.owner)), ("path", .string(version.path)),
@@ -457,7 +463,7 @@ struct BackupCommands {
 
             Next steps:
 
-                cairn server --data \(path)
+                cairn server --data \(path)\(key == nil ? "" : " --key-file FILE")
                 export CAIRN_ADMIN_TOKEN=\(made.token.text)
                 cairn admin status
             """,

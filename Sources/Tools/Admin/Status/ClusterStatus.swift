@@ -279,7 +279,7 @@ struct ClusterStatus: Sendable {
                 advice.append("node \(node.number): \(problem.message)")
             }
         }
-        advice += storage.advice
+        advice += storage.advice + encryptionAdvice
         advice += jobs.flatMap(\.advice)
         if infectedCount > 0 {
             advice.append(
@@ -365,7 +365,7 @@ struct ClusterStatus: Sendable {
             isWell ? [] : ["", "Raft groups, with the nodes that replicate them:", groupTable]
         let lines =
             [isWell ? "Healthy" : caveat ?? halt ?? trouble, "", nodeTable, ""]
-            + toleranceLines + shardLines + groupLines
+            + toleranceLines + shardLines + encryptionLines + groupLines
             + (advice.isEmpty ? [] : ["", "Next:"] + advice.map { "  " + $0 })
         return lines.joined(separator: "\n")
     }
@@ -425,6 +425,7 @@ extension ClusterStatus.Node {
             ),
             ("public_url", node.row.publicURL.map { .string($0) } ?? .null),
             ("software", status.map { .string($0.software) } ?? .null),
+            ("encryption", encryptionJSON),
             ("leaders", JSON.number(leaderCount)),
             (
                 "problems",

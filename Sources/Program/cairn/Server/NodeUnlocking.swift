@@ -1,0 +1,50 @@
+internal import Admin
+internal import Encryption
+internal import Glibc
+internal import Node
+internal import Platform
+internal import Telemetry
+
+extension DataFolder {
+    /// Opens the folder of a node that is about to start, and converts its files if that is due.
+    /// Waits for as long as the key is absent.
+    static func open(
+        _ path: String, unlockingWith source: UnlockKeySource?, logger: Logger
+    ) async throws -> DataFolder {
+        guard let source else { return try DataFolder(path) }
+        // Waiting and converting may take long, and are safe to interrupt.
+        Signals.exitOnStop()
+        defer { Signals.hold() }
+        var folder = try DataFolder(path, key: await key(from: source, logger: logger))
+        if case .file(let file) = source, let device = device(of: file) {
+            folder.isKeyBesideData = ["", "/replicas", "/chunks"].contains {
+                Self.device(of: path + $0) == device
+            }
+        }
+        guard try folder.isNodes else { return folder }
+        let damaged = try folder.convert { logger.info("converting files to the current data key") }
+        for file in damaged {
+            logger.warning("file not converted: its header is damaged", ["file": .text(file)])
+        }
+        return folder
+    }
+
+    private static func key(from source: UnlockKeySource, logger: Logger) async throws -> UnlockKey
+    {
+        var attemptCount = 0
+        while true {
+            do { return try source.read() } catch let error as UnlockKeySource.Absent {
+                if attemptCount % 30 == 0 {
+                    logger.warning("waiting for the key", ["reason": .text("\(error)")])
+                }
+            }
+            attemptCount += 1
+            try await Task.sleep(for: .seconds(2))
+        }
+    }
+
+    private static func device(of path: String) -> dev_t? {
+        var status = stat()
+        return unsafe stat(path, &status) == 0 ? status.st_dev : nil
+    }
+}

@@ -1,0 +1,218 @@
+internal import Encryption
+package import NativeClient
+internal import Platform
+internal import Replication
+internal import RocksDB
+internal import Synchronization
+package import World
+
+/// The keys of an encrypted data folder, and the progress of its conversion.
+final class FolderEncryption: Sendable {
+    /// The keyring as it was when the folder was opened. A new one isn't on the disk yet.
+    let keyring: Keyring
+    let keys: DataKeys
+    /// The volumes that are plain or use an older key. Nil unless the folder is being converted.
+    let outdatedVolumes = Mutex<Set<String>?>(nil)
+
+    init(_ keyring: Keyring, _ key: UnlockKey) throws(KeyError) {
+        self.keyring = keyring
+        keys = try keyring.unlock(with: key)
+    }
+
+    var isConverting: Bool { outdatedVolumes.withLock { $0 != nil } }
+}
+
+/// Encryption at rest. A **conversion** brings all files under the current data key:
+///
+/// 1. The first key writes the marker `converting`, then the keyring, then a `node.json` that older
+///    releases refuse. `cairn key renew` only changes the keyring.
+/// 2. Each start rewrites the files that need it, except volumes. Storage maintenance retires those.
+/// 3. Then the older data keys and the marker are removed.
+///
+/// Files pass for plain only while the marker exists. A crash at any step repeats the steps.
+extension DataFolder {
+    static let keyringName = LocalAdminAccess.keyringName
+    private static let markerName = "converting"
+    static let volumes = "chunks/volumes"
+    /// The secrets outside the folders that are converted whole.
+    private static let secretNames = [
+        "tls/authority.key", "tls/node.key", LocalAdminAccess.tokenName, SetupLink.fileName,
+    ]
+
+    /// Returns nil for a plain folder without a key. This changes nothing on the disk.
+    static func unlock(_ path: String, with key: UnlockKey?) throws -> FolderEncryption? {
+        let names = try SmallFile.names(in: path)
+        // The keyring of an interrupted attempt to fill the folder protects nothing.
+        let isInUse = names.contains("node.json") || names.contains("standby.json")
+        guard isInUse, let keyring = try KeyringFile(in: path).read() else {
+            let record = (try? SmallFile.text(at: path + "/node.json")).flatMap(NodeRecord.init)
+            // Only a node can be converted.
+            if record?.isEncrypted == true || isInUse && !names.contains("node.json") && key != nil
+            {
+                throw UnusableFolder.noKeyring(path)
+            }
+            return try key.map { try FolderEncryption(Keyring(unlockKey: $0), $0) }
+        }
+        guard let key else { throw UnusableFolder.needsKey(path) }
+        do { return try FolderEncryption(keyring, key) } catch {
+            throw UnusableFolder.locked(path, error)
+        }
+    }
+
+    /// Gives an empty folder its keyring, or removes the one that an interrupted attempt has left.
+    func resetKeyring() throws {
+        if let encryption { return try KeyringFile(in: path).write(encryption.keyring) }
+        try removeIfPresent(Self.keyringName)
+    }
+
+    private func removeIfPresent(_ name: String) throws(FileError) {
+        let root = try OSFileSystem(root: path)
+        do { try root.remove(name) } catch {
+            guard error.kind == .notFound else { throw error }
+            return
+        }
+        try root.syncFolder(".")
+    }
+
+    // MARK: Files
+
+    /// The files in a subfolder, which is created if it is missing. They are encrypted if the node
+    /// is. All that a node stores must go through this, or use `storeSettings`. This call blocks.
+    package func files(in subfolder: String) throws(FileError) -> any FileSystem {
+        try SmallFile.makeFolder("\(path)/\(subfolder)")
+        let mayBePlain = subfolder == Self.volumes && Self.hasMarker(path)
+        let outdated = mayBePlain ? encryption?.outdatedVolumes.withLock { $0 } : nil
+        return try files(at: "\(path)/\(subfolder)") { outdated?.contains($0) == true }
+    }
+
+    private func files(
+        at root: String, mayBePlain: @escaping @Sendable (String) -> Bool = { _ in false }
+    ) throws(FileError) -> any FileSystem {
+        let base = try OSFileSystem(root: root)
+        guard let keys = encryption?.keys else { return base }
+        return EncryptedFileSystem(base, keys: keys, random: SystemRandom(), mayBePlain: mayBePlain)
+    }
+
+    /// The settings from which those of each RocksDB store in this folder must start.
+    var storeSettings: RocksStore.Settings {
+        var settings = RocksStore.Settings()
+        settings.keys = encryption?.keys
+        return settings
+    }
+
+    /// Reads a small file that is encrypted if the node is.
+    func readSecret(_ name: String) throws(FileError) -> String {
+        guard encryption != nil else { return try SmallFile.text(at: "\(path)/\(name)") }
+        let buffer = AlignedBuffer(capacity: 16 * AlignedBuffer.alignment)
+        try files(at: path).open(name, OpenMode(.mustExist, isReadOnly: true))
+            .read(into: buffer, at: 0)
+        return buffer.withBytes {
+            unsafe $0.withUnsafeBytes { unsafe String(decoding: $0, as: UTF8.self) }
+        }
+    }
+
+    /// Replaces such a file atomically and durably.
+    func writeSecret(_ text: String, to name: String) throws(FileError) {
+        guard encryption != nil else { return try SmallFile.write(text, to: "\(path)/\(name)") }
+        let bytes = Array(text.utf8)
+        let buffer = AlignedBuffer(
+            capacity: (bytes.count / AlignedBuffer.alignment + 1) * AlignedBuffer.alignment)
+        _ = unsafe buffer.append(bytes.span.bytes)
+        let draft = name + ".new"
+        try removeIfPresent(draft)
+        let file = try files(at: path).open(draft, OpenMode(.mustBeNew))
+        try file.write([buffer], at: 0)
+        try file.syncData()
+        try SmallFile.rename("\(path)/\(draft)", to: "\(path)/\(name)")
+    }
+
+    /// Lets `cairn admin --data` work without the key. Returns nil for a plain folder.
+    package func openAdminSocket() throws -> AdminSocket? {
+        guard encryption != nil else { return nil }
+        let name = LocalAdminAccess.tokenName
+        let admin = try SmallFile.names(in: path).contains(name) ? try readSecret(name) : nil
+        return try AdminSocket(
+            in: path,
+            serving: AdminSocket.Tokens(
+                admin: admin.map { String($0.prefix { !$0.isNewline }) },
+                owner: try ownersToken()?.text))
+    }
+
+    // MARK: Conversion
+
+    private static func hasMarker(_ path: String) -> Bool {
+        (try? SmallFile.names(in: path))?.contains(markerName) == true
+    }
+
+    /// Runs steps 1 and 2, before the node starts. `willRewrite` is called if there is work. Returns
+    /// the files that no key can read, because their headers are damaged. This call blocks.
+    package func convert(willRewrite: () -> Void) throws -> [String] {
+        guard let encryption else { return [] }
+        let record = try readRecord()
+        if !record.isEncrypted {
+            try SmallFile.write("", to: "\(path)/\(Self.markerName)")
+            if try KeyringFile(in: path).read() == nil { try resetKeyring() }
+            try write(record)
+        }
+        let names = try SmallFile.names(in: path)
+        let mayBePlain = names.contains(Self.markerName)
+        guard mayBePlain || !encryption.keys.older.isEmpty else { return [] }
+        let chunks = names.contains("chunks") ? try SmallFile.names(in: path + "/chunks") : nil
+        // The end of the conversion would drop the key of a disk that only isn't mounted.
+        if chunks?.contains("index") == false, !encryption.keys.older.isEmpty {
+            throw UnusableFolder.noChunks(path + "/chunks")
+        }
+        willRewrite()
+        let root = try OSFileSystem(root: path)
+        let files = EncryptedFileSystem(root, keys: encryption.keys, random: SystemRandom()) { _ in
+            mayBePlain
+        }
+        for name in Self.secretNames {
+            try removeIfPresent(name + ".new")
+            do { try files.convert(name) } catch {
+                guard error.kind == .notFound else { throw error }
+            }
+        }
+        // Rendering thumbnails again on demand is cheaper than delaying the start for each of them.
+        if names.contains("pictures") {
+            for name in try root.list("pictures") where name != "lost+found" {
+                try Self.removeTree("pictures/" + name, in: root)
+            }
+            try root.syncFolder("pictures")
+        }
+        var damaged: [String] = []
+        for name in ["replicas", "chunks", "search"] where names.contains(name) {
+            damaged += try files.convertTree(name, mode: Self.cipherMode).damaged
+        }
+        let volumes = chunks?.contains("volumes") == true ? try root.list(Self.volumes) : []
+        let outdated = try volumes.filter {
+            try $0 != "lost+found" && !files.isUnderCurrentKey("\(Self.volumes)/\($0)")
+        }
+        encryption.outdatedVolumes.withLock { $0 = Set(outdated) }
+        return damaged
+    }
+
+    /// Returns nil for the folders that the start doesn't convert.
+    private static func cipherMode(of path: String) -> CipherMode? {
+        if path == volumes || path.hasSuffix("/lost+found") { return nil }
+        // This includes the stores that were set aside, which an operator may put back.
+        let isRocksDB = path.split(separator: "/").dropLast().contains {
+            $0 == "index" || $0.hasPrefix(Node.stateFolder)
+        }
+        return isRocksDB && !path.hasPrefix("search/") ? .ctr : .xts
+    }
+
+    /// Runs step 3, once the outdated volumes are gone. Returns false while a missing disk with
+    /// replicas may still come back. This call blocks.
+    func finishConversion() throws -> Bool {
+        guard let encryption else { return true }
+        guard try readRecord().former.isEmpty else { return false }
+        try KeyringFile(in: path).change { keyring in
+            // If the key was renewed again since the start, all files use an older key.
+            if keyring.currentKeyID == encryption.keys.current.id { keyring.removeOlderKeys() }
+        }
+        try removeIfPresent(Self.markerName)
+        encryption.outdatedVolumes.withLock { $0 = nil }
+        return true
+    }
+}
