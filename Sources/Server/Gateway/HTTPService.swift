@@ -1,5 +1,6 @@
 internal import APIModel
 internal import DAV
+internal import Encryption
 internal import Files
 internal import Frontend
 package import HTTP
@@ -26,6 +27,7 @@ package final class HTTPService: Sendable {
     private let metricsServer: Server?
     private let jobs: BackgroundJobs
     private let indexing: SearchIndexing
+    private let workFolder: WorkFolder
     private let sampling: Task<Void, Never>
     private let proxyWatching: Task<Void, Never>
 
@@ -47,10 +49,16 @@ package final class HTTPService: Sendable {
         var files = try Self.files(of: node, authenticator)
         let queries = QueryEmbeddings(EmbeddingsHealth(authenticator))
         files.embedder = queries
-        indexing = try await SearchIndexing(files, queries, authenticator, node: node, folder)
+        let disk = try folder.files(in: ".")
+        indexing = try await SearchIndexing(files, queries, authenticator, node: node, disk)
+        workFolder = WorkFolder(in: folder.path, isInMemory: disk is EncryptedFileSystem)
+        let thumbnails = try Thumbnails(in: folder.path, disk, workFolder, files, admission) {
+            try EventLoop(name: $0, mayBlock: true)
+        }
         let embedding = EmbeddingJobs(
             files: files, authenticator: authenticator, health: queries.health)
-        let (services, handlers) = try Self.services(of: node, files, folder, admitter, history)
+        let (services, handlers) = try Self.services(
+            of: node, files, thumbnails, workFolder, admitter, history)
         let scanner = ScanJobs(socket: settings.clamdSocket, files, authenticator)
         let mailer = Mailer(authenticator)
         node.mail.setService { Array(try await mailer.answer($0).utf8) }
@@ -153,6 +161,7 @@ package final class HTTPService: Sendable {
         for server in servers { await server.stop(within: time) }
         await metricsServer?.stop(within: time)
         await indexing.stop()
+        workFolder.close()
     }
 
     private static func authenticator(
@@ -183,13 +192,10 @@ package final class HTTPService: Sendable {
     }
 
     private static func services(
-        of node: NodeServer, _ files: Files, _ folder: DataFolder, _ admitter: RequestAdmitter,
+        of node: NodeServer, _ files: Files, _ thumbnails: Thumbnails, _ workFolder: WorkFolder,
+        _ admitter: RequestAdmitter,
         _ history: ActivityHistory
     ) throws -> (ServiceTable, [any JobHandler]) {
-        let authenticator = admitter.authenticator
-        let thumbnails = try Thumbnails(
-            in: folder.path + "/pictures", files, authenticator.admission
-        ) { try EventLoop(name: $0, mayBlock: true) }
         let rest = RESTService(
             files, admitter, thumbnails,
             node: RESTService.Node(
@@ -211,7 +217,7 @@ package final class HTTPService: Sendable {
             rootS3: S3Service(files, admitter, prefix: "", reserving: ServiceTable.siteNames),
             soleS3: S3Service(files, admitter, prefix: ""))
         let textJobs: [any JobHandler] = [JobKind.text, .ocr].map { kind in
-            TextJobs(kind, in: folder.path + "/pictures", files) {
+            TextJobs(kind, in: workFolder, files) {
                 try EventLoop(name: $0, mayBlock: true)
             }
         }

@@ -17,12 +17,12 @@ final class SearchIndexing: Sendable {
 
     init(
         _ files: Files, _ queries: QueryEmbeddings, _ authenticator: Authenticator,
-        node: NodeServer, _ folder: DataFolder
+        node: NodeServer, _ disk: any FileSystem
     )
         async throws
     {
         let indexer = SearchIndexer(
-            files, disk: try OSFileSystem(root: folder.path),
+            files, disk: disk,
             byteCountFreeMin: Self.byteCountFreeMin,
             on: try EventLoop(name: "search", mayBlock: true))
         self.indexer = indexer

@@ -109,7 +109,7 @@ struct SandboxedTool {
     /// Further options for bubblewrap.
     var options: [String]
     let processorSeconds: Int
-    let outputByteCountMax: Int
+    var outputByteCountMax: Int
     let temporaryByteCountMax: Int
 
     init(

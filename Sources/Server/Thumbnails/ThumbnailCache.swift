@@ -6,8 +6,11 @@ internal import World
 /// generation. When that is full, the old generation is emptied and the two swap. A hit in the old
 /// generation is promoted.
 actor ThumbnailCache {
+    /// The cache's folder in the data folder.
+    static let folder = "pictures"
     private static let byteCountMaxOfEach = 512 << 20
-    private let folders: [String]
+    private static let (young, old) = (folder + "/new", folder + "/old")
+    private let disk: any FileSystem
     private let lane: any Lane
     private var byteCount: Int
 
@@ -15,26 +18,23 @@ actor ThumbnailCache {
         unsafe lane.asUnownedSerialExecutor()
     }
 
-    /// A full disk disables thumbnails, but nothing else. The executor `lane` must allow blocking.
-    init(in folder: String, on lane: any Lane) {
-        let folders = ["\(folder)/new", "\(folder)/old"]
-        self.folders = folders
+    /// `disk` has the files of `dataFolder`. A full disk disables thumbnails, but nothing else. The
+    /// executor `lane` must allow blocking.
+    init(in dataFolder: String, _ disk: any FileSystem, on lane: any Lane) {
+        self.disk = disk
         self.lane = lane
-        for path in [folder] + folders { try? SmallFile.makeFolder(path) }
-        // Remove leftovers from a crash.
-        for name in (try? SmallFile.names(in: folder)) ?? [] where name.hasPrefix("work-") {
-            Self.remove("\(folder)/\(name)")
-        }
-        byteCount = ((try? SmallFile.names(in: folders[0])) ?? []).reduce(0) { sum, name in
+        for path in [Self.folder, Self.young, Self.old] { try? disk.makeFolder(path) }
+        byteCount = ((try? disk.list(Self.young)) ?? []).reduce(0) { sum, name in
+            // Opening each encrypted file would delay the start.
             var status = stat()
-            let isFound = unsafe stat("\(folders[0])/\(name)", &status) == 0
+            let isFound = unsafe stat("\(dataFolder)/\(Self.young)/\(name)", &status) == 0
             return sum + (isFound ? Int(status.st_size) : 0)
         }
     }
 
     func thumbnail(_ name: String) -> [UInt8]? {
-        if let bytes = Self.bytes(of: "\(folders[0])/\(name)") { return bytes }
-        guard let bytes = Self.bytes(of: "\(folders[1])/\(name)") else { return nil }
+        if let bytes = try? read("\(Self.young)/\(name)") { return bytes }
+        guard let bytes = try? read("\(Self.old)/\(name)") else { return nil }
         put(bytes, name)
         return bytes
     }
@@ -44,16 +44,35 @@ actor ThumbnailCache {
         byteCount += bytes.count
         if byteCount > Self.byteCountMaxOfEach {
             byteCount = bytes.count
-            Self.remove(folders[1])
-            _ = unsafe rename(folders[0], folders[1])
-            try? SmallFile.makeFolder(folders[0])
+            for name in (try? disk.list(Self.old)) ?? [] {
+                try? disk.remove("\(Self.old)/\(name)")
+            }
+            try? disk.rename(Self.young, to: Self.old)
+            try? disk.makeFolder(Self.young)
         }
-        let path = "\(folders[0])/\(name)"
-        let file = unsafe open(path + ".part", O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
-        guard file >= 0 else { return }
-        let count = unsafe bytes.withUnsafeBytes { unsafe write(file, $0.baseAddress, $0.count) }
-        close(file)
-        if count == bytes.count { _ = unsafe rename(path + ".part", path) }
+        try? write(bytes, to: "\(Self.young)/\(name)")
+    }
+
+    private func write(_ bytes: [UInt8], to path: String) throws(FileError) {
+        guard !bytes.isEmpty else { return }
+        let (draft, buffer) = (path + ".part", Self.buffer(for: bytes.count))
+        _ = unsafe buffer.append(bytes.span.bytes)
+        try? disk.remove(draft)
+        try disk.open(draft, OpenMode(.mustBeNew)).write([buffer], at: 0)
+        try disk.rename(draft, to: path)
+    }
+
+    private func read(_ path: String) throws(FileError) -> [UInt8]? {
+        let file = try disk.open(path, OpenMode(.mustExist, isReadOnly: true))
+        let size = try file.byteCount()
+        guard 1...Thumbnails.byteCountMax ~= size else { return nil }
+        let buffer = Self.buffer(for: size)
+        try file.read(into: buffer, at: 0)
+        return buffer.byteCount == size ? unsafe Array(buffer.storage) : nil
+    }
+
+    private static func buffer(for byteCount: Int) -> AlignedBuffer {
+        AlignedBuffer(capacity: (byteCount / AlignedBuffer.alignment + 1) * AlignedBuffer.alignment)
     }
 
     /// Removes a folder and the files in it.

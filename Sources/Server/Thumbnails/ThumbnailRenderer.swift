@@ -14,7 +14,8 @@ actor ThumbnailRenderer {
     typealias Work<Result> =
         @Sendable (isolated ThumbnailRenderer, Workspace) async throws -> Result
 
-    private let folder: String
+    private let name: String
+    private let workFolder: WorkFolder
     private let lane: any Lane
     private var source: (any File)?
     private var startsAsPDF = false
@@ -23,8 +24,9 @@ actor ThumbnailRenderer {
         unsafe lane.asUnownedSerialExecutor()
     }
 
-    init(in folder: String, on lane: any Lane) {
-        self.folder = folder
+    init(_ name: String, in workFolder: WorkFolder, on lane: any Lane) {
+        self.name = name
+        self.workFolder = workFolder
         self.lane = lane
     }
 
@@ -33,7 +35,7 @@ actor ThumbnailRenderer {
         _ kind: SourceFileType, _ size: Thumbnails.Size, wantsBlurHash: Bool,
         fetch: @Sendable () async throws -> Void
     ) async throws -> Output? {
-        try SmallFile.makeFolder(folder)
+        let folder = try workFolder.makeFolder(name)
         defer {
             source = nil
             ThumbnailCache.remove(folder)
@@ -57,20 +59,24 @@ actor ThumbnailRenderer {
     func withWorkspace<Result: Sendable>(isBackground: Bool, _ work: Work<Result>) async throws
         -> Result
     {
-        try SmallFile.makeFolder(folder)
+        let folder = try workFolder.makeFolder(name)
         defer {
             source = nil
             ThumbnailCache.remove(folder)
         }
-        return try await work(self, Workspace(folder: folder, isBackground: isBackground))
+        let workspace = Workspace(
+            folder: folder, fileByteCountMax: workFolder.fileByteCountMax,
+            isBackground: isBackground)
+        return try await work(self, workspace)
     }
 
     /// Writes a whole version into the workspace, as its source.
     func fetch(
-        _ content: FileContent, from files: Files, reserve: FairShare.Lease? = nil,
-        for caller: Caller
+        _ content: FileContent, from files: Files, into workspace: Workspace,
+        reserve: FairShare.Lease? = nil, for caller: Caller
     ) async throws {
-        source = try OSFileSystem(root: folder).open(Workspace.source, OpenMode(.mustBeNew))
+        source = try OSFileSystem(root: workspace.folder).open(
+            Workspace.source, OpenMode(.mustBeNew))
         try await Self.copy(content, from: files, to: self, reserve, caller)
     }
 

@@ -42,12 +42,12 @@ package actor Thumbnails {
 
     /// The size limit for a rendered thumbnail.
     static let byteCountMax = 4 << 20
-    /// The size limit for images and documents, which are read in full.
-    private static let sourceByteCountMax: UInt64 = 200 << 20
     /// Only a video's beginning and end are read. Many videos have their index at the end.
     private static let beginningByteCount: UInt64 = 32 << 20
     private static let endByteCount: UInt64 = 16 << 20
 
+    /// The size limit for images and documents, which are read in full.
+    let sourceByteCountMax: Int
     let files: Files
     private let admission: Admission
     let cache: ThumbnailCache
@@ -65,19 +65,22 @@ package actor Thumbnails {
         unsafe lane.asUnownedSerialExecutor()
     }
 
-    /// `makeLane` returns a new serial executor with the given name, which must allow blocking.
+    /// `disk` has the files of `dataFolder`. `makeLane` returns a new serial executor with the given
+    /// name, which must allow blocking.
     package init(
-        in folder: String, _ files: Files, _ admission: Admission,
+        in dataFolder: String, _ disk: any FileSystem, _ workFolder: WorkFolder, _ files: Files,
+        _ admission: Admission,
         makeLane: (String) throws -> any Lane
     ) rethrows {
         self.files = files
         self.admission = admission
         let lane = try makeLane("thumbnails")
         self.lane = lane
-        cache = ThumbnailCache(in: folder, on: lane)
-        documents = DocumentCache(in: folder)
+        cache = ThumbnailCache(in: dataFolder, disk, on: lane)
+        documents = DocumentCache(in: workFolder)
+        sourceByteCountMax = workFolder.fileByteCountMax
         idleRenderers = try (0..<admission.thumbnails.limits.total).map {
-            ThumbnailRenderer(in: "\(folder)/work-\($0)", on: try makeLane("renderer-\($0)"))
+            ThumbnailRenderer("\($0)", in: workFolder, on: try makeLane("renderer-\($0)"))
         }
     }
 
@@ -94,7 +97,7 @@ package actor Thumbnails {
     package func thumbnail(of content: FileContent, _ size: Size, for caller: Caller) async throws
         -> Thumbnail
     {
-        let source = try Self.source(of: content)
+        let source = try self.source(of: content)
         let name = Self.name(of: content, size)
         let reserveByteCount = files.reserveByteCount(for: content)
         while true {
@@ -113,7 +116,12 @@ package actor Thumbnails {
             // Another request may have rendered this thumbnail, or failed to, in the meantime.
             try failures.check(source, at: lane.clock.now())
             guard await cache.thumbnail(name) == nil else { continue }
-            let output = try await render(content, source, size, reserve, for: caller)
+            let output: ThumbnailRenderer.Output
+            do {
+                output = try await render(content, source, size, reserve, for: caller)
+            } catch let error as SandboxFailure {
+                throw Self.noThumbnail("the server can't render thumbnails now: \(error)")
+            }
             if let blurHash = output.blurHash {
                 // A failure to store the BlurHash is harmless: rendering another thumbnail size
                 // stores it again.
@@ -137,7 +145,7 @@ package actor Thumbnails {
     /// has no thumbnail.
     func renderInAdvance(_ content: FileContent, for caller: Caller) async throws -> String? {
         do {
-            let source = try Self.source(of: content)
+            let source = try self.source(of: content)
             try failures.check(source, at: lane.clock.now())
             let (share, reserve) = try await acquireRenderer(
                 and: files.reserveByteCount(for: content), for: caller)
@@ -182,19 +190,20 @@ package actor Thumbnails {
 
     // MARK: Rendering
 
-    private static func source(of content: FileContent) throws -> Source {
+    private func source(of content: FileContent) throws -> Source {
         guard let kind = SourceFileType(mediaType: content.mediaType), content.byteCount > 0,
             kind == .video || content.byteCount <= sourceByteCountMax
         else {
-            throw noThumbnail(
-                "thumbnails exist only for videos, and for images and PDFs up to 200 MB")
+            throw Self.noThumbnail(
+                "thumbnails exist only for videos, and for images and PDFs up to "
+                    + "\(sourceByteCountMax >> 20) MB")
         }
         guard Sandbox.hasPrograms(for: kind) else {
-            throw noThumbnail(
+            throw Self.noThumbnail(
                 "thumbnails are off; the packages bubblewrap, libvips-tools and, for videos, "
                     + "ffmpeg are needed for them")
         }
-        return Source(version: version(of: content), kind: kind)
+        return Source(version: Self.version(of: content), kind: kind)
     }
 
     /// Returns the byte ranges that a thumbnail is rendered from.

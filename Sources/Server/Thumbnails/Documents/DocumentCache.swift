@@ -3,34 +3,33 @@ internal import Platform
 internal import Synchronization
 internal import World
 
-/// Keeps the PDFs that are being viewed on disk, so that each page needn't fetch or convert its
-/// document again. A workspace gets a hard link, so eviction never disturbs it. All calls block.
+/// Keeps the PDFs that are being viewed, so that each page needn't fetch or convert its document
+/// again. A workspace gets a hard link, so eviction never disturbs it. All calls block.
 final class DocumentCache: Sendable {
     private struct Entry {
         let name: String
+        let path: String
         let byteCount: Int
         var used: Instant
     }
 
     /// A document is removed when it hasn't been used for this long.
     static let lifetime = Duration.seconds(600)
-    private static let byteCountMax = 512 << 20
     private static let countMax = 64
 
-    private let folder: String
+    private let folder: WorkFolder
     /// The least recently used document comes first.
     private let entries = Mutex<[Entry]>([])
 
-    /// `ThumbnailCache` removes the folder at each start.
-    init(in parent: String) { folder = parent + "/work-documents" }
+    init(in folder: WorkFolder) { self.folder = folder }
 
     /// Links a cached document to `path`. Returns false if it isn't cached.
     func link(_ name: String, to path: String) -> Bool {
         entries.withLock { entries in
             guard let index = entries.firstIndex(where: { $0.name == name }) else { return false }
             var entry = entries.remove(at: index)
-            guard unsafe Glibc.link("\(folder)/\(name)", path) == 0 else {
-                _ = unsafe unlink("\(folder)/\(name)")
+            guard unsafe Glibc.link(entry.path, path) == 0 else {
+                _ = unsafe unlink(entry.path)
                 return false
             }
             entry.used = SystemClock.shared.now()
@@ -41,10 +40,13 @@ final class DocumentCache: Sendable {
 
     /// Adds the file at `path`. After a failure, the document is fetched again next time.
     func add(_ name: String, from path: String, byteCount: Int) {
-        try? SmallFile.makeFolder(folder)
+        guard let parent = try? folder.makeFolder("documents") else { return }
+        let entry = Entry(
+            name: name, path: "\(parent)/\(name)", byteCount: byteCount,
+            used: SystemClock.shared.now())
         entries.withLock { entries in
-            guard unsafe Glibc.link(path, "\(folder)/\(name)") == 0 else { return }
-            entries.append(Entry(name: name, byteCount: byteCount, used: SystemClock.shared.now()))
+            guard unsafe Glibc.link(path, entry.path) == 0 else { return }
+            entries.append(entry)
         }
         _ = evict()
     }
@@ -55,9 +57,9 @@ final class DocumentCache: Sendable {
         return entries.withLock { entries in
             while let first = entries.first,
                 first.used + Self.lifetime < now || entries.count > Self.countMax
-                    || entries.reduce(0, { $0 + $1.byteCount }) > Self.byteCountMax
+                    || entries.reduce(0, { $0 + $1.byteCount }) > folder.documentsByteCountMax
             {
-                _ = unsafe unlink("\(folder)/\(entries.removeFirst().name)")
+                _ = unsafe unlink(entries.removeFirst().path)
             }
             return !entries.isEmpty
         }

@@ -86,7 +86,7 @@ extension Thumbnails {
         _ name: String, of content: FileContent, for caller: Caller,
         _ rendering: @escaping Rendering
     ) async throws -> Thumbnail {
-        try Self.checkPreviewable(content)
+        try Self.checkPreviewable(content, byteCountMax: sourceByteCountMax)
         if let cached = try await cached(name, for: caller) { return cached }
         try previewFailures.check(name, at: files.clock.now())
         let (share, reserve) = try await acquireRenderer(
@@ -132,7 +132,8 @@ extension Thumbnails {
             if documents.link(version, to: workspace.path("cached")) {
                 return try rendering(workspace, "cached")
             }
-            try await renderer.fetch(content, from: files, reserve: reserve, for: caller)
+            try await renderer.fetch(
+                content, from: files, into: workspace, reserve: reserve, for: caller)
             let isMisnamed = try content.textSource == .pdf && workspace.signature() != .pdf
             if isMisnamed { throw UnreadableDocument(.damaged) }
             let pdf = try workspace.makePDF()
@@ -153,13 +154,13 @@ extension Thumbnails {
 
     // MARK: Refusals
 
-    private static func checkPreviewable(_ content: FileContent) throws {
+    private static func checkPreviewable(_ content: FileContent, byteCountMax: Int) throws {
         let source = content.textSource
         guard source == .pdf || source == .officeXML || source == .legacyOffice else {
             throw noPreview("only PDF and office documents have pages")
         }
         guard content.byteCount > 0 else { throw noPreview("the file is empty") }
-        guard content.byteCount <= SandboxedTool.documentByteCountMax else {
+        guard content.byteCount <= byteCountMax else {
             throw noPreview(UnreadableDocument(.tooLarge))
         }
         let packages: [ToolPackage] = source == .pdf ? [.poppler] : [.poppler, .libreOffice]

@@ -24,6 +24,7 @@ struct Workspace {
     enum Signature { case pdf, zip, compoundFile, richText, unknown }
 
     let folder: String
+    let fileByteCountMax: Int
     /// Background work has the lowest priority and more time, and it ends when its task is cancelled.
     let isBackground: Bool
 
@@ -68,18 +69,20 @@ struct Workspace {
         }
     }
 
-    /// Throws if the disk is so full that an output may be incomplete.
+    /// Throws if the folder is so full that an output may be incomplete.
     func checkSpace() throws {
         var status = statvfs()
         guard unsafe statvfs(folder, &status) == 0, status.f_bavail * status.f_frsize < 1 << 20
         else { return }
-        throw SandboxFailure(description: "the disk of the data folder is full; free some space")
+        throw SandboxFailure(description: "the file system of \(folder) is full; free some space")
     }
 
     private func launch(_ tool: SandboxedTool, _ input: String, _ output: String) throws -> Int32? {
         let file = unsafe open(path(output), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
         guard file >= 0 else { throw FileError("create", path(output), code: errno) }
         close(file)
+        var tool = tool
+        tool.outputByteCountMax = min(tool.outputByteCountMax, fileByteCountMax)
         let command = Sandbox.command(
             tool, from: path(input), to: path(output), niceness: isBackground ? 19 : 10)
         let seconds = isBackground ? 5 * tool.processorSeconds : tool.processorSeconds + 10

@@ -19,17 +19,17 @@ package final class TextJobs: JobHandler {
     }
 
     package let kind: JobKind
-    private let folder: String
+    private let folder: WorkFolder
     private let files: Files
     private let makeLane: @Sendable (String) throws -> any Lane
     /// A renderer is created when all are busy. The job runner limits their number.
     private let renderers = Mutex(Renderers())
     private let isSandboxChecked = Atomic(false)
 
-    /// `kind` is `text` or `ocr`, and `folder` is that of the thumbnails. `makeLane` returns a new
-    /// serial executor with the given name, which must allow blocking.
+    /// `kind` is `text` or `ocr`. `makeLane` returns a new serial executor with the given name,
+    /// which must allow blocking.
     package init(
-        _ kind: JobKind, in folder: String, _ files: Files,
+        _ kind: JobKind, in folder: WorkFolder, _ files: Files,
         makeLane: @escaping @Sendable (String) throws -> any Lane
     ) {
         self.kind = kind
@@ -73,13 +73,13 @@ package final class TextJobs: JobHandler {
     }
 
     private func text(of content: FileContent, for owner: Caller) async throws -> ExtractedText {
-        guard content.byteCount <= SandboxedTool.documentByteCountMax else {
+        guard content.byteCount <= folder.fileByteCountMax else {
             throw UnreadableDocument(.tooLarge)
         }
         if content.textSource == .pdf { try Self.require([.poppler]) }
         let (files, kind) = (files, kind)
         return try await withWorkspace { renderer, workspace in
-            try await renderer.fetch(content, from: files, for: owner)
+            try await renderer.fetch(content, from: files, into: workspace, for: owner)
             let signature = try workspace.signature()
             if kind == .ocr {
                 return try signature == .pdf
@@ -130,7 +130,7 @@ package final class TextJobs: JobHandler {
             if let idle = renderers.idle.popLast() { return idle }
             renderers.count += 1
             let name = "\(kind)-\(renderers.count)"
-            return ThumbnailRenderer(in: "\(folder)/work-\(name)", on: try makeLane(name))
+            return ThumbnailRenderer(name, in: folder, on: try makeLane(name))
         }
         defer { renderers.withLock { $0.idle.append(renderer) } }
         return try await renderer.withWorkspace(isBackground: true, body)

@@ -29,7 +29,7 @@ extension Workspace {
             return ExtractedText(try bytes(of: "text"), isCut: status != 0)
         case .encrypted: throw UnreadableDocument(.encrypted)
         case .tooLarge: throw UnreadableDocument(.tooLarge)
-        case .unwritable: throw SandboxFailure(description: "the text can't be written to disk")
+        case .unwritable: throw SandboxFailure(description: "the text can't be written")
         case nil where status < 128:
             throw SandboxFailure(description: "cairn ended with code \(status) in the sandbox")
         case .damaged, nil: throw UnreadableDocument(.damaged)

@@ -1,0 +1,69 @@
+"""Thumbnails, pages and the search index on an encrypted node."""
+
+import shutil
+import time
+from pathlib import Path
+
+import pytest
+
+MARKER = b"zebrafinchmarker"
+PDF = b"""%%PDF-1.4
+1 0 obj <</Type /Catalog /Pages 2 0 R>> endobj
+2 0 obj <</Type /Pages /Kids [3 0 R] /Count 1>> endobj
+3 0 obj <</Type /Page /Parent 2 0 R /MediaBox [0 0 600 800] /Contents 4 0 R
+  /Resources <</Font <</F <</Type /Font /Subtype /Type1 /BaseFont /Helvetica>>>>>>>> endobj
+4 0 obj <</Length 92>> stream
+BT /F 12 Tf 60 700 Td (This page has enough words to be no scan, and a %s) Tj ET
+endstream endobj
+trailer <</Root 1 0 R>>
+""" % MARKER
+
+
+def eventually(look):
+    end = time.monotonic() + 120
+    while not look():
+        assert time.monotonic() < end, "the expected state was not reached"
+        time.sleep(0.2)
+
+
+def files_with(text, folder):
+    def contains(path):
+        try:
+            return path.is_file() and text in path.read_bytes()
+        except FileNotFoundError:  # the node has just removed it
+            return False
+
+    return [path for path in folder.rglob("*") if contains(path)]
+
+
+@pytest.mark.skipif(not all(map(shutil.which, ["bwrap", "pdftotext", "vipsthumbnail"])), reason="no renderers")
+def test_programs_get_their_files_in_memory_and_caches_are_encrypted(start_cluster, tmp_path):
+    cluster = start_cluster(LOCAL_KEY_FILE=str(tmp_path / "key"))
+    anna = cluster.user("anna")
+    file = anna.put("root", "a.pdf", PDF, "application/pdf")
+
+    def view(page):
+        """Returns the node's folder in memory, which has the viewed document."""
+        anna.api("GET", f"files/{file}/pages/{page}")
+        descriptors = Path(f"/proc/{(cluster.folder / '1/pid').read_text().strip()}/fd")
+        [folder] = {path.parent for path in map(Path.resolve, descriptors.iterdir()) if path.match("/dev/shm/*/LOCK")}
+        assert files_with(MARKER, folder / "work-documents") and folder.stat().st_mode & 0o077 == 0
+        return folder
+
+    thumbnail = anna.api("GET", f"files/{file}/thumbnail")
+    assert b"WEBP" in thumbnail
+    eventually(lambda: anna.api("GET", f"search?q={MARKER.decode()}")["results"])
+    crashed = view("1/text")
+    cluster.run("kill", 1)
+    data = cluster.data(1)
+    assert len(files_with(b"CAIRNENC", data / "pictures")) >= 3 and files_with(b"CAIRNENC", data / "search")
+    assert files_with(MARKER, data) == files_with(thumbnail[:64], data) == []
+
+    cluster.run("restart", 1)
+    assert not crashed.exists()
+    cached = {path: path.stat().st_mtime_ns for path in data.glob("pictures/new/*")}
+    assert anna.api("GET", f"files/{file}/thumbnail") == thumbnail
+    assert cached == {path: path.stat().st_mtime_ns for path in cached}
+    stopped = view("1")
+    cluster.run("down")
+    assert not stopped.exists()
