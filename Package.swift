@@ -372,7 +372,7 @@ let package = Package(
         support("Timeline", at: "Simulation/Timeline", rules: outerRules),
         support(
             "VirtualWorld", at: "Simulation/VirtualWorld",
-            uses: ["CEscapes", "RandomDraws", "World"],
+            uses: ["CEscapes", "Crypto", "Encryption", "RandomDraws", "World"],
             // Exclusivity checks of the event loop alone would take a twentieth of a run.
             rules: rules + [.unsafeFlags(["-enforce-exclusivity=unchecked"])]),
 
@@ -454,6 +454,7 @@ let package = Package(
                 "Replication", "Requests", "Schema", "Storage", "VirtualWorld", "World",
             ]),
         tests(of: "DAV", uses: ["Files", "HTTP", "Identity", "World", "XML"]),
+        tests(of: "Encryption", uses: ["Coding", "Crypto", "VirtualWorld", "World"]),
         tests(of: "Histories"),
         tests(of: "HTTP", uses: ["COpenSSL", "Platform", "World"]),
         tests(

@@ -51,7 +51,11 @@ final class JobCluster: @unchecked Sendable {
     init(_ simulator: Simulator, mayHaveShortQueues: Bool) {
         self.simulator = simulator
         network = VirtualNetwork(simulator: simulator)
-        machines = (1...3).map { VirtualWorld.Machine(name: "n\($0)", simulator: simulator) }
+        machines = (1...3).map {
+            VirtualWorld.Machine(
+                name: "n\($0)", simulator: simulator,
+                isEncrypted: VirtualWorld.Machine.encrypts(seed: simulator.seed))
+        }
         random = simulator.draws(for: "workers")
         limits.jobs.leaseTime = 3_000_000_000
         limits.jobs.retryTime = 200_000_000

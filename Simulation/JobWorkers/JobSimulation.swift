@@ -58,7 +58,7 @@ package final class JobSimulation: @unchecked Sendable {
         heal()
         check()
         if simulator.escapeCount > 0 { return "something left for real threads or clocks" }
-        return cluster.flaw
+        return cluster.flaw ?? cluster.machines.compactMap(\.plaintextFlaw).first
     }
 
     /// Gives one drive many slow jobs, and the other many quick ones. Returns a flaw unless the quick

@@ -64,7 +64,10 @@ extension SimulatedCluster {
         switch choice {
         case 0: bytes = []
         case 1: bytes.removeLast(Int.random(in: 1...bytes.count, using: &node.random))
-        default: bytes[0] ^= 1
+        default:
+            bytes[0] ^= 1
+            // The header of an encrypted file has a second copy.
+            if node.machine.isEncrypted, bytes.count > 2048 { bytes[2048] ^= 1 }
         }
         simulator.note("disk of \(node.machine.name) damages journal/\(name): \(bytes.count) bytes")
         disk.setContent(of: "journal/\(name)", to: bytes)

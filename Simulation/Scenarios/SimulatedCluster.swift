@@ -133,7 +133,9 @@ final class SimulatedCluster: @unchecked Sendable {
             plan.disk.rotProbability == 0 && plan.disk.lieDuration == .zero
             && !plan.isSelfManaged && !plan.faults.contains { $0.kind.damagesDisks }
         nodes = (1...plan.nodeCount + plan.spareCount).map { number in
-            let machine = Machine(name: "n\(number)", simulator: simulator, disk: plan.disk)
+            let machine = Machine(
+                name: "n\(number)", simulator: simulator, disk: plan.disk,
+                isEncrypted: plan.isEncrypted)
             var conditions = InMemoryDisk.SimulationHooks()
             conditions.time = { simulator.time.nanoseconds }
             conditions.earliestPowerCutTime = { simulator.now.nanoseconds }

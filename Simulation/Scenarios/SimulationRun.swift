@@ -209,7 +209,13 @@ package struct SimulationRun {
         if let flaw = immediateFlaw { return flaw }
         if let flaw = devices?.flaw { return CheckFailure(.sync, flaw) }
         return linearizabilityFlaw ?? progress ?? changesFlaw ?? digestFlaw ?? drivesFlaw
-            ?? sweepsFlaw ?? backupsFlaw
+            ?? sweepsFlaw ?? backupsFlaw ?? plaintextFlaw
+    }
+
+    private var plaintextFlaw: CheckFailure? {
+        let storage = cluster.files.map { $0.machines.numbers.compactMap($0.machines.machine) }
+        return (cluster.nodes.map(\.machine) + (storage ?? [])).compactMap(\.plaintextFlaw).first
+            .map { CheckFailure(.plaintext, $0) }
     }
 
     /// Finds chunk replicas that are still missing after an idle period, and leftover garbage.

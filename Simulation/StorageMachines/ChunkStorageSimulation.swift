@@ -88,7 +88,8 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
             limits: (hasDamage ? 2 : 1)...8, mayShrink: true, using: &random)
         machines = StorageMachines(
             nodes: topology.founders, in: simulator,
-            VirtualNetwork(simulator: simulator, settings: network), topology: topology)
+            VirtualNetwork(simulator: simulator, settings: network), topology: topology,
+            isEncrypted: Machine.encrypts(seed: seed))
         machines.drawsNodeSettings = true
         machines.drawLimits()
         // Most runs collect garbage so fast that it is deleted and purged between the faults.

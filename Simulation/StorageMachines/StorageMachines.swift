@@ -45,6 +45,7 @@ package final class StorageMachines: @unchecked Sendable {
     var gateways: [UInt64: Process] = [:]
     fileprivate(set) var runningNodes: [UInt64: StorageNode] = [:]
     private let disk: DiskSettings
+    private let isEncrypted: Bool
     /// Whether each node draws small limits when it starts.
     package var drawsNodeSettings = false
     /// Reports which chunks files refer to. Nil in runs without files, in which no chunk is ever
@@ -53,12 +54,14 @@ package final class StorageMachines: @unchecked Sendable {
 
     package init(
         nodes: ClosedRange<UInt64>, in simulator: Simulator, _ network: VirtualNetwork,
-        disk: DiskSettings = DiskSettings(), topology: StorageTopology = StorageTopology()
+        disk: DiskSettings = DiskSettings(), topology: StorageTopology = StorageTopology(),
+        isEncrypted: Bool = false
     ) {
         self.topology = topology
         self.simulator = simulator
         self.network = network
         self.disk = disk
+        self.isEncrypted = isEncrypted
         random = simulator.draws(for: "storage machines")
         view = PlacementView(
             epoch: 1, current: PlacementTable(for: topology.members(Array(nodes)), after: nil),
@@ -81,7 +84,8 @@ package final class StorageMachines: @unchecked Sendable {
     package func start(_ node: UInt64) {
         guard !lost.contains(node) else { return }
         let machine =
-            machines[node] ?? Machine(name: "s\(node)", simulator: simulator, disk: disk)
+            machines[node]
+            ?? Machine(name: "s\(node)", simulator: simulator, disk: disk, isEncrypted: isEncrypted)
         machines[node] = machine
         guard !machine.isUp else { return }
         disks[node] = disks[node] ?? StorageDisk(machine)

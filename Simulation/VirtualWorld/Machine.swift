@@ -8,6 +8,8 @@ package final class Machine: @unchecked Sendable {
     package let name: String
     package let simulator: Simulator
     package let disk: VirtualDisk
+    /// The disk as processes see it: through the real encryption, if the machine is encrypted.
+    package let files: any FileSystem
     package let clock: MachineClock
     fileprivate let random: VirtualRandom
     package private(set) var process: Process?
@@ -20,13 +22,19 @@ package final class Machine: @unchecked Sendable {
     /// Until this time no job runs on this machine, though clocks advance and messages arrive.
     package private(set) var frozenUntil = Instant(nanoseconds: 0)
 
-    package init(name: String, simulator: Simulator, disk: DiskSettings = DiskSettings()) {
+    package init(
+        name: String, simulator: Simulator, disk: DiskSettings = DiskSettings(),
+        isEncrypted: Bool = false
+    ) {
         self.name = name
         self.simulator = simulator
         self.disk = VirtualDisk(
             name: name, simulator: simulator, settings: disk,
             random: simulator.draws(for: "disk of \(name)"))
         random = VirtualRandom(simulator.draws(for: "programs of \(name)"))
+        files =
+            isEncrypted
+            ? Self.encrypting(self.disk, simulator.draws(for: "salts of \(name)")) : self.disk
         clock = MachineClock(simulator: simulator)
         self.disk.crash = { [unowned self] in
             guard isUp else { return }
@@ -125,21 +133,21 @@ extension Process {
     /// The world as this process sees it.
     package func world(on network: VirtualNetwork) -> World {
         World(
-            clock: machine.clock, files: machine.disk, messages: network.connection(of: self),
+            clock: machine.clock, files: machine.files, messages: network.connection(of: self),
             random: machine.random,
             makeLane: { [self] name, mayBlock in makeLane(name, mayBlock: mayBlock) })
     }
 }
 
 /// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
-private final class VirtualRandom: RandomSource, @unchecked Sendable {
+package final class VirtualRandom: RandomSource, @unchecked Sendable {
     private var draws: SeededGenerator
 
-    init(_ draws: SeededGenerator) {
+    package init(_ draws: SeededGenerator) {
         self.draws = draws
     }
 
-    func next() -> UInt64 {
+    package func next() -> UInt64 {
         draws.next()
     }
 }

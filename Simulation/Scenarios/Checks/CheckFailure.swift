@@ -36,6 +36,8 @@ package struct CheckFailure: Equatable, Sendable, CustomStringConvertible {
         case digest
         /// Devices that sync a folder have lost a file, changed one needlessly, or don't converge.
         case sync
+        /// An encrypted disk shows a part of its content.
+        case plaintext
     }
 
     package let checker: Checker

@@ -95,7 +95,8 @@ final class SimulatedStorageNodes: @unchecked Sendable {
         var random = simulator.draws(for: "storage")
         let topology = StorageTopology(limits: 2...4, mayShrink: false, using: &random)
         machines = StorageMachines(
-            nodes: topology.founders, in: simulator, network, topology: topology)
+            nodes: topology.founders, in: simulator, network, topology: topology,
+            isEncrypted: plan.isEncrypted)
         machines.drawLimits()
         machines.checkDefaults(
             checkTime: .nanoseconds(Limits().checkTimeMax + Limits().clockSkewMax))

@@ -17,6 +17,7 @@ internal import World
 ///     accounts true                   users log in, and credentials are revoked
 ///     sharing true                    callers are teams that share files
 ///     trees true                      the teams also use their files by path
+///     encrypted true                  the nodes' disks are encrypted
 ///     keys 1
 ///     value-bytes 400                 the minimum size of a value
 ///     leases                          leaders serve reads under leases
@@ -56,6 +57,7 @@ extension Plan {
         add("sharing", \.hasSharing)
         add("trees", \.hasTrees)
         add("search", \.hasSearch)
+        add("encrypted", \.isEncrypted)
         add("keys", \.keyCount)
         add("value-bytes", \.valueByteCount)
         if usesLeases { lines.append("leases") }
@@ -134,6 +136,7 @@ extension Plan {
         case "files": hasFiles = try argument { Bool($0) }
         case "stories": hasStories = try argument { Bool($0) }
         case "parts": hasParts = try argument { Bool($0) }
+        case "encrypted": isEncrypted = try argument { Bool($0) }
         case "keys": keyCount = try count(1...1000)
         case "value-bytes": valueByteCount = try count(0...400)
         case "leases" where words.count == 1: usesLeases = true

@@ -43,6 +43,8 @@ package struct Plan: Equatable, Sendable {
     /// Whether gateways index the files, and the team searches them. Requires `hasSharing`, and one
     /// team.
     package var hasSearch = false
+    /// Whether the disks of all nodes are encrypted.
+    package var isEncrypted = false
     /// The number of keys in each group.
     package var keyCount = 3
     /// The minimum size of a value. Large values cause early log compaction, and snapshots of many

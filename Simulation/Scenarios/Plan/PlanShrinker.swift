@@ -109,6 +109,7 @@ package struct PlanShrinker {
         attempt { $0.valueByteCount = 0 }
         least(\.spareCount, from: 0)
         attempt { $0.usesLeases = false }
+        attempt { $0.isEncrypted = false }
         if plan.nodeCount > 3 { attempt { $0.nodeCount = 3 } }
     }
 

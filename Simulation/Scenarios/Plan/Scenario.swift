@@ -99,6 +99,12 @@ package enum Scenario: String, CaseIterable, Sendable {
 
     /// The plan for a seed.
     package func plan(seed: UInt64) -> Plan {
+        var plan = drawPlan(seed: seed)
+        plan.isEncrypted = Machine.encrypts(seed: seed)
+        return plan
+    }
+
+    private func drawPlan(seed: UInt64) -> Plan {
         var random = SeededGenerator(seed: seed, for: "plan")
         var plan = Plan(seed: seed)
         plan.clients = Array(repeating: 1000, count: 4)

@@ -170,10 +170,12 @@ extension ChunkStoreSimulation {
 
     /// A removal record needs only one free block, even of the reserved space. After a write in
     /// slices it may need more, because a virtual disk charges for the gap that a write skips.
+    /// A new encrypted volume also needs its header.
     private func isTooFull(toRemove some: [Int]) -> Bool {
         let free = (try? machine.disk.byteCountFree()) ?? 0
         return isSpaceLimited
-            && (some.count > 50 || mayRescan || free <= RecordLocation.blockByteCount)
+            && (some.count > 50 || mayRescan
+                || free <= RecordLocation.blockByteCount + machine.contentOffset)
     }
 
     func remove(_ some: [Int], _ store: ChunkStore) {

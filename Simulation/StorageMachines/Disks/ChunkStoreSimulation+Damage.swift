@@ -13,7 +13,8 @@ extension ChunkStoreSimulation {
         let header = RecordLocation.headerByteCount
         let bit = random.index(
             below: 8 * random.pick(header, header + place.byteCount, header + place.byteCount))
-        machine.disk.flipBit(8 * place.range.lowerBound + bit, of: place.path)
+        machine.disk.flipBit(
+            8 * (machine.contentOffset + place.range.lowerBound) + bit, of: place.path)
         chunks[number].promise = .none
         for _ in 0..<3 where !injector.isDead { readRange(of: number, reader) }
         if !injector.isDead { read(number, store, reader) }
@@ -30,12 +31,13 @@ extension ChunkStoreSimulation {
             let byteCount = random.pick(nil, nil, cut, cut - cut % RecordLocation.blockByteCount)
             count(byteCount == nil ? "volume lost" : "volume truncated")
             machine.disk.setContent(of: path, to: byteCount.map { Array(bytes.prefix($0)) })
+            let byteCountLeft = machine.content(of: path)?.count ?? 0
             var lost: [Int] = []
             var deleted: [RecordLocation] = []
             for (number, chunk) in chunks.enumerated() {
                 let stored = rows.stored[chunk.id]?.place
                 for case let place? in [stored, rows.deleted[chunk.id]?.place]
-                where place.path == path && place.range.upperBound > byteCount ?? 0 {
+                where place.path == path && place.range.upperBound > byteCountLeft {
                     (chunks[number].promise, chunks[number].isCheckpointed) = (.none, false)
                     // The index keeps the row of a deleted chunk until it is purged.
                     if place != stored, damaged.insert(place).inserted { deleted.append(place) }

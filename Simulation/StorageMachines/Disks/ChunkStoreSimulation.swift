@@ -79,7 +79,8 @@ final class ChunkStoreSimulation {
     init(seed: UInt64, round: Int, keepsTimeline: Bool) {
         var random = SeededGenerator(seed: seed, for: "chunk store \(round)")
         simulator = Simulator(seed: random.next(), keepsTimeline: keepsTimeline)
-        machine = Machine(name: "store", simulator: simulator)
+        machine = Machine(
+            name: "store", simulator: simulator, isEncrypted: Machine.encrypts(seed: seed))
         injector = DiskFaultInjector(for: machine)
         settings = StorageNode.Settings(drawing: &random).chunks
         var contents = (0..<random.pick(1, 2, 4, 8)).map { _ in ChunkContent(drawing: &random) }
@@ -116,6 +117,7 @@ final class ChunkStoreSimulation {
         guard flaw == nil else { return }
         restart()
         if let store = opened?.store, checkpoint(store, hasFaults: false) { checkSpace() }
+        machine.plaintextFlaw.map(fail)
     }
 
     /// Large chunks are slow to check, so they get only a few steps.
@@ -212,7 +214,7 @@ final class ChunkStoreSimulation {
             var store: ChunkStore?
             let outcome = attempt(hasFaults: tryCount < 3 && random.chance(0.3)) {
                 store = try ChunkStore(
-                    files: machine.disk, index: injector.index(on: device), settings)
+                    files: machine.files, index: injector.index(on: device), settings)
             }
             if outcome.isAcknowledged, let store {
                 opened = (store, store.reader())
@@ -285,7 +287,7 @@ final class ChunkStoreSimulation {
 
     /// Reads all volumes, and checks invariants 5 to 7.
     func checkSpace(isCheckpointed: Bool = true) {
-        let (rows, records) = (IndexRows(on: device), VolumeRecords(on: machine.disk))
+        let (rows, records) = (IndexRows(on: device), VolumeRecords(on: machine))
         (records.danglingRow(in: rows, damaged: damaged) ?? records.leak(beside: rows)).map(fail)
         if let place = records.forgery { fail("a chunk's content is a valid record: \(place)") }
         guard isCheckpointed else { return }
@@ -294,7 +296,7 @@ final class ChunkStoreSimulation {
             fail("the space of an abandoned write is never freed: \(place)")
         }
         for place in freed {
-            let bytes = machine.disk.content(of: place.path) ?? []
+            let bytes = machine.content(of: place.path) ?? []
             if bytes[place.range.clamped(to: bytes.indices)].contains(where: { $0 != 0 }) {
                 fail("a removed record still takes space: \(place)")
             }

@@ -50,7 +50,7 @@ final class StorageDisk: @unchecked Sendable {
 
     /// Checks invariants 1 to 3. The node has just started, and serves no requests yet.
     func audit(_ inventory: ChunkInventory, _ digests: PartitionDigests) -> String? {
-        let (rows, records) = (IndexRows(on: device), VolumeRecords(on: machine.disk))
+        let (rows, records) = (IndexRows(on: device), VolumeRecords(on: machine))
         let promised = Dictionary(promises.map { ($0.id, $0.place) }) { $1 }
         let lost = promised.filter { id, place in
             rows.stored[id] == nil && rows.deleted[id] == nil && !records.removed.contains(place)
@@ -69,7 +69,7 @@ final class StorageDisk: @unchecked Sendable {
     }
 
     /// Checks invariant 3. The index must have accepted its last write.
-    var leak: String? { VolumeRecords(on: machine.disk).leak(beside: IndexRows(on: device)) }
+    var leak: String? { VolumeRecords(on: machine).leak(beside: IndexRows(on: device)) }
 
     private func notePromises(in batch: WriteBatch) {
         var rows = IndexRows()

@@ -85,7 +85,8 @@ final class StorageNodeSimulation: @unchecked Sendable {
     init(seed: UInt64, keepsTimeline: Bool) {
         var random = SeededGenerator(seed: seed, for: "storage node")
         simulator = Simulator(seed: random.next(), keepsTimeline: keepsTimeline)
-        disk = StorageDisk(Machine(name: "node", simulator: simulator))
+        disk = StorageDisk(
+            Machine(name: "node", simulator: simulator, isEncrypted: Machine.encrypts(seed: seed)))
         let contents =
             (0..<random.pick(2, 5)).map { _ in ChunkContent(drawing: &random) }
             + ChunkContent.neighbours.shuffled(using: &random).prefix(random.pick(0, 6))
@@ -104,6 +105,7 @@ final class StorageNodeSimulation: @unchecked Sendable {
         simulator.run(for: .seconds(60))
         if !requests.isEmpty { fail("a call is never answered") }
         removePeer()
+        disk.machine.plaintextFlaw.map(fail)
         disk.machine.crash()
         disk.wipe()
         simulator.end()
@@ -137,7 +139,7 @@ final class StorageNodeSimulation: @unchecked Sendable {
         do {
             var settings = settings
             settings.byteCountMax = random.pick(20_000, 1 << 20, 1 << 20, 1 << 20)
-            let files = StorageNode.Disk(disk.machine.disk) { [disk] in disk.openIndex() }
+            let files = StorageNode.Disk(disk.machine.files) { [disk] in disk.openIndex() }
             let node = try await StorageNode.start(
                 1, files, on: lane, makeLane: { process.makeLane($0, mayBlock: $1) }, settings)
             let digests = await node.digests

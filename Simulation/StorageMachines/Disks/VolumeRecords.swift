@@ -49,9 +49,9 @@ struct VolumeRecords {
     /// A header that lies in the content of a chunk, and is valid there.
     private(set) var forgery: RecordLocation?
 
-    init(on disk: VirtualDisk) {
-        for path in disk.paths {
-            guard let volume = Int(path.prefix(8), radix: 16), let bytes = disk.content(of: path)
+    init(on machine: Machine) {
+        for path in machine.disk.paths {
+            guard let volume = Int(path.prefix(8), radix: 16), let bytes = machine.content(of: path)
             else { continue }
             for block in 0..<bytes.count / RecordLocation.blockByteCount {
                 let start = block * RecordLocation.blockByteCount

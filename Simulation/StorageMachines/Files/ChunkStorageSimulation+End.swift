@@ -25,6 +25,9 @@ extension ChunkStorageSimulation {
         if repairCount != before { ledger.fail("a damaged replica wasn't found or replaced") }
         checkLosses(lost)
         if let leak = machines.leak() { ledger.fail(leak) }
+        for node in machines.numbers {
+            if let flaw = machines.machine(node)?.plaintextFlaw { ledger.fail(flaw) }
+        }
     }
 
     /// Runs until `findFlaw` finds nothing, and fails if that takes too long.

@@ -137,7 +137,8 @@ final class EncryptedFile: File, @unchecked Sendable {
         case .encrypted(let cipher) where byteCount > 0 || cipher.header.mode == .xts:
             try stored.truncate(byteCount: Self.storedByteCount(byteCount, cipher.header.mode))
         case .plain where byteCount > 0: try stored.truncate(byteCount: byteCount)
-        case .damaged where byteCount > 0: throw damage("truncate")
+        case .damaged where byteCount > 0:
+            try stored.truncate(byteCount: Self.storedByteCount(byteCount, .xts))
         case .encrypted, .plain, .damaged:
             // The old content must be gone for good before the file gets another header.
             try stored.truncate(byteCount: 0)
@@ -214,6 +215,10 @@ final class EncryptedFile: File, @unchecked Sendable {
     func write(_ buffers: [AlignedBuffer], at offset: Int) throws(FileError) {
         let end = buffers.reduce(offset) { $0 + $1.byteCount }
         guard end > offset else { return }
+        // Overwriting a whole file repairs it, as it does on a disk with a bad sector.
+        if offset == 0, case .damaged = try content(), try end >= byteCount() {
+            try truncate(byteCount: 0)
+        }
         let cipher = try prepareToWrite()
         var size = try byteCount(.xts)
         if offset > size, size % Self.sector != 0 {

@@ -5,7 +5,7 @@ package import World
 ///
 /// Files keep the promises of `File`, for any pattern of access. These errors are added:
 /// - Reading or writing a file with a damaged header is `corrupt`. The file can still be opened,
-///   emptied and removed.
+///   shortened, overwritten as a whole, and removed.
 /// - Opening a file of a key that isn't in `keys` is `FileError.Kind.unknownKey`.
 /// - Plain files and RocksDB's files can be read and shortened, but not written.
 package final class EncryptedFileSystem: FileSystem {
