@@ -111,13 +111,13 @@ let package = Package(
             "Mount", in: "Tools",
             uses: [
                 "CFUSE", "CommandLine", "Commands", "JSON", "MountStore", "Platform", "Sync",
-                "SyncClient", "World",
+                "SyncClient", "Vault", "World",
             ]),
         module(
             "MountStore", in: "Tools",
             uses: [
                 "Chunking", "CLinux", "CLinuxFiles", "Crypto", "Descriptors", "Names", "Reconcile",
-                "SQLite", "Sync", "World",
+                "SQLite", "Sync", "Vault", "World",
             ]),
         module(
             "NativeClient", in: "Tools",
@@ -127,7 +127,7 @@ let package = Package(
             uses: [
                 "APIModel", "Chunking", "Client", "CLinux", "CLinuxFiles", "Coding", "CommandLine",
                 "Commands", "Crypto", "IgnoreRules", "JSON", "MountStore", "Platform", "Reconcile",
-                "Sync", "SyncDisk", "World",
+                "Sync", "SyncDisk", "Vault", "World",
             ]),
         module("Vault", in: "Tools", uses: ["Coding", "COpenSSL", "Crypto", "JSON", "Names"]),
         module(

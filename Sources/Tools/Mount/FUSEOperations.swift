@@ -4,10 +4,10 @@ internal import MountStore
 internal import Platform
 internal import World
 
-/// Translates the kernel's requests into calls of `MountStore`.
+/// Translates the kernel's requests into calls of a `MountedTree`.
 ///
 /// The kernel handles what is missing here. It keeps locks locally, checks permissions, and refuses
-/// extended attributes. It doesn't cache writes, so a write that has returned survives a kill.
+/// extended attributes. It doesn't cache writes, so a write that has returned has reached the tree.
 enum FUSEOperations {
     static func make() -> fuse_lowlevel_ops {
         var operations = fuse_lowlevel_ops()
@@ -85,13 +85,14 @@ enum FUSEOperations {
     private static func addCreation(to operations: inout fuse_lowlevel_ops) {
         unsafe operations.mknod = { native, folder, name, mode, _ in
             unsafe FUSERequest.handle(native) { request, store in
-                let item = try store.create(unsafe bytes(name), in: folder, mode: mode)
+                let item = try store.create(unsafe bytes(name), in: folder, mode: mode, target: [])
                 request.reply(entry: item, store)
             }
         }
         unsafe operations.mkdir = { native, folder, name, mode in
             unsafe FUSERequest.handle(native) { request, store in
-                let item = try store.create(unsafe bytes(name), in: folder, mode: S_IFDIR | mode)
+                let item = try store.create(
+                    unsafe bytes(name), in: folder, mode: S_IFDIR | mode, target: [])
                 request.reply(entry: item, store)
             }
         }
@@ -165,6 +166,12 @@ enum FUSEOperations {
                     store.close(handle)
                     store.forget(attributes.number, count: 1)
                 }
+            }
+        }
+        unsafe operations.flush = { native, _, file in
+            unsafe FUSERequest.handle(native) { request, store in
+                try store.flush(unsafe file!.pointee.handle)
+                request.succeed()
             }
         }
         unsafe operations.release = { native, _, file in

@@ -5,6 +5,13 @@ internal import World
 
 /// A request of the kernel. It must be answered exactly once.
 @safe struct FUSERequest {
+    /// The session's data, which libfuse passes to each request.
+    final class Context {
+        let store: any MountedTree
+
+        init(_ store: any MountedTree) { self.store = store }
+    }
+
     /// How long the kernel may cache names and attributes, in seconds. Remote changes invalidate
     /// them earlier.
     private static let cacheTime = 3600.0
@@ -13,9 +20,11 @@ internal import World
     let native: OpaquePointer?
 
     /// Runs `body`, which sends the answer. If it throws instead, the error is the answer.
-    static func handle(_ native: OpaquePointer?, _ body: (FUSERequest, MountStore) throws -> Void) {
-        let store = unsafe Unmanaged<MountStore>.fromOpaque(fuse_req_userdata(native))
-            .takeUnretainedValue()
+    static func handle(
+        _ native: OpaquePointer?, _ body: (FUSERequest, any MountedTree) throws -> Void
+    ) {
+        let store = unsafe Unmanaged<Context>.fromOpaque(fuse_req_userdata(native))
+            .takeUnretainedValue().store
         do {
             try body(unsafe FUSERequest(native: native), store)
         } catch {
@@ -44,7 +53,7 @@ internal import World
     func succeed() { unsafe fuse_reply_err(native, 0) }
 
     /// Nil tells the kernel to remember that the name is missing.
-    func reply(entry attributes: Attributes?, _ store: MountStore) {
+    func reply(entry attributes: Attributes?, _ store: any MountedTree) {
         var entry = Self.entry(attributes)
         if unsafe fuse_reply_entry(native, &entry) != 0, let attributes {
             store.forget(attributes.number, count: 1)

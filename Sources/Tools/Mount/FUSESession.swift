@@ -6,7 +6,7 @@ internal import SyncClient
 internal import Synchronization
 internal import World
 
-/// The connection between the kernel and a `MountStore`. It lasts until the process ends.
+/// The connection between the kernel and a `MountedTree`. It lasts until the process ends.
 ///
 /// `@unchecked Sendable`: `native` never changes, and libfuse lets several threads use a session.
 @safe final class FUSESession: @unchecked Sendable {
@@ -15,14 +15,17 @@ internal import World
 
     private let native: OpaquePointer
     private let mountPoint: MountPoint
-    private let store: MountStore
+    private let store: any MountedTree
     private let requests: EventLoop
     private let notifier: EventLoop
     private let isMounted = Atomic(true)
     private let isNotifying = Atomic(true)
 
     /// Mounts the store. `onUnmount` is called when the file system is gone, whoever unmounted it.
-    init(_ store: MountStore, at mountPoint: MountPoint, onUnmount: @escaping @Sendable () -> Void)
+    init(
+        _ store: any MountedTree, at mountPoint: MountPoint,
+        onUnmount: @escaping @Sendable () -> Void
+    )
         throws
     {
         (self.store, self.mountPoint) = (store, mountPoint)
@@ -30,7 +33,7 @@ internal import World
         notifier = try EventLoop(name: "fuse-notify", mayBlock: true)
         var operations = FUSEOperations.make()
         let options = "default_permissions,noatime,fsname=cairn,subtype=cairn"
-        let context = unsafe Unmanaged.passRetained(store).toOpaque()
+        let context = unsafe Unmanaged.passRetained(FUSERequest.Context(store)).toOpaque()
         guard let native = unsafe cairn_fuse_session(options, &operations, context),
             unsafe fuse_session_mount(native, mountPoint.path) == 0
         else {
@@ -46,7 +49,7 @@ internal import World
         }
         notifier.run { [self] in
             while isNotifying.load(ordering: .relaxed) {
-                store.invalidations.take(waitingAtMost: .seconds(1)).forEach(send)
+                store.takeInvalidations(waitingAtMost: .seconds(1)).forEach(send)
             }
         }
     }

@@ -15,11 +15,13 @@ package enum MountCommand {
         "mount", summary: "Show the drive as a folder whose files are downloaded when read.",
         discussion: "The command runs until Ctrl-C or `fusermount3 -u FOLDER`. Changes are saved "
             + "on this computer first, and uploaded after the file is closed. `cairn sync status` "
-            + "shows what isn't uploaded yet, and `cairn keep` makes files available offline.",
+            + "shows what isn't uploaded yet, and `cairn keep` makes files available offline. "
+            + "If --remote names an unlocked vault, the mount encrypts and decrypts its files.",
         examples: [
             Example("cairn mount ~/Cairn", "The whole drive appears in ~/Cairn."),
             Example(
                 "cairn mount ~/Photos --remote /Photos --cache 5GB", "One folder, small cache."),
+            Example("cairn mount ~/Secret --remote /Secret", "After `cairn vault unlock /Secret`."),
         ],
         arguments: [folder], sections: [HelpSection("Options", [cache])] + SyncOptions.pairing,
         action: CommandAction { settings in

@@ -4,6 +4,7 @@ internal import MountStore
 internal import Platform
 internal import Sync
 internal import SyncClient
+internal import Vault
 internal import World
 
 /// One run of `cairn mount`: a store, the engine that syncs it, and the kernel's connection to it.
@@ -14,12 +15,16 @@ struct RunningMount {
     private let session: SyncSession
     private let store: MountStore
     private let storeLock: FolderLock?
+    /// Set if the remote folder is a vault.
+    private let key: VaultKey?
 
     init(_ session: SyncSession, cacheByteCountMax: Int) throws {
         // Every open file of every program takes a descriptor here.
         FileDescriptorLimit.raiseLimit()
         var settings = MountStore.Settings(cacheByteCountMax: cacheByteCountMax)
         settings.log = Self.warn
+        key = try session.vaultKey()
+        settings.isVault = key != nil
         self.session = session
         let folder = session.state.path
         var lock = try session.state.lockMountStore()
@@ -45,14 +50,16 @@ struct RunningMount {
         let engine = try session.makeEngine(folder: MountFolder(store))
         // On the first run, programs must not see an empty or partial drive.
         if store.isEmpty { _ = try await session.onLane { await engine.runOnce() } }
+        let tree = try await makeTree(engine)
         let mountPoint = MountPoint(path: session.path)
         try mountPoint.checkEmpty()
-        let kernel = try FUSESession(store, at: mountPoint) {
+        let kernel = try FUSESession(tree, at: mountPoint) {
             Task { try await session.onLane { await engine.stop() } }
         }
         defer { kernel.stopNotifying() }
         do {
-            try startMaintenance()
+            try startMaintenance(of: tree)
+            if key != nil { try endWhenLocked(engine) }
             try await session.watch(engine)
         } catch {
             try? kernel.unmount()
@@ -64,12 +71,40 @@ struct RunningMount {
         withExtendedLifetime(storeLock) {}
     }
 
-    private func startMaintenance() throws {
+    private func makeTree(_ engine: SyncEngine) async throws -> any MountedTree {
+        guard let key else {
+            if store.holdsVault {
+                Self.warn(
+                    "this is a vault, and its files are shown encrypted; to read them, run "
+                        + "`cairn vault unlock` and mount again")
+            }
+            return store
+        }
+        if let vault = try? MountedVault(store, key: key) { return vault }
+        // The server may have been repaired since the last run.
+        _ = try await session.onLane { await engine.runOnce() }
+        do {
+            return try MountedVault(store, key: key)
+        } catch {
+            throw SyncClientError("cannot open the vault: \(error)")
+        }
+    }
+
+    /// `cairn vault lock` must not leave the plaintext readable.
+    private func endWhenLocked(_ engine: SyncEngine) throws {
+        try EventLoop(name: "vault-lock", mayBlock: true).run {
+            while !session.isVaultLocked { usleep(500_000) }
+            Self.warn("the vault was locked, so the mount ends")
+            Task { try await session.onLane { await engine.stop() } }
+        }
+    }
+
+    private func startMaintenance(of tree: any MountedTree) throws {
         try EventLoop(name: "cache", mayBlock: true).run {
             var lastCode: Int32 = 0
             while lastCode != ENOTCONN {
                 do {
-                    try store.maintain()
+                    try tree.maintain()
                     lastCode = 0
                 } catch {
                     let error = Errno(error)

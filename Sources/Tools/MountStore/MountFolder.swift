@@ -242,14 +242,7 @@ private final class EngineFile: FolderFile {
     }
 
     func write(_ bytes: [UInt8], at offset: Int) throws(FolderError) {
-        try translatingErrors {
-            var done = 0
-            while done < bytes.count {
-                done += try unsafe bytes[done...].withUnsafeBytes {
-                    try unsafe store.write(handle, $0, at: offset + done)
-                }
-            }
-        }
+        try translatingErrors { try store.writeAll(handle, bytes, at: offset) }
     }
 
     func truncate(to byteCount: Int) throws(FolderError) {

@@ -142,7 +142,7 @@ extension MountStore {
         try syncTable()
     }
 
-    private func descriptor(of data: FileData) throws -> Descriptor {
+    func descriptor(of data: FileData) throws -> Descriptor {
         if let descriptor = data.descriptor { return descriptor }
         do {
             let descriptor = try cache.open(data.number, creating: data.byteCount == 0)
@@ -153,7 +153,7 @@ extension MountStore {
         }
     }
 
-    private func markWritten(_ inode: Inode) {
+    func markWritten(_ inode: Inode) {
         guard let data = inode.data else { return }
         inode.changed = tick()
         inode.modified = clock.wallTime()
@@ -171,7 +171,7 @@ extension MountStore {
     ///
     /// The order keeps a crash from leaving dirty data with holes, or changed data that counts as
     /// clean. First the whole content becomes durable, and then the row that says it is dirty.
-    private func makeDirty(_ inode: Inode, _ isAbandoned: () -> Bool) throws -> FileData {
+    func makeDirty(_ inode: Inode, _ isAbandoned: () -> Bool) throws -> FileData {
         while true {
             try commit()
             let data = try data(of: inode)

@@ -75,9 +75,17 @@ extension MountStore {
         if let modified { inode.modified = modified }
         markChanged(inode)
         report(inode.name, in: inode.parent)
+        if author == .engine, inode.entries != nil, let parent = inode.parent {
+            onEngineChange?(inode.name, parent)
+        }
         if author == .engine, inode.isRoot || inode.lookupCount > 0 {
             invalidations.add(.attributes(inode.number))
         }
+    }
+
+    /// Keeps the files that a vault's listings need, so that its folders can be listed offline.
+    func noteName(of inode: Inode) {
+        if settings.isVault { inode.isNeededForListing = VaultLayout.isNeededForListing(inode) }
     }
 
     private func checkRemovable(_ inode: Inode, isFolder: Bool) throws {
@@ -92,6 +100,7 @@ extension MountStore {
     private func link(_ inode: Inode, as name: [UInt8], in folder: Inode, by author: Author) {
         (inode.parent, inode.name) = (folder, name)
         folder.entries?.insert(inode)
+        noteName(of: inode)
         markChanged(inode)
         entryChanged(name, in: folder, by: author)
     }
@@ -107,6 +116,7 @@ extension MountStore {
         markChanged(folder)
         folder.modified = folder.changed
         report(name, in: folder)
+        if author == .engine { onEngineChange?(name, folder) }
         if author == .engine, folder.isRoot || folder.lookupCount > 0 {
             invalidations.add(.entry(folder: folder.number, name: name))
             invalidations.add(.listing(folder.number))

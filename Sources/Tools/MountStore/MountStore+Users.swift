@@ -187,5 +187,11 @@ extension MountStore {
         guard let text = String(validating: name, as: UTF8.self),
             (try? Names.validated(text)) != nil
         else { throw Errno(EILSEQ) }
+        if let vault = VaultLayout.vault(refusing: text, in: folder) {
+            warn(
+                "\"\(vault.path)\" is a vault, and this mount would not encrypt \"\(text)\"; run "
+                    + "`cairn vault unlock` on the vault, and mount it by itself with --remote")
+            throw Errno(ENOKEY)
+        }
     }
 }

@@ -29,6 +29,8 @@ package final class MountStore: @unchecked Sendable {
         package var log: @Sendable (String) -> Void = { _ in }
         /// Runs whenever the table has become durable. Tests use it to simulate power cuts.
         package var onTableSync: @Sendable () -> Void = {}
+        /// Whether the mounted folder is a vault, which users reach only through `MountedVault`.
+        package var isVault = false
 
         package init(cacheByteCountMax: Int) { self.cacheByteCountMax = cacheByteCountMax }
     }
@@ -37,6 +39,7 @@ package final class MountStore: @unchecked Sendable {
     enum Author { case user, engine }
 
     private static let eventCountMax = 100_000
+    private static let warningCountMax = 100
 
     package let invalidations = InvalidationQueue()
     let settings: Settings
@@ -44,7 +47,7 @@ package final class MountStore: @unchecked Sendable {
     let clock: any Clock
     let monitor = Monitor()
     let cache: CacheFolder
-    private let table: InodeTable
+    let table: InodeTable
 
     private(set) var inodes: [UInt64: Inode]
     let root: Inode
@@ -57,6 +60,8 @@ package final class MountStore: @unchecked Sendable {
     /// Changes to the table are numbered, to tell which of them are durable.
     private(set) var lastChange = 0
     private(set) var lastDurableChange = 0
+    /// Whether `atomically` holds commits back.
+    private var isBatching = false
     /// The cache files with writes of users or of the engine that may not be durable.
     var unflushed: Set<Int64> = []
 
@@ -65,6 +70,10 @@ package final class MountStore: @unchecked Sendable {
     var events = FolderEvents()
     var eventHandler: (@Sendable () -> Void)?
     private var hasNewEvents = false
+    /// Runs under the lock when the engine changes an entry, or the attributes of a subfolder.
+    var onEngineChange: ((_ name: [UInt8], _ folder: Inode) -> Void)?
+    /// The messages that are logged when the current call ends.
+    private var warnings: [String] = []
 
     /// Opens or creates the store in `folder`, and recovers from a crash.
     package init(folder: String, server: any SyncServer, clock: any Clock, settings: Settings)
@@ -74,6 +83,7 @@ package final class MountStore: @unchecked Sendable {
         cache = try CacheFolder(path: folder + "/cache")
         table = try InodeTable(path: folder + "/inodes.db")
         inodes = try table.load()
+        try Self.rollBack(inodes.values, table, cache)
         let sizes = try cache.sizes()
         // Without their table, cache files with unsynced data would be deleted as garbage.
         guard inodes[Inode.rootNumber] != nil || sizes.isEmpty else { throw Errno(EUCLEAN) }
@@ -92,6 +102,9 @@ package final class MountStore: @unchecked Sendable {
     package var isEmpty: Bool {
         monitor.locked { root.entries?.inodes.allSatisfy(\.isHidden) ?? true }
     }
+
+    /// Whether the top folder has the files of a vault.
+    package var holdsVault: Bool { monitor.locked { VaultLayout.isVault(root) } }
 
     /// Makes everything durable. Later calls fail.
     package func close() throws {
@@ -126,6 +139,7 @@ package final class MountStore: @unchecked Sendable {
                 data.written = inode.changed
             }
             indexSource(of: inode)
+            noteName(of: inode)
             applyKeepMode(inode)
         }
         usage.garbage += unclaimed.keys
@@ -137,16 +151,28 @@ package final class MountStore: @unchecked Sendable {
     /// Runs `body` under the lock, commits its changes, and tells the engine about new events.
     func locked<Result>(_ body: () throws -> Result) throws -> Result {
         var handler: (@Sendable () -> Void)?
-        defer { handler?() }
+        var messages: [String] = []
+        defer {
+            handler?()
+            messages.forEach(settings.log)
+        }
         return try monitor.locked {
             guard !isClosed else { throw Errno(ENOTCONN) }
             defer {
                 // The change has happened in memory. Calls that add data report a failing table.
                 try? commit()
                 if hasNewEvents { (handler, hasNewEvents) = (eventHandler, false) }
+                swap(&messages, &warnings)
             }
             return try body()
         }
+    }
+
+    /// Logs a message after the lock is released, unless it repeats the last one.
+    func warn(_ message: String) {
+        guard message != fetches.lastMessage, warnings.count < Self.warningCountMax else { return }
+        fetches.lastMessage = message
+        warnings.append(message)
     }
 
     /// The current time, but later than all earlier results. So every change gets its own time.
@@ -183,9 +209,17 @@ package final class MountStore: @unchecked Sendable {
     }
 
     func commit() throws {
-        guard !unsaved.isEmpty else { return }
+        guard !unsaved.isEmpty, !isBatching else { return }
         try table.save(unsaved.values)
         unsaved = [:]
+    }
+
+    /// Puts all changes of `body` into one commit. `body` must not release the lock.
+    func atomically<Result>(_ body: () throws -> Result) throws -> Result {
+        try commit()
+        isBatching = true
+        defer { isBatching = false }
+        return try body()
     }
 
     /// Makes all changes to the table durable. By default, it releases the lock meanwhile.

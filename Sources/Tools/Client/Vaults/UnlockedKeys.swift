@@ -18,10 +18,14 @@ package struct UnlockedKeys {
 
     /// Returns nil if the vault is locked.
     package func key(of vault: KnownVaults.Entry) throws -> VaultKey? {
-        guard try folderExists(), let text = try? SmallFile.text(at: path(vault.fingerprint)),
+        try key(withFingerprint: vault.fingerprint)
+    }
+
+    package func key(withFingerprint fingerprint: String) throws -> VaultKey? {
+        guard try folderExists(), let text = try? SmallFile.text(at: path(fingerprint)),
             let key = try? VaultKey(bytes: Base64.decode(text) ?? [])
         else { return nil }
-        return key.fingerprint == vault.fingerprint ? key : nil
+        return key.fingerprint == fingerprint ? key : nil
     }
 
     package func add(_ key: VaultKey) throws {

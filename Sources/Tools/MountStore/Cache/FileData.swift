@@ -25,6 +25,8 @@ final class FileData: @unchecked Sendable {
     /// Writes must wait until this change of the table is durable, which marks the data as dirty.
     var dirtyChange = 0
     var activeWriteCount = 0
+    /// Set while a crash would roll writes back.
+    var undo: UndoLog?
 
     /// The parts of clean data that are in the cache file.
     var cached = ByteRanges()

@@ -35,8 +35,11 @@ extension MountStore {
 
     /// Sets the mode of an item and of everything below it.
     package func setKeepMode(_ mode: KeepMode, of number: UInt64) throws {
-        try locked {
-            let top = try visibleInode(number)
+        try locked { try setKeepMode(mode, of: [visibleInode(number)]) }
+    }
+
+    func setKeepMode(_ mode: KeepMode, of tops: [Inode]) throws {
+        for top in tops {
             top.forEachInSubtree { inode in
                 let ownMode = inode === top ? mode : nil
                 if inode.ownKeepMode != ownMode {
@@ -46,13 +49,13 @@ extension MountStore {
                 inode.data?.download.failure = nil
                 applyKeepMode(inode)
             }
-            usage.prefetch.nextRetry = clock.now()
-            retryFailedPrefetches()
-            prefetch()
-            try evictIfOverLimit()
-            try syncTable()
-            try collectGarbage()
         }
+        usage.prefetch.nextRetry = clock.now()
+        retryFailedPrefetches()
+        prefetch()
+        try evictIfOverLimit()
+        try syncTable()
+        try collectGarbage()
     }
 
     package func keepMode(of number: UInt64) throws -> KeepMode {
@@ -72,9 +75,13 @@ extension MountStore {
     }
 
     package func keepProgress(of number: UInt64) throws -> KeepProgress {
-        try locked {
-            var progress = KeepProgress()
-            try inode(number).forEachInSubtree { inode in
+        try locked { keepProgress(of: [try inode(number)]) }
+    }
+
+    func keepProgress(of tops: [Inode]) -> KeepProgress {
+        var progress = KeepProgress()
+        for top in tops {
+            top.forEachInSubtree { inode in
                 guard let data = inode.data else { return }
                 if data.isDirty {
                     if !inode.isHidden { progress.unsyncedCount += 1 }
@@ -86,8 +93,8 @@ extension MountStore {
                     if failure.error.code == ENOSPC { progress.isDiskFull = true }
                 }
             }
-            return progress
         }
+        return progress
     }
 
     /// Starts downloads for `always` files. It leaves half of the capacity to readers.

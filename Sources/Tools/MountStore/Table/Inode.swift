@@ -54,6 +54,8 @@ final class Inode: @unchecked Sendable {
     var isWatched = false
     var wasRemovedByEngine = false
     var isQueuedForPrefetch = false
+    /// Whether the file holds a folder's id or a long name in a mounted vault.
+    var isNeededForListing = false
     /// The bytes of this file that count towards the cache's limit.
     var chargedByteCount = 0
 
@@ -66,7 +68,7 @@ final class Inode: @unchecked Sendable {
     var isRoot: Bool { number == Self.rootNumber }
     var isLinked: Bool { parent != nil || isRoot }
     var identity: FileIdentity { FileIdentity(inode: number, birthTime: birthTime) }
-    var hasWriter: Bool { handles.contains(where: \.isUserWriter) }
+    var hasWriter: Bool { handles.contains(where: \.isUserWriter) || data?.undo != nil }
 
     /// This item and the folders above it.
     var lineage: some Sequence<Inode> { sequence(first: self) { $0.parent } }
@@ -82,7 +84,7 @@ final class Inode: @unchecked Sendable {
     var keepMode: KeepMode {
         // The engine needs the ignore rules in order to scan, even while it is offline.
         if isAtTop(Self.ignoreFileName) { return .always }
-        if data?.needsRescue == true { return .always }
+        if isNeededForListing || data?.needsRescue == true { return .always }
         var inode: Inode? = self
         while let current = inode {
             if let mode = current.ownKeepMode { return mode }

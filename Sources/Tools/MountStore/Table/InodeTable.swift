@@ -25,6 +25,9 @@ final class InodeTable {
                     source_id INTEGER, source_version INTEGER, source_size INTEGER,
                     source_digest BLOB)
                 """)
+            // A row without bytes gives the size that the cache file `data` returns to.
+            try database.execute(
+                "CREATE TABLE IF NOT EXISTS undo (data INTEGER, position INTEGER, bytes BLOB)")
         }
         log = try Descriptor(path + "-wal", flags: O_RDONLY)
     }
@@ -48,19 +51,53 @@ final class InodeTable {
 
     /// Saves the inodes in one transaction, and deletes the rows of those that were removed.
     func save(_ inodes: some Sequence<Inode>) throws {
-        do {
-            try database.transaction(isDurable: false) { () throws(SQLiteError) in
-                for inode in inodes {
-                    if inode.isLinked {
-                        try database.run(
-                            "REPLACE INTO inodes VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
-                            Self.values(inode))
-                    } else {
-                        try database.run(
-                            "DELETE FROM inodes WHERE number = ?", [Self.value(inode.number)])
-                    }
+        try change { () throws(SQLiteError) in
+            for inode in inodes {
+                if inode.isLinked {
+                    try database.run(
+                        "REPLACE INTO inodes VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
+                        Self.values(inode))
+                } else {
+                    try database.run(
+                        "DELETE FROM inodes WHERE number = ?", [Self.value(inode.number)])
                 }
             }
+        }
+    }
+
+    func loadUndoRecords() throws -> [(data: Int64, record: UndoRecord)] {
+        var records: [(data: Int64, record: UndoRecord)] = []
+        try database.run("SELECT data, position, bytes FROM undo") { row in
+            let position = Int(row.integer(1))
+            let record: UndoRecord =
+                row.isNull(2) ? .size(position) : .bytes(row.blob(2), offset: position)
+            records.append((row.integer(0), record))
+        }
+        return records
+    }
+
+    func add(_ records: [UndoRecord], of data: Int64) throws {
+        try change { () throws(SQLiteError) in
+            for record in records {
+                let values: [SQLiteValue] =
+                    switch record {
+                    case .size(let size): [Self.value(size), .null]
+                    case .bytes(let bytes, let offset): [Self.value(offset), .blob(bytes)]
+                    }
+                try database.run("INSERT INTO undo VALUES (?,?,?)", [.integer(data)] + values)
+            }
+        }
+    }
+
+    func removeUndoRecords(of data: Int64) throws {
+        try change { () throws(SQLiteError) in
+            try database.run("DELETE FROM undo WHERE data = ?", [.integer(data)])
+        }
+    }
+
+    private func change(_ body: () throws(SQLiteError) -> Void) throws {
+        do {
+            try database.transaction(isDurable: false, body)
         } catch {
             throw Errno(error.kind == .noSpace ? ENOSPC : EIO)
         }

@@ -6,6 +6,7 @@ internal import Platform
 package import Sync
 package import SyncDisk
 internal import Synchronization
+package import Vault
 internal import World
 
 /// A paired folder, with all that an engine needs except the folder itself. Only one session at a
@@ -77,6 +78,29 @@ package final class SyncSession: Sendable {
         guard located != pairing else { return }
         currentPairing.withLock { $0 = located }
         try? state.save(located)
+    }
+
+    /// The key of the remote folder, or nil if that is no vault that this machine knows. It needs no
+    /// server. A folder that was a vault once never counts as plain again.
+    package func vaultKey() throws -> VaultKey? {
+        var pairing = pairing
+        let path = RemotePath(pairing.currentRemote)
+        if pairing.vault == nil, let login = try? FileCommands.login(settings) {
+            pairing.vault = try KnownVaults(login).entries.first { $0.path == path }?.fingerprint
+        }
+        guard let fingerprint = pairing.vault else { return nil }
+        guard let key = try UnlockedKeys().key(withFingerprint: fingerprint) else {
+            throw VaultAccessError.locked(path)
+        }
+        if pairing != self.pairing {
+            try state.save(pairing)
+            currentPairing.withLock { $0 = pairing }
+        }
+        return key
+    }
+
+    package var isVaultLocked: Bool {
+        pairing.vault.map { (try? UnlockedKeys().key(withFingerprint: $0)) == nil } ?? false
     }
 
     package func makeEngine(folder: any SyncFolder) throws -> SyncEngine {

@@ -14,6 +14,14 @@ extension Pairing {
         remote = try settings[SyncOptions.remote] ?? Self.defaultRemote(of: folder)
         let isRemembered = settings[SyncOptions.remote] == nil && remote.hasPrefix("id:")
         let login = try FileCommands.login(settings)
+        // Creating the folder would send its name to the server in plain.
+        if let vault = try KnownVaults(login).entry(containing: RemotePath(remote)),
+            vault.path != RemotePath(remote)
+        {
+            throw SyncClientError(
+                "\(remote) is inside the vault \(vault.path.text); mount the whole vault with "
+                    + "`cairn mount FOLDER --remote \(vault.path.text)`")
+        }
         (gateway, loginDigest) = (login.gateway, login.digest)
         account = try FileCommands.client(settings).call(API.GetMe()).name
         deviceName = settings[SyncOptions.device] ?? hostName

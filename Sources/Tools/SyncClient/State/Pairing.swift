@@ -16,6 +16,8 @@ package struct Pairing: Equatable, Sendable {
     /// Where the remote folder was last seen, if that differs from `remote`.
     var movedRemote: String?
     var remoteID = ""
+    /// The fingerprint of the key, once the folder has been mounted as a vault.
+    var vault: String?
     var deviceID = ""
     var deviceName = ""
     /// The options of the last run. Commands that sync briefly, such as `confirm`, use them too.
@@ -40,6 +42,7 @@ package struct Pairing: Equatable, Sendable {
             Self.texts.map { ($0, .string(self[keyPath: $1])) } + [
                 ("kind", .string(kind.rawValue)), ("merge", .boolean(mergesText)),
                 ("moved_remote", movedRemote.map { .string($0) } ?? .null),
+                ("vault", vault.map { .string($0) } ?? .null),
                 ("up_limit", upLimit.map(number) ?? .null),
                 ("down_limit", downLimit.map(number) ?? .null),
             ])
@@ -59,6 +62,7 @@ extension Pairing {
             self[keyPath: field] = text
         }
         movedRemote = json["moved_remote"]?.string
+        vault = json["vault"]?.string
         mergesText = json["merge"]?.boolean ?? true
         (upLimit, downLimit) = (json["up_limit"]?.integer, json["down_limit"]?.integer)
     }
