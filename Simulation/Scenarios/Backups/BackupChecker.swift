@@ -75,7 +75,17 @@ final class BackupChecker: @unchecked Sendable {
     private var simulator: Simulator { cluster.simulator }
     /// Grows whenever a group is added, as the control group's next shard number does.
     private var groupNext: UInt64 { UInt64(cluster.groups.count + cluster.removedGroups.count) }
-    private var archive: BackupArchive { BackupArchive(FolderBackupStore(vault.disk)) }
+    /// Every third seed encrypts its archive, with a fixed key and salt so that the run repeats.
+    private var archive: BackupArchive {
+        let folder = FolderBackupStore(vault.disk)
+        guard simulator.seed % 3 == 0 else { return BackupArchive(folder) }
+        let bytes = [UInt8](repeating: 7, count: 32)
+        let key = SecretBytes(copying: RawSpan(_elements: bytes.span))
+        guard let sealed = try? SealedBackupStore(folder, key: key, random: { _ in bytes }) else {
+            preconditionFailure("the key has the right size")
+        }
+        return BackupArchive(sealed)
+    }
 
     init(_ cluster: SimulatedCluster) {
         self.cluster = cluster
