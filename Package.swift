@@ -513,6 +513,7 @@ let package = Package(
         tests(of: "TextIndex", uses: ["VirtualWorld", "World"]),
         tests(of: "TextMerge"),
         tests(of: "Timeline"),
+        tests(of: "Vault", uses: ["Coding"]),
         tests(of: "VirtualWorld", uses: ["World"]),
         tests(of: "World"),
         tests(of: "XML"),

@@ -134,3 +134,16 @@ def test_an_unfinished_upload_is_listed_and_can_be_cancelled(open_page, anna, fo
     cancel.click()
     expect(cancel).to_have_count(0)
     assert upload not in [item["upload_id"] for item in anna.api("GET", "uploads")["items"]]
+
+
+def test_a_vault_is_pointed_out_and_an_upload_into_it_must_be_confirmed(open_page, anna, folder, tmp_path):
+    anna.put(folder, "vault.cryptomator", b"configuration")
+    (tmp_path / "secret.txt").write_text("secret")
+    page = open_page(f"/drive/folder/{folder}")
+    expect(page.get_by_text("This folder is an encrypted vault.")).to_be_visible()
+    drop(page, [tmp_path / "secret.txt"])
+    confirm = page.get_by_role("button", name="Upload unencrypted")
+    expect(confirm).to_be_visible()
+    expect(page.locator(".upload-state")).to_have_count(0)
+    confirm.click()
+    expect_uploaded(page, 1)

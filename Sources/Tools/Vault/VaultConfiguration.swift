@@ -6,13 +6,14 @@ internal import JSON
 package struct VaultConfiguration: Equatable, Sendable {
     package static let name = "vault.cryptomator"
     private static let keyID = "masterkeyfile:" + MasterkeyFile.name
+    private static let defaultThreshold = 220
 
     package let id: String
     /// An encrypted name with more characters is shortened.
     package let shorteningThreshold: Int
 
     /// Makes the configuration of a new vault.
-    package init() throws { (id, shorteningThreshold) = (try randomUUID(), 220) }
+    package init() throws { (id, shorteningThreshold) = (try randomUUID(), Self.defaultThreshold) }
 
     /// Reads a file, and verifies its signature.
     package init(_ content: [UInt8], key: VaultKey) throws {
@@ -21,9 +22,8 @@ package struct VaultConfiguration: Equatable, Sendable {
         guard token.signature.count == Digest.byteCount,
             code.isEqual(inConstantTimeTo: Digest(array: token.signature))
         else { throw VaultError.damaged("\(Self.name) isn't signed with the vault's key") }
-        guard let id = token.claims["jti"]?.string,
-            let threshold = token.claims["shorteningThreshold"]?.integer, threshold >= 36
-        else { throw Token.malformed }
+        let threshold = token.claims["shorteningThreshold"]?.integer ?? Self.defaultThreshold
+        guard let id = token.claims["jti"]?.string, threshold >= 36 else { throw Token.malformed }
         (self.id, shorteningThreshold) = (id, threshold)
     }
 

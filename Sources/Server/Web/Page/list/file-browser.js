@@ -43,6 +43,7 @@ const message = h("div.message", { hidden: true });
 let placeName = null; // set until it has been announced to screen readers
 const toolbar = h("div.toolbar", { role: "toolbar", "aria-label": "Files" });
 const selectionStatus = h("p.visually-hidden", { role: "status" });
+const vaultNotice = h("p.vault-notice", { role: "status" });
 export const filesView = h(
     "div.files",
     {},
@@ -50,6 +51,7 @@ export const filesView = h(
     toolbar,
     h("div.stage", {}, grid.element, yearSlider.element, message),
     searchNotice,
+    vaultNotice,
 );
 export const breadcrumbs = h("nav.breadcrumbs", { "aria-label": "Breadcrumb" });
 
@@ -261,6 +263,9 @@ async function showBreadcrumbs(place) {
 }
 
 function showMessage() {
+    vaultNotice.textContent = state.place.kind === "folder" && state.listing.isVault
+        ? "This folder is an encrypted vault. Open it with Cryptomator or “cairn vault unlock”."
+        : "";
     const { listing, place } = state;
     const kind = placeKinds[place.kind];
     const isEmpty = listing.isLoaded && listing.count === 0;

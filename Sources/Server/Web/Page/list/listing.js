@@ -48,6 +48,10 @@ export class Listing {
     get count() {
         return this.items.length;
     }
+    // Whether this is the folder of a Cryptomator vault, which has only a few items.
+    get isVault() {
+        return this.count < 100 && this.items.some((item) => item?.name === "vault.cryptomator");
+    }
     get isLarge() {
         return !this.#isComplete;
     }

@@ -1,5 +1,6 @@
 // Starts and controls uploads, and tracks the progress that the worker reports.
 import { showLoadError } from "../api/connection.js";
+import { confirmAction } from "../base/dialogs.js";
 import { trustedScriptURL } from "../base/dom.js";
 import { state } from "../base/state.js";
 import { deleteSavedUpload, interruptedUploads, openHandles, saveUpload } from "./upload-store.js";
@@ -55,8 +56,19 @@ function receiveProgress({ id, progress, changed }) {
 
 // The first argument comes from `collectDrop` or `collectFiles`. With `handles`, the upload can
 // resume after the tab is closed.
-export function startUpload({ files, folders }, folder, folderName, handles = []) {
-    if (files.length === 0 && folders.length === 0) return;
+export function startUpload(found, folder, folderName, handles = []) {
+    if (found.files.length === 0 && found.folders.length === 0) return;
+    const start = () => beginUpload(found, folder, folderName, handles);
+    if (state.place?.id !== folder || !state.listing?.isVault) return start();
+    confirmAction(
+        "Upload without encryption?",
+        "This page can’t encrypt. The server could read these files, and they wouldn’t appear in the vault.",
+        "Upload unencrypted",
+        start,
+    );
+}
+
+function beginUpload({ files, folders }, folder, folderName, handles) {
     uploadCount += 1;
     const id = uploadCount;
     const topLevelNames = new Set(
