@@ -386,7 +386,7 @@ def test_a_vault_stays_known_when_it_is_moved_and_opens_when_it_is_shared(anna, 
     anna.run("mv", "/v", "/above/")
     assert anna.run("cat", "/above/v/file") == b"kept"
     ben = Computer(node.user(f"ben{time.monotonic_ns()}"), anna.proxy, tmp_path / "ben")
-    anna.run("share", "/above/v", "--with", ben.user.name, "--role", "editor")
+    anna.run("share", "/above/v", "--with", ben.user.name, "--permission", "write")
     shared = f"{anna.user.name}:v"
     ben.vault("unlock", shared)
     ben.run("put", "-", f"{shared}/{LONG}/{LONG}", input=marked(64))
