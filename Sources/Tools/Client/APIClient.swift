@@ -153,7 +153,7 @@ package final class APIClient: @unchecked Sendable {
             switch result {
             // The gateway has no leader, or is about to stop.
             case .success(let response)
-            where response.status != 503 || isLast || Self.awaitsScan(response):
+            where response.status != 503 || isLast || Self.isSameEverywhere(response):
                 // A gateway is down, perhaps permanently, and new gateways may have been added.
                 if attempt > 1, !isLearning { fetchGateways() }
                 return try Self.checked(response)
@@ -219,8 +219,13 @@ package final class APIClient: @unchecked Sendable {
         (try? value(of: response))?["error"]?["code"]?.string
     }
 
-    /// Whether a file is held until its virus scan. Every gateway would answer the same.
-    static func awaitsScan(_ response: HTTPConnection.Response) -> Bool {
+    /// Whether every gateway would answer with this 503, so that failing over is pointless.
+    static func isSameEverywhere(_ response: HTTPConnection.Response) -> Bool {
+        awaitsScan(response) || response.status == 503 && code(of: response) == "cluster_read_only"
+    }
+
+    /// Whether a file is held until its virus scan.
+    private static func awaitsScan(_ response: HTTPConnection.Response) -> Bool {
         response.status == 503 && code(of: response) == "scan_pending"
     }
 

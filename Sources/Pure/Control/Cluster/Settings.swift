@@ -89,7 +89,8 @@ package struct Setting: Sendable {
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
         auditTime, backupFullInterval, backupGrace, backupInterval, backupKeepDaily,
         backupKeepHourly, backupKeepLast, backupKeepMonthly, backupLeaseTime, backupVerifyInterval,
-        clusterTitle, trustedProxies, clusterURL, embeddingsAPIKey, embeddingsDimensions,
+        readOnlyReason, clusterTitle, trustedProxies, clusterURL,
+        embeddingsAPIKey, embeddingsDimensions,
         embeddingsSimilarityMin, embeddingsModel, embeddingsQueryRate, embeddingsQueryTime,
         embeddingsURL, garbageCollectionInterval,
         linksAllowed, mailCredentials, mailDelay, mailSender, mailInterval, mailServer,
@@ -153,6 +154,10 @@ package struct Setting: Sendable {
     static let backupVerifyInterval = Setting(
         "backup.verify-interval", .duration(second...365 * day, default: day), since: backupVersion,
         "The time between two verifications. Each reads all of the newest backup.")
+    package static let readOnlyReason = Setting(
+        "cluster.read-only-reason", .text(byteCountMax: 255, default: ""),
+        since: FormatVersion.jobs,
+        "Unless it is empty, users can't change files, and get this text as the reason.")
     package static let clusterTitle = Setting(
         "cluster.title", .text(byteCountMax: 255, default: "Cairn"),
         "The name of the cluster on the web page.")

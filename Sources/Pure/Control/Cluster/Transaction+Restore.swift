@@ -10,6 +10,7 @@ internal import Schema
 //    stay.
 // 4. It has no placement, because the backup has no chunks.
 // 5. It has no backup schedule, because the archive belongs to the original cluster.
+// 6. It is writable, even if the original cluster was fenced.
 extension Transaction {
     func restoreCluster(_ restore: RestoreCluster) throws(Failure) -> ControlAnswer {
         guard restore.cluster != cluster.cluster else { throw refusal(.clusterExists) }
@@ -32,6 +33,7 @@ extension Transaction {
         cluster.placementEpoch = 0
         cluster.placementNext = nil
         if try bytes(at: ControlKeys.backupSchedule) != nil { remove(ControlKeys.backupSchedule) }
+        remove(ControlKeys.setting(Setting.readOnlyReason.name))
         try revokeAllTokens()
         let identity = try checked(restore.node)
         guard identity.roles.metadata else { throw refusal(.roleMissing) }

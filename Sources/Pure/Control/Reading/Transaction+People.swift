@@ -38,6 +38,7 @@ extension Transaction {
         if let domain, try bytes(at: ControlKeys.domain(domain)) != nil { knownDomain = domain }
         let defaultQuota = try number(of: .quota)
         let isFactorWanted = try value(of: .secondFactor).flag == true
+        let readOnlyReason = try value(of: .readOnlyReason).text
         return AccountAnswer(
             account: item,
             groups: try groups(of: item.account).map {
@@ -50,7 +51,7 @@ extension Transaction {
             token: try query.token.map { (hash) throws(Failure) in try accountToken(hash).item },
             needsSecondFactor: isFactorWanted && !item.row.hasSecondFactor ? true : nil,
             areLinksForbidden: try value(of: .linksAllowed).flag == false ? true : nil,
-            scan: try scanPolicy())
+            scan: try scanPolicy(), readOnlyReason: readOnlyReason == "" ? nil : readOnlyReason)
     }
 
     func accountTokens(_ query: AccountTokensQuery) throws(Failure) -> AccountTokensAnswer {

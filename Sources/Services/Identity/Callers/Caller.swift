@@ -41,6 +41,8 @@ package struct Caller: Sendable {
     var credential = ""
     /// Whether the session can only be used to set up two-factor authentication.
     var needsTwoFactorSetup = false
+    /// Why the whole cluster is read-only; nil while it is writable.
+    var readOnlyReason: String?
     var earlyBarrier: EarlyBarrier?
 
     package init(account: AccountID, name: String, drive: DriveID, quota: UInt64) {
@@ -63,6 +65,7 @@ package struct Caller: Sendable {
             drive: DriveID(rawValue: answer.drive), quota: answer.byteCountMax)
         isAdministrator = answer.account.row.isAdministrator
         self.isReadOnly = isReadOnly
+        readOnlyReason = answer.readOnlyReason
         actor.groups = answer.groups.map { ActorGroup(group: $0.group) }
         actor.domain = answer.domain
         actor.scan = answer.scan

@@ -130,6 +130,7 @@ extension Authenticator {
         }
         caller.actor.link = link.actor
         caller.actor.scan = link.scan
+        caller.readOnlyReason = link.readOnlyReason
         caller.link = Caller.Link(
             drive: DriveID(rawValue: code.drive), item: row.item,
             isUploadOnly: row.isUploadOnly == true, hasDownloadLimit: row.downloadCountMax != nil)
@@ -151,5 +152,13 @@ extension Authenticator {
             throw token.isSession ? Self.unauthorized : ServiceError.sessionRequired
         }
         if requirement.needsAdministrator { try caller.requireAdministrator() }
+        // Administrators keep working, and users can still revoke a stolen token in their session.
+        if let reason = caller.readOnlyReason, requirement.writes, !requirement.needsAdministrator,
+            requirement.accepted.contains(.apiToken)
+        {
+            // The error counts as temporary, so that sync clients keep their changes.
+            throw ServiceError(
+                .unavailable, "cluster_read_only", "the cluster is read-only: \(reason)")
+        }
     }
 }

@@ -20,6 +20,7 @@ extension Authenticator {
         /// proved that it knows it.
         var actor: ActorLink
         let scan: ScanPolicy?
+        let readOnlyReason: String?
     }
 
     /// Authenticates a public link. Returns nil if the link has a password and the request lacks
@@ -35,7 +36,9 @@ extension Authenticator {
         else { throw Self.noLink }
         link.groups = maker.groups.map { ActorGroup(group: $0.group) }
         link.domain = maker.domain
-        return Link(code: code, row: row, actor: link, scan: maker.scan)
+        return Link(
+            code: code, row: row, actor: link, scan: maker.scan,
+            readOnlyReason: maker.readOnlyReason)
     }
 
     /// Looks up a public link. This happens for each request, so revocation takes effect at once

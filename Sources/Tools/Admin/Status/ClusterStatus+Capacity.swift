@@ -14,6 +14,8 @@ extension ClusterStatus {
         let isMoving: Bool
         /// The storage nodes of the current placement, and of the next one, if any.
         let placements: [[UInt64]]
+        /// Why users can't change files; empty while they can.
+        let readOnlyReason: String
 
         init(_ cluster: ClusterConnection, _ nodes: [ClusterNodeInfo], _ shards: [ShardInfo])
             async throws
@@ -25,6 +27,7 @@ extension ClusterStatus {
                 case .placement(let chunks) = try await cluster.ask(.placement(PlacementQuery()))
             else { throw ControlError(code: .malformed) }
             policy = ShardPolicy(settings)
+            readOnlyReason = settings[.readOnlyReason].text ?? ""
             shardCount = shards.count { $0.shard != StateMachineFactory.control }
             shardCountWanted = policy.shardCount(for: nodes)
             isEven = ShardPlanner(policy, nodes: nodes, shards: shards, slots: slots.runs).isSettled

@@ -229,7 +229,9 @@ struct ClusterStatus: Sendable {
             nodes.map { .init($0.node, isReached: $0.report != nil, storage: $0.report?.storage) })
     }
 
-    var isWell: Bool { isServing && storage.state == .healthy }
+    private var readOnlyReason: String { layout.readOnlyReason }
+
+    var isWell: Bool { isServing && storage.state == .healthy && readOnlyReason.isEmpty }
 
     private var isAwaitingReplicaCheck: Bool { isServing && storage.state == .unknown }
 
@@ -242,6 +244,12 @@ struct ClusterStatus: Sendable {
     /// Advice for the operator, most important first.
     var advice: [String] {
         var advice = groups.flatMap(\.haltAdvice)
+        if !readOnlyReason.isEmpty {
+            advice.append(
+                "users can't change files. If a standby was promoted, send them there. To allow "
+                    + "changes here again: `cairn admin backup unfence` after a promotion, otherwise "
+                    + "`cairn admin settings reset \(Setting.readOnlyReason.name)`")
+        }
         for group in groups where group.leader == nil {
             guard !group.isElecting else {
                 advice.append(
@@ -357,6 +365,7 @@ struct ClusterStatus: Sendable {
 
     var text: String {
         let halt = groups.first(where: \.isHalted).map { "Group \($0.name) is halted." }
+        let fence = readOnlyReason.isEmpty ? nil : "Read-only: \(Terminal.escaped(readOnlyReason))"
         let trouble =
             isAwaitingReplicaCheck
             ? "Unknown: the nodes are still checking replicas" : "Degraded: \(degradedReason)"
@@ -364,7 +373,7 @@ struct ClusterStatus: Sendable {
         let groupLines =
             isWell ? [] : ["", "Raft groups, with the nodes that replicate them:", groupTable]
         let lines =
-            [isWell ? "Healthy" : caveat ?? halt ?? trouble, "", nodeTable, ""]
+            [isWell ? "Healthy" : caveat ?? halt ?? fence ?? trouble, "", nodeTable, ""]
             + toleranceLines + shardLines + encryptionLines + groupLines
             + (advice.isEmpty ? [] : ["", "Next:"] + advice.map { "  " + $0 })
         return lines.joined(separator: "\n")
@@ -373,6 +382,7 @@ struct ClusterStatus: Sendable {
     var json: JSONValue {
         object([
             ("healthy", .boolean(isWell)), ("warning", caveat.map { .string($0) } ?? .null),
+            ("read_only", readOnlyReason.isEmpty ? .null : .string(readOnlyReason)),
             ("nodes", array(nodes.map(\.json))),
             ("groups", array(groups.map(\.json))), ("storage", storage.json.content),
             ("failure_tolerance", toleranceJSON.content), ("shards", shardsJSON.content),

@@ -29,7 +29,7 @@ extension APIClient {
             }
             switch result {
             case .success(let response)
-            where ![429, 502, 503, 504].contains(response.status) || Self.awaitsScan(response):
+            where ![429, 502, 503, 504].contains(response.status) || Self.isSameEverywhere(response):
                 if response.status < 300 { checkGateways(hasFailedOver: !dead.isEmpty) }
                 return try Self.checked(response)
             case .success: break
