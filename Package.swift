@@ -69,7 +69,8 @@ let package = Package(
         program(
             "cairn", at: "Sources/Program/cairn",
             uses: [
-                "Accounts", "Admin", "AllocatorOptions", "Backup", "CommandLine", "Commands",
+                "Accounts", "Admin", "AllocatorOptions", "Archives", "Backup", "CommandLine",
+                "Commands",
                 "Encryption", "Gateway", "HTTP",
                 "Identity", "JSON", "Mount", "NativeClient", "Node", "OfficeText", "Platform",
                 "Replication", "Schema", "SyncClient", "Telemetry", "World",

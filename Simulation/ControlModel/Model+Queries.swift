@@ -264,7 +264,10 @@ extension Model {
             lockedUntil: account.lockedUntil, drive: SharedWithMeDrives.drive(ofAccount: number),
             domainDrive: domain.map(SharedWithMeDrives.drive(ofDomain:)),
             needsSecondFactor: isFactorWanted && account.factor == nil ? true : nil,
-            areLinksForbidden: settings["links.allowed"]?.value.flag == false ? true : nil)
+            areLinksForbidden: settings["links.allowed"]?.value.flag == false ? true : nil,
+            readOnlyReason: settings["cluster.read-only-reason"]?.value.text.flatMap {
+                $0.isEmpty ? nil : $0
+            })
     }
 
     private func credentials(of account: Account, _ number: UInt64) -> CredentialsAnswer {

@@ -92,6 +92,51 @@ import World
         #expect(try vault.files("blobs").map { $0.hasSuffix(".damaged") } == [false])
     }
 
+    @Test func `a promotion's mark survives a power loss, and fences only its own cluster`() throws
+    {
+        let vault = BackupFixture()
+        let (cluster, other) = (FixedBytes<16> { _ in 1 }, FixedBytes<16> { _ in 2 })
+        try vault.archive.markPromoted(cluster, at: 7_000_000_000)
+        vault.crash()
+        // A repeated promotion keeps the first time.
+        try vault.archive.markPromoted(cluster, at: 9_000_000_000)
+        let reason = try #require(try vault.archive.promotion(of: cluster)).reason
+        #expect(reason.split(separator: " ").contains("1970-01-01T00:00:07Z,"))
+        #expect(try vault.archive.promotion(of: other) == nil)
+        try vault.archive.removePromotion(of: cluster)
+        vault.crash()
+        #expect(try vault.archive.promotion(of: cluster) == nil)
+    }
+
+    @Test func `a mirror keeps its last backup through a power loss, and copies only new blobs`()
+        throws
+    {
+        let (vault, site) = (BackupFixture(), BackupFixture())
+        var mirror = BackupMirror(site.archive)
+        let first = try vault.archive.manifest(vault.make(10, log: [[1]]))
+        try mirror.fetch(first, from: vault.archive)
+        #expect(try mirror.commit(first))
+
+        // The archive isn't asked again for what the mirror has.
+        var same = first
+        same.time = 11
+        try mirror.fetch(same, from: BackupFixture().archive)
+        #expect(try !mirror.commit(same))
+
+        let next = try vault.archive.manifest(vault.make(12, log: [[2]], from: 1))
+        try mirror.fetch(next, from: vault.archive)
+        site.crash()
+        mirror = BackupMirror(site.archive)
+        #expect(try mirror.committed() == same)
+        #expect(try site.archive.verify(BackupTime.name(of: 11)).findings == [])
+
+        try mirror.fetch(next, from: vault.archive)
+        #expect(try mirror.commit(next))
+        try mirror.sweep()
+        #expect(try site.archive.list().backups.map(\.manifest) == [next])
+        #expect(try site.files("blobs").count == 1)
+    }
+
     /// A store whose first read of each object returns damaged data.
     private final class FlakyReadStore: BackupStore {
         private let store: FolderBackupStore

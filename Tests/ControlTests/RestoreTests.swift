@@ -53,6 +53,21 @@ import Testing
         #expect(try group.problems() == [])
     }
 
+    @Test func `the backup of a read-only cluster is restored as a writable one`() throws {
+        var group = ControlGroup(empty: ControlLimits())
+        var initial = ControlGroup.initial
+        initial.node.versionMax = Setting.readOnlyReason.version
+        try group.done(.initCluster(initial))
+        try group.done(InitialClusterState.administrator)
+        let put = PutSetting(name: Setting.readOnlyReason.name, value: SettingValue(text: "moving"))
+        try group.done(.putSetting(put))
+        #expect(try group.account(AccountQuery(account: 1))?.readOnlyReason == "moving")
+        var node = ControlGroup.identity("restored", key: 77)
+        node.versionMax = initial.node.versionMax
+        try group.done(.restoreCluster(RestoreCluster(cluster: FixedBytes { _ in 9 }, node: node)))
+        #expect(try #require(try group.account(AccountQuery(account: 1))).readOnlyReason == nil)
+    }
+
     @Test func `only the cluster itself may restore, and only under a new name`() throws {
         var group = try ControlGroup()
         #expect(

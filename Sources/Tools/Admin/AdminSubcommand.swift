@@ -20,6 +20,7 @@ package enum AdminSubcommand: Sendable {
     case upgradeStatus, upgradeFinish
     case backupCreate, backupList, backupVerify, backupRemove, backupRestore, backupExport
     case backupKeyList, backupKeyAdd, backupKeyRemove
+    case backupUnfence
     case storageStatus, storageList, storageVerify, storageGarbage, chunkLocate
     case storageDrain, storageWeight, storageRepair
     case jobs, jobsDead, jobsRetry, jobsDrop
@@ -66,7 +67,7 @@ package enum AdminSubcommand: Sendable {
         case .upgradeStatus, .upgradeFinish:
             try await UpgradeCommands(admin: AdminCommands(settings)).run(self)
         case .backupCreate, .backupList, .backupVerify, .backupRemove, .backupRestore,
-            .backupExport:
+            .backupExport, .backupUnfence:
             try await BackupCommands(settings, folders).run(self)
         case .backupKeyList, .backupKeyAdd, .backupKeyRemove:
             try await ArchiveKeyCommands(settings: settings).run(self)

@@ -99,7 +99,7 @@ private final class IdleClientPool: Sendable {
 }
 
 /// A command's connection to the cluster.
-final class ClusterConnection: ControlClient {
+final class ClusterConnection: ControlCommandClient {
     let client: ClusterClient
     private let loop: EventLoop
     private let addresses: [Endpoint]
@@ -271,7 +271,11 @@ final class ClusterConnection: ControlClient {
     /// The node replaces the command's actor with the account of the token.
     @discardableResult
     func control(_ body: ControlCommandBody) async throws -> ControlAnswer {
-        let command = ControlCommand(actor: 0, body: body)
+        try await command(body, origin: nil)
+    }
+
+    func command(_ body: ControlCommandBody, origin: String?) async throws -> ControlAnswer {
+        let command = ControlCommand(actor: 0, origin: origin, body: body)
         let bytes = try await self.command(StateMachineFactory.control, command.encoded())
         let answer = try ControlAnswer(decoding: bytes)
         if let refused = answer.refused { throw refused }

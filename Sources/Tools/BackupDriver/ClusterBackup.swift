@@ -41,6 +41,7 @@ package struct ClusterBackup: Sendable {
         package let chunks: ChunkBackup.ChunkCopyResult
     }
 
+    /// Throws `StandbyPromoted` if the archive has a promotion's mark; see `fencingIfPromoted`.
     package func make(isLogOnly: Bool) async throws -> CreatedBackup {
         var (attempt, isFallback) = (1, false)
         let deadline = ContinuousClock.now + Self.shardsPatience
@@ -79,6 +80,7 @@ package struct ClusterBackup: Sendable {
         guard let id = await cluster.client.cluster else {
             throw ClientError.refused(.notDone(.notNow, "no node has reported its cluster ID"))
         }
+        if let promotion = try archive.promotion(of: id) { throw promotion }
         let groupNext = try await cluster.cluster().shardNext
         let run = try archive.next(
             of: id, try await groups(), groupNext: groupNext, isLogOnly: isLogOnly,

@@ -11,6 +11,7 @@ enum Subcommand: Sendable {
     case key(KeyCommand)
     case client(CommandAction)
     case admin(AdminSubcommand)
+    case standby(StandbyCommands.Action)
     case completion(Shell)
     case manual
 
@@ -22,6 +23,7 @@ enum Subcommand: Sendable {
         case .key(let command): try command.run(settings)
         case .client(let action): try await action.run(settings)
         case .admin(let job): try await job.run(settings, with: LocalNodes())
+        case .standby(let action): try await StandbyCommands(settings: settings).run(action)
         case .completion(let shell): Terminal.put(program.completion(for: shell))
         case .manual: try ManualCommand.run(settings)
         }
@@ -45,7 +47,8 @@ let program = Program<Subcommand>(
 
 private let clusterCommands: [Command<Subcommand>] =
     ([initCommand, serverCommand, KeyCommand.command.map(Subcommand.key)]
-    + AdminSubcommand.commands.map { $0.map(Subcommand.admin) })
+    + AdminSubcommand.commands.map { $0.map(Subcommand.admin) }
+    + [StandbyCommands.command.map(Subcommand.standby)])
     .map { $0.listed(under: "Cluster commands") }
 
 private let initCommand = Command<Subcommand>(

@@ -45,6 +45,14 @@ package struct ClusterRestore {
         as folder: DataFolder
     ) async throws -> Result {
         try folder.requireEmpty()
+        return try await build(archive, manifest, at: time, in: folder)
+    }
+
+    /// Builds the cluster in a folder that is empty, or has a standby's chunks.
+    func build(
+        _ archive: BackupArchive, _ manifest: BackupManifest, at time: UInt64,
+        in folder: DataFolder
+    ) async throws -> Result {
         try SmallFile.makeFolder(folder.replicas)
         let cluster = ClusterID(high: try word(), low: try word())
         let (authority, authorityKey) = try ClusterCertificateAuthority.make(for: cluster, at: now)
@@ -90,12 +98,40 @@ package struct ClusterRestore {
             store: StoreID(high: try word(), low: try word()), isFounder: true)
         try await smokeTest(manifest.groups.map(\.group), folder, record, certificates)
         record.hasStarted = true
+        let token = AccessToken(
+            .admin, authority: authority.fingerprint, account: founder.administrator.account,
+            secret: secret)
+        // A promotion can't be repeated after the next step, so its token must not get lost.
+        if try folder.isStandby {
+            try folder.writeSecret(token.text + "\n", to: LocalAdminAccess.tokenName)
+        }
         try folder.write(record)
         return Result(
             cluster: cluster, node: founder.number, administrator: founder.administrator.name,
-            token: AccessToken(
-                .admin, authority: authority.fingerprint, account: founder.administrator.account,
-                secret: secret), lost: lost)
+            token: token, lost: lost)
+    }
+
+    /// Restores a backup's metadata into a scratch folder of a standby, and removes it again.
+    static func test(
+        _ archive: BackupArchive, _ manifest: BackupManifest, in folder: DataFolder
+    ) async throws {
+        let lane = try EventLoop(name: "restore", mayBlock: true)
+        defer { lane.stop() }
+        try folder.remove([DataFolder.testName])
+        // The next test removes what this one can't.
+        defer { try? folder.remove([DataFolder.testName]) }
+        try await onLane(lane) {
+            let files = try folder.files(in: DataFolder.testName)
+            let store = try RocksStore(
+                in: "\(folder.path)/\(DataFolder.testName)/\(Node.stateFolder)",
+                folder.storeSettings)
+            try Self.applier(on: store, files, lane).assumeIsolated { applier in
+                for group in manifest.groups {
+                    try archive.restore(group, at: manifest.time, into: applier)
+                }
+                try requireShards(of: manifest, applier)
+            }
+        }
     }
 
     /// Creates an `Applier`, which runs the state machines, to restore the backup's Raft groups

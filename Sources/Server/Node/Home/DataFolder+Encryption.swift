@@ -43,7 +43,7 @@ extension DataFolder {
     static func unlock(_ path: String, with key: UnlockKey?) throws -> FolderEncryption? {
         let names = try SmallFile.names(in: path)
         // The keyring of an interrupted attempt to fill the folder protects nothing.
-        let isInUse = names.contains("node.json") || names.contains("standby.json")
+        let isInUse = names.contains("node.json") || names.contains(StandbyStatus.fileName)
         guard isInUse, let keyring = try KeyringFile(in: path).read() else {
             let record = (try? SmallFile.text(at: path + "/node.json")).flatMap(NodeRecord.init)
             // Only a node can be converted.

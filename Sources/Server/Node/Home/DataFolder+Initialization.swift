@@ -13,6 +13,7 @@ extension DataFolder {
     /// to fill it may have left a keyring, or temporary files.
     static let ignoredNames = [
         "LOCK", "lost+found", marker + ".new", keyringName, keyringName + ".rewriting",
+        StandbyStatus.fileName + ".new",
     ]
 
     /// Requires an empty folder, or the remains of an interrupted attempt, which it deletes.

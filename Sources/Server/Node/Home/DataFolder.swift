@@ -68,11 +68,13 @@ package struct DataFolder: Sendable {
         case locked(String, KeyError)
         case noKeyring(String)
         case noChunks(String)
+        case standby(String)
+        case noStandby(String)
 
         /// Whether restarting the node is pointless.
         package var isPermanent: Bool {
             switch self {
-            case .removed, .needsKey, .noKeyring, .locked(_, .wrongKey): true
+            case .removed, .standby, .needsKey, .noKeyring, .locked(_, .wrongKey): true
             default: false
             }
         }
@@ -116,6 +118,12 @@ package struct DataFolder: Sendable {
             case .noChunks(let path):
                 "\(path) has no index, so its files can't get the new data key; if a disk belongs "
                     + "there, mount it; if it is lost, create the folder \(path)/index"
+            case .standby(let path):
+                "\(path) is a standby that has not been promoted; `cairn standby follow` keeps it "
+                    + "current, and `cairn standby promote` turns it into a cluster"
+            case .noStandby(let path):
+                "\(path) is not a standby's folder; if a disk belongs there, mount it. `cairn "
+                    + "standby follow` creates a standby"
             }
         }
     }
@@ -134,6 +142,7 @@ package struct DataFolder: Sendable {
         }
         names.removeAll { ignoredNames.contains($0) }
         if names.contains("node.json") { throw UnusableFolder.belongsTo(path) }
+        if names.contains(StandbyStatus.fileName) { throw UnusableFolder.standby(path) }
         guard names.isEmpty else { throw UnusableFolder.inUse(path, names) }
     }
 
@@ -144,6 +153,7 @@ package struct DataFolder: Sendable {
     package func readRecord() throws -> NodeRecord {
         let names = try SmallFile.names(in: path)
         guard names.contains("node.json") else {
+            if names.contains(StandbyStatus.fileName) { throw UnusableFolder.standby(path) }
             throw names.contains("tls") || names.contains("replicas")
                 ? UnusableFolder.halfMade(path) : UnusableFolder.noNode(path)
         }

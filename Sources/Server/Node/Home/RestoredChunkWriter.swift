@@ -26,8 +26,8 @@ struct RestoredChunkWriter {
         self.archive = archive
     }
 
-    /// Restores all chunks that the restored drives refer to. Records missing chunks instead of
-    /// failing, because the other files are intact.
+    /// Restores the chunks that the restored drives refer to, unless a standby has stored them.
+    /// Records missing chunks instead of failing, because the other files are intact.
     mutating func restore(_ manifest: BackupManifest, in state: some StoreReader) throws {
         var chunks: Set<Digest> = []
         for group in manifest.groups.map(\.group) where StateMachineFactory.hasDrives(group) {
@@ -41,7 +41,7 @@ struct RestoredChunkWriter {
                 return true
             }
         }
-        for blob in archive.blobs(chunks.sorted().map(\.array)) {
+        for blob in archive.blobs(store.lacking(chunks.sorted()).map(\.array)) {
             let id = Digest(array: blob.sum)
             do throws(BackupError) { add(try blob.bytes.get(), id) } catch {
                 guard case .damaged = error else { throw error }
@@ -54,10 +54,7 @@ struct RestoredChunkWriter {
     }
 
     private mutating func add(_ bytes: [UInt8], _ id: Digest) {
-        let chunk = ChunkBuffer(
-            id, in: AlignedBuffer(capacity: ChunkBuffer.capacity(for: bytes.count)))
-        _ = unsafe chunk.append(bytes.span.bytes)
-        waiting.append(chunk)
+        waiting.append(ChunkBuffer(id, copying: bytes))
         waitingByteCount += bytes.count
     }
 
@@ -68,5 +65,19 @@ struct RestoredChunkWriter {
             throw error
         }
         (waiting, waitingByteCount) = ([], 0)
+    }
+}
+
+extension ChunkBuffer {
+    convenience init(_ id: Digest, copying bytes: [UInt8]) {
+        self.init(id, in: AlignedBuffer(capacity: Self.capacity(for: bytes.count)))
+        _ = unsafe append(bytes.span.bytes)
+    }
+}
+
+extension ChunkStore {
+    /// The given chunks that aren't stored. This doesn't read the disk.
+    func lacking(_ ids: [Digest]) -> [Digest] {
+        zip(ids, inventory.byteCounts(of: ids, at: 0)).filter { $1 == nil }.map(\.0)
     }
 }

@@ -3,6 +3,7 @@ internal import Backup
 internal import BackupDriver
 internal import Cluster
 internal import CommandLine
+internal import Control
 internal import Crypto
 internal import Encryption
 internal import JSON
@@ -113,6 +114,17 @@ struct BackupCommands {
                     HelpSection("Encryption of the new node", InitFlags.nodeKey.keys),
                 ],
                 action: .backupRestore),
+            Command(
+                "unfence", summary: "Let the cluster accept changes again after a promotion.",
+                discussion:
+                    "Removes the mark of `cairn standby promote` from the archive, and ends "
+                    + "the read-only mode. Stop the promoted cluster first: nothing merges the two.",
+                sections: [
+                    ArchiveFlags.section,
+                    HelpSection("Options", [Terminal.yes, AdminCommands.dryRun]),
+                    ClusterConnectionFlags.section,
+                ],
+                action: .backupUnfence),
             ArchiveKeyCommands.command,
         ])
 
@@ -161,6 +173,7 @@ struct BackupCommands {
         case .backupVerify: try await verify()
         case .backupRemove: try await remove()
         case .backupExport: try await export()
+        case .backupUnfence: try await unfence()
         default: try await restore()
         }
     }
@@ -193,7 +206,9 @@ struct BackupCommands {
         let backup = ClusterBackup(
             try cluster.forBackups(), archive, isVerified: !settings[Self.unverified]
         ) { Terminal.say($0 + "\n") }
-        let made = try await backup.make(isLogOnly: settings[Self.logOnly])
+        let made = try await cluster.fencingIfPromoted {
+            try await backup.make(isLogOnly: settings[Self.logOnly])
+        }
         let keep = settings[Self.keep]
         if keep > 0 { _ = try archive.keep(keep) }
         // A sweep lists every blob, so it is left to the next full backup.
@@ -375,6 +390,22 @@ struct BackupCommands {
             object([("backup", .string(name)), ("blobs_pruned", number(count))]))
     }
 
+    private func unfence() async throws {
+        let (cluster, archive) = (try ClusterConnection(settings), try archive())
+        let id = try await cluster.cluster().cluster
+        // The mark in the right archive would fence the cluster again.
+        let found = try archive.list().backups.last?.manifest.cluster
+        guard let found else { throw BackupError.noBackups }
+        guard found == id else { throw BackupError.otherCluster("\(found)") }
+        if settings.isDryRun {
+            return settings.plan(["remove the mark of a promotion", "allow changes to files"])
+        }
+        try settings.confirm("lets users change files here, which the promoted cluster never sees")
+        try archive.removePromotion(of: id)
+        try await cluster.control(.resetSetting(ResetSetting(name: Setting.readOnlyReason.name)))
+        say("The cluster accepts changes again.", object([("read_only", .null)]))
+    }
+
     // MARK: Restoring
 
     private func chosen(
@@ -441,13 +472,6 @@ struct BackupCommands {
         let made = try await nodeFolders.restore(
             archive, backup.manifest, at: moment, to: path, naming: settings[InitFlags.name],
             key: key)
-        let lostFiles = made.lost.versions.map { version in
-            object([
-                ("owner", .string(version.owner)), ("path", .string(version.path)),
-                ("version", number(version.number)), ("is_current", .boolean(version.isCurrent)),
-                ("is_in_trash", .boolean(version.isInTrash)),
-            ])
-        }
         say(
             """
             Cluster \(made.cluster) was restored from backup \(backup.name), as of \
@@ -471,16 +495,10 @@ struct BackupCommands {
                 ("cluster", .string(made.cluster)), ("node", number(made.node)),
                 ("backup", .string(backup.name)), ("at", .string(BackupTime.name(of: moment))),
                 ("administrator", .string(made.administrator)), ("token", .string(made.token.text)),
-                ("chunks_missing", number(made.lost.chunkCount)), ("files_lost", array(lostFiles)),
+                ("chunks_missing", number(made.lost.chunkCount)), ("files_lost", made.lost.json),
             ]))
         guard !made.lost.isEmpty else { return }
-        for version in made.lost.versions {
-            Terminal.say(Terminal.escaped("lost: \(version)") + "\n")
-        }
-        for drive in made.lost.unsearched { Terminal.say("not checked for lost files: \(drive)\n") }
-        Terminal.say(
-            "The backup lacks the content of these files, so they can't be read in the new "
-                + "cluster. Another backup may have them: `cairn admin export --at TIME`\n")
+        made.lost.report()
         fail(releasing: lock)
     }
 }
