@@ -1,0 +1,418 @@
+"""Encryption at rest: what the disks reveal, the keys, and the conversion of a cluster that serves."""
+
+import contextlib
+import hashlib
+import json
+import os
+import random
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import threading
+import time
+import urllib.request
+from pathlib import Path
+
+import pytest
+
+from local_cluster import ROOT, cluster as local
+
+sys.path += [f"{ROOT}/Tests/Clients", f"{ROOT}/Tests/Search"]
+from accounts import Account
+from documents import docx, outcome, pdf
+from signer import Signer
+
+CAIRN = os.environ["CAIRN"]
+# No test depends on this limit. It ends a test that hangs, also on a busy machine.
+SECONDS_MAX = 300
+HEADER = b"CAIRNENC"
+# The files of an encrypted node that have no header. None holds a secret, or anything about users.
+PLAIN = {"node.json", "keyring", "admin-address", "tls/authority.crt", "tls/node.crt"}
+# The scan ignores letter case, and a marker's ending, which the search index stems.
+MARKER = re.compile(rb"zebrafinch([a-z]+?)marker|private key|cairn-admin-|cairn-key-1-", re.IGNORECASE)
+HAS_RENDERERS = all(map(shutil.which, ["bwrap", "pdftotext", "vipsthumbnail"]))
+
+
+def marker(feature):
+    return f"Zebrafinch{feature}Markers"
+
+
+def eventually(look, pause=0.1):
+    end = time.monotonic() + SECONDS_MAX
+    while not (result := look()):
+        assert time.monotonic() < end, "the expected state was not reached"
+        time.sleep(pause)
+    return result
+
+
+def cairn(*words, code=0, **variables):
+    """Returns the output of a command that knows no key or token unless it is given one."""
+    run = subprocess.run(
+        [CAIRN, *map(str, words)], env={"PATH": os.environ["PATH"], **variables}, text=True, timeout=SECONDS_MAX,
+        stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+    assert run.returncode == code, run.stdout
+    return run.stdout
+
+
+def new_key(path):
+    cairn("key", "new", path)
+    return str(path)
+
+
+def keys_of(data, key):
+    return json.loads(cairn("key", "list", "--data", data, "--key-file", key, "--json"))
+
+
+def status(cluster):
+    run = subprocess.run(
+        [f"{ROOT}/cluster/local", "cairn", "admin", "status", "--json"], env=os.environ | cluster.variables,
+        capture_output=True, timeout=SECONDS_MAX)
+    return json.loads(run.stdout) if run.stdout else {"healthy": False, "nodes": []}
+
+
+def states(cluster):
+    return [node["encryption"] and node["encryption"]["state"] for node in status(cluster)["nodes"]]
+
+
+def metric(cluster, node, name):
+    port = int(cluster.variables["LOCAL_PORT"]) + 10 * node + 4
+    with urllib.request.urlopen(f"http://127.0.0.1:{port}/metrics") as response:
+        return next(float(line.split()[1]) for line in response if line.startswith(f"{name} ".encode()))
+
+
+def files(folder):
+    return [path for path in Path(folder).rglob("*") if path.is_file()]
+
+
+def found(*paths):
+    """Maps each marker and secret in the files to one file that has it."""
+    return {
+        (match[1] or match[0]).decode().lower(): path for path in paths for match in MARKER.finditer(path.read_bytes())}
+
+
+def data_key(path):
+    """The ID in a file's header, or None if it has no header."""
+    with contextlib.suppress(FileNotFoundError), path.open("rb") as file:
+        start = file.read(24)
+        return start[:15:-1].hex() if start.startswith(HEADER) else None
+
+
+def check_disk(data, key):
+    """Checks a stopped node's folder. This also finds files of features that `store_markers` doesn't know."""
+    assert not found(*files(data))
+    keyring = keys_of(data, key)
+    others = {
+        str(path.relative_to(data)) for path in files(data)
+        if path.stat().st_size and data_key(path) != keyring["data_key"]}
+    assert others <= PLAIN and keyring["older_data_keys"] == []
+
+
+def fingerprint(folder):
+    return {path: (path.stat().st_mtime_ns, hashlib.sha256(path.read_bytes()).digest()) for path in files(folder)}
+
+
+class Server:
+    """Runs the command line of a cluster's node directly, so that a test can stop it at any moment."""
+
+    def __init__(self, cluster, node):
+        self.folder = cluster.folder / str(node)
+        pid = (self.folder / "pid").read_text().strip()
+        words = Path(f"/proc/{pid}/cmdline").read_text().split("\0")
+        self.words = words[1:words.index("--s3-listen") + 2]
+        cluster.run("kill", node)
+
+    @contextlib.contextmanager
+    def running(self, *flags, **variables):
+        """Kills the process at the end."""
+        with (self.folder / "own.log").open("w") as log:
+            process = subprocess.Popen(
+                [CAIRN, *self.words, *flags], env={"PATH": os.environ["PATH"], **variables}, stdout=log, stderr=log)
+        try:
+            self.process = process
+            yield process
+        finally:
+            process.kill()
+            process.wait()
+
+    def has_logged(self, text):
+        log = (self.folder / "own.log").read_text()
+        assert self.process.poll() is None, log
+        return text in log
+
+    def kill_when(self, is_due, *flags):
+        with self.running(*flags):
+            eventually(lambda: self.has_logged("") and is_due(), pause=0.002)
+
+
+# The marker scan
+
+
+def store_markers(cluster, home, is_short=False):
+    """Uses each feature that stores something. Returns the names of their markers."""
+    anna, features = Account(home, **cluster.variables), set()
+
+    def word(feature):
+        features.add(feature)
+        return marker(feature)
+
+    def content(feature, size=0):
+        return f"{word(feature)} ".encode() + random.randbytes(size).hex(" ", 4).encode()
+
+    folder = anna.create_folder(word("folder"))
+    file = anna.put(folder, word("name") + ".txt", content("small"))
+    anna.put(folder, "large.bin", content("large", 100_000), "application/octet-stream")
+    eventually(lambda: any("score" in hit for hit in anna.api("GET", f"search?q={marker('small')}")["results"]))
+    if is_short:
+        return features
+
+    anna.api("PUT", f"files/{file}/content", content("version", 20_000))
+    anna.api("PATCH", f"files/{file}", {"description": word("description"), "tags": [word("tag")]})
+    anna.api("POST", f"files/{file}/comments", {"text": word("comment")})
+    anna.api("DELETE", "files/" + anna.put(folder, word("trashed"), content("trash", 20_000)))
+    anna.api("DELETE", f"files/{anna.put(folder, 'gone', content('deleted', 20_000))}?permanent=true")
+    ben = cluster.user("ben")
+    shared = anna.create_folder(word("shared"))
+    anna.api("POST", "shares", {"resource_id": shared, "share_with": [ben.name], "permission": "write"})
+    ben.put(shared, "from-ben", content("editor"))
+    anna.api("POST", "shares/public", {"resource_id": anna.put(folder, word("link"), b""), "password": marker("password")})
+    anna.api("POST", "me/tokens", {"name": word("token")})
+
+    assert anna.dav("PUT", word("davname"), content("dav")).status == 201
+    patch = f'<propertyupdate xmlns="DAV:"><set><prop><p xmlns="x:">{word("property")}</p></prop></set></propertyupdate>'
+    assert anna.dav("PROPPATCH", marker("davname"), patch).status == 207
+    assert Signer(anna).request("PUT", "bucket").status == 200
+    metadata = {"x-amz-meta-note": word("metadata")}
+    assert Signer(anna).request("PUT", f"bucket/{word('key')}", content("object", 20_000), metadata).status == 200
+    (anna.home / "synced").mkdir()
+    (anna.home / "synced" / word("syncname")).write_bytes(content("sync", 20_000))
+    anna.cairn("sync", "synced", "--remote", "/synced", "--once")
+
+    if HAS_RENDERERS:
+        # Both documents are compressed, so only their extracted text has the markers.
+        text = "This page has enough words to be no scan, and "
+        document = anna.put(folder, "a.pdf", pdf(text + "\n" + word("pdf")), "application/pdf")
+        office = anna.put(folder, "a.docx", docx(f"<w:p><w:r><w:t>{word('office')}</w:t></w:r></w:p>"), "application/octet-stream")
+        for feature, item in ("pdf", document), ("office", office):
+            outcome(anna, item)
+            eventually(lambda: anna.api("GET", f"search?q={marker(feature)}")["results"])
+        for path in "thumbnail", "pages/1", "pages/1/text":
+            anna.api("GET", f"files/{document}/{path}")
+    return features
+
+
+@pytest.mark.smoke
+def test_an_encrypted_node_stores_no_name_content_or_secret_in_plain(start_cluster, tmp_path):
+    key = new_key(tmp_path / "key")
+    cluster = start_cluster(LOCAL_KEY_FILE=key)
+    store_markers(cluster, tmp_path / "home", is_short=True)
+    # The running node hands out its token, so this needs no key.
+    assert "anna" in cairn("admin", "user", "list", "--data", cluster.data(1))
+    cluster.run("kill", 1)
+    check_disk(cluster.data(1), key)
+    assert {path.parent.name for path in files(cluster.data(1))} >= {"journal", "state", "volumes", "index", "search"}
+
+
+@pytest.mark.parametrize("is_encrypted", [True, False], ids=["encrypted", "plain"])
+def test_the_scan_finds_the_markers_of_all_features_only_in_a_plain_cluster(start_cluster, tmp_path, is_encrypted):
+    key, archive, temporary = new_key(tmp_path / "key"), tmp_path / "archive", tmp_path / "tmp"
+    temporary.mkdir()
+    cluster = start_cluster(LOCAL_KEY_FILE=key if is_encrypted else "", TMPDIR=str(temporary), CAIRN_LOG_LEVEL="debug",
+                            CAIRN_ACCESS_LOG="true")
+    features = store_markers(cluster, tmp_path / "home")
+    # The new nodes get snapshots, and repair copies the chunks to them.
+    cluster.run("up", 3)
+    eventually(lambda: (look := status(cluster))["healthy"] and look["failure_tolerance"] == {"metadata": 1, "file_data": 1})
+    cluster.admin("backup", "create", "--backups", archive, "--new")
+    cluster.admin("backup", "restore", "--backups", archive, "--data", tmp_path / "restored")
+    for node in 1, 2, 3:
+        cluster.run("kill", node)
+
+    assert not found(*files(temporary), *cluster.folder.glob("*/log"))
+    if is_encrypted:
+        for data in cluster.data(1), cluster.data(2), cluster.data(3), tmp_path / "restored":
+            check_disk(data, key)
+        assert not found(*files(archive))
+        assert not [path for path in files(archive) if MARKER.search(bytes(path))]
+    else:
+        assert set(found(*files(cluster.data(1)))) == features | {"private key", "cairn-admin-"}
+        for folder in cluster.data(3), archive, tmp_path / "restored":
+            assert "large" in found(*files(folder))
+        assert "small" in found(*files(cluster.data(1) / "search"))
+
+
+# Keys
+
+
+def test_a_node_that_cannot_be_unlocked_says_why_and_changes_nothing(start_cluster, tmp_path):
+    key = new_key(tmp_path / "key")
+    cluster = start_cluster(LOCAL_KEY_FILE=key)
+    anna, data = cluster.user("anna"), cluster.data(1)
+    file = anna.put("root", "a", b"a" * 100_000)
+    server = Server(cluster, 1)
+    before = fingerprint(data)
+
+    assert "is encrypted; give its key" in cairn(*server.words, code=64)
+    assert "wrong key" in cairn(*server.words, "--key-file", new_key(tmp_path / "other"), code=64)
+    assert "not an unlock key" in cairn(*server.words, "--key-command", "echo password", code=64)
+    assert "already belongs to a node" in cairn("init", "--data", data, "--key-file", key, code=1)
+    assert "start the node" in cairn("admin", "status", "--data", data, code=1)
+    (data / "keyring").rename(tmp_path / "keyring")
+    for flags in [], ["--key-file", key]:
+        assert "keyring is missing" in cairn(*server.words, *flags, code=64)
+    (data / "keyring").write_bytes(bytes(8192))
+    assert "keyring is damaged" in cairn(*server.words, "--key-file", key, code=1)
+    (tmp_path / "keyring").rename(data / "keyring")
+    if previous := os.environ.get("PREVIOUS_RELEASE"):
+        assert subprocess.run([previous, *server.words], timeout=SECONDS_MAX).returncode == 1
+
+    late = tmp_path / "late" / "cairn.key"
+    for flags in ["--key-file", late], ["--key-command", f"cat '{late}'"]:
+        with server.running(*flags) as process:
+            eventually(lambda: server.has_logged("waiting for the key"))
+            process.send_signal(signal.SIGHUP)
+            process.terminate()
+            assert process.wait(SECONDS_MAX) == 0
+    assert fingerprint(data) == before
+
+    with server.running("--key-command", f"cat '{late}'"):
+        eventually(lambda: server.has_logged("waiting for the key"))
+        late.parent.mkdir()
+        shutil.copy(key, late)
+        eventually(lambda: server.has_logged('"ready"'))
+        assert not status(cluster)["nodes"][0]["encryption"]["key_beside_data"]
+    with server.running(CREDENTIALS_DIRECTORY=str(late.parent)):
+        eventually(lambda: server.has_logged('"ready"'))
+        assert anna.api("GET", f"files/{file}/download") == b"a" * 100_000
+        assert any("same device" in advice for advice in status(cluster)["next"])
+        assert "cairn-admin-" in cairn("admin", "user", "recover", "admin", "--data", data)
+
+
+def test_an_unlock_key_is_rotated_while_the_node_runs(start_cluster, tmp_path):
+    old, new = new_key(tmp_path / "old"), new_key(tmp_path / "new")
+    assert "exists" in cairn("key", "new", old, code=64) and os.stat(old).st_mode & 0o777 == 0o600
+    cluster = start_cluster(LOCAL_KEY_FILE=old)
+    data, anna = cluster.data(1), cluster.user("anna")
+    [old_id] = keys_of(data, old)["unlock_keys"]
+    remove = "key", "remove", old_id, "--data", data, "--key-file"
+
+    assert "only unlock key" in cairn(*remove, old, code=1)
+    assert "wrong key" in cairn("key", "add", "--data", data, "--key-file", new, "--new-key-file", new, code=64)
+    cairn("key", "add", "--data", data, "--key-file", old, "--new-key-command", f"cat '{new}'")
+    assert "needs every unlock key" in cairn("key", "renew", "--data", data, "--key-file", new, code=1)
+    assert "give a key that stays" in cairn(*remove, old, code=64)
+    assert "wrong key" in cairn(*remove, new_key(tmp_path / "other"), code=64)
+    cairn(*remove, new)
+    file = anna.put("root", "a", b"a" * 100_000)
+
+    assert "wrong key" in cairn(*Server(cluster, 1).words, "--key-file", old, code=64)
+    cluster.variables["LOCAL_KEY_FILE"] = new
+    cluster.run("restart", 1)
+    assert anna.api("GET", f"files/{file}/download") == b"a" * 100_000
+
+
+def test_an_older_data_key_stays_while_a_disk_or_a_damaged_chunk_may_need_it(start_cluster, tmp_path):
+    key = new_key(tmp_path / "key")
+    cluster = start_cluster(LOCAL_KEY_FILE=key)
+    data, anna, content = cluster.data(1), cluster.user("anna"), random.randbytes(100_000)
+    file = anna.put("root", "a", content, "application/octet-stream")
+    cluster.run("restart", 1)
+    server = Server(cluster, 1)
+    cairn("key", "renew", "--data", data, "--key-file", key)
+
+    (data / "chunks").rename(tmp_path / "unmounted")
+    (data / "chunks").mkdir()
+    assert "mount it" in cairn(*server.words, "--key-file", key, code=1)
+    (tmp_path / "unmounted").rename(data / "chunks")
+
+    with (data / "chunks/volumes/00000001.volume").open("r+b") as volume:
+        volume.seek(50_000)
+        volume.write(b"damage")
+    with server.running("--key-file", key):
+        eventually(lambda: server.has_logged("encrypting older volumes") and server.has_logged('"ready"'))
+        assert status(cluster)["nodes"][0]["encryption"]["bytes_left"] == len(content)
+        assert states(cluster) == ["converting"] and metric(cluster, 1, "cairn_encrypted") == 0
+        assert len(keys_of(data, key)["older_data_keys"]) == 1
+        # A repeated upload repairs the chunk.
+        anna.put("root", "b", content, "application/octet-stream")
+        eventually(lambda: states(cluster) == ["encrypted"])
+        assert anna.api("GET", f"files/{file}/download") == content
+    check_disk(data, key)
+
+
+# Conversion
+
+
+@contextlib.contextmanager
+def uploading(user, node, written):
+    """Uploads through one node all the while, and records the hashes of the acknowledged files."""
+    is_over, failures = threading.Event(), []
+
+    def upload():
+        try:
+            while not is_over.wait(0.2):
+                name, content = f"file-{len(written)}", marker("load").encode() + random.randbytes(random.choice([100, 50_000]))
+                user.api("PUT", f"folders/root/files/{name}", content, node)
+                written[name] = hashlib.sha256(content).hexdigest()
+        except Exception as error:
+            failures.append(error)
+
+    thread = threading.Thread(target=upload)
+    thread.start()
+    try:
+        yield
+    finally:
+        is_over.set()
+        thread.join()
+    assert not failures
+
+
+def convert(cluster, node, key, user, written):
+    """Restarts a node with a key, and kills it in both phases of its conversion."""
+    data = cluster.data(node)
+
+    def has_converted(folder):
+        current = (data / "keyring").exists() and (data / "keyring").read_bytes()[30:22:-1].hex()
+        return any(data_key(path) == current for path in (data / folder).iterdir() if path.suffix != ".rewriting")
+
+    with uploading(user, node % 3 + 1, written):
+        server = Server(cluster, node)
+        for folder in "tls", "replicas/state", "replicas/journal", "chunks/volumes":
+            server.kill_when(lambda: has_converted(folder), "--key-file", key)
+        local("restart", str(node), **cluster.variables | {"LOCAL_KEY_FILE": key})
+        eventually(lambda: states(cluster)[node - 1:node] == ["encrypted"])
+    eventually(lambda: status(cluster)["healthy"])
+
+
+def test_a_cluster_is_converted_node_by_node_while_it_serves_and_crashes(start_cluster, tmp_path):
+    key = new_key(tmp_path / "key")
+    cluster = start_cluster(3, LOCAL_KEY_FILE="")
+    store_markers(cluster, tmp_path / "home", is_short=True)
+    anna, written = cluster.user("anna"), {}
+    for number in range(8):
+        content = marker("before").encode() + random.randbytes(3 << 20)
+        anna.put("root", f"large-{number}", content, "application/octet-stream")
+        written[f"large-{number}"] = hashlib.sha256(content).hexdigest()
+    eventually(lambda: status(cluster)["healthy"])
+    assert states(cluster) == ["plain"] * 3
+    leftover = cluster.data(1) / "replicas/set-aside-1/journal"
+    leftover.mkdir(parents=True)
+    (leftover / "segment").write_text(marker("leftover"))
+
+    convert(cluster, 1, key, anna, written)
+    assert any("nodes [2, 3] are not encrypted" in advice for advice in status(cluster)["next"])
+    for node in 2, 3:
+        convert(cluster, node, key, anna, written)
+    before = keys_of(cluster.data(2), key)["data_key"]
+    cairn("key", "renew", "--data", cluster.data(2), "--key-file", key)
+    convert(cluster, 2, key, anna, written)
+
+    assert keys_of(cluster.data(2), key)["data_key"] != before
+    assert "all nodes are encrypted" in cluster.admin("status") and metric(cluster, 2, "cairn_encrypted") == 1
+    assert anna.hashes("root") == written
+    # Repair would hide chunks that a conversion has damaged.
+    assert "no damage found" in cluster.admin("storage", "scrub")
+    cluster.run("down")
+    for node in 1, 2, 3:
+        check_disk(cluster.data(node), key)
