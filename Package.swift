@@ -474,7 +474,7 @@ let package = Package(
         tests(of: "CommandLine", uses: ["JSON", "World"], resources: [.copy("Snapshots")]),
         tests(
             of: "MountStore",
-            uses: ["Chunking", "Crypto", "Platform", "Reconcile", "Sync", "World"]),
+            uses: ["Chunking", "Crypto", "Platform", "Reconcile", "Sync", "Vault", "World"]),
         tests(of: "Names"),
         tests(of: "Outbound", uses: ["World"]),
         tests(of: "Placement"),

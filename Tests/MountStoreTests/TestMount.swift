@@ -74,8 +74,9 @@ final class TestMount: @unchecked Sendable {
     }
 
     /// Continues after a power cut that loses the table's unsynced commits, but no write to the cache.
-    func cutPowerAndRestart() throws {
+    func cutPowerAndRestart(damage: (String) throws -> Void = { _ in }) throws {
         try killAndRestart { folder in
+            try damage(folder)
             unsafe unlink(folder + "/inodes.db-shm")
             for name in Self.tableFiles {
                 unsafe rename("\(folder)/durable-\(name)", "\(folder)/\(name)")
