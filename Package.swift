@@ -146,10 +146,11 @@ let package = Package(
         module(
             "Gateway", in: "Server",
             uses: [
-                "APIModel", "Cluster", "Coding", "Control", "Crypto", "DAV", "Embeddings",
-                "Encryption", "Files",
+                "APIModel", "Archives", "Backup", "BackupDriver", "Cluster", "Coding", "Control",
+                "Crypto", "DAV", "Embeddings", "Encryption", "Files",
                 "Frontend",
-                "HTTP", "Identity", "Jobs", "JSON", "Mail", "Node", "Platform", "Push",
+                "HTTP", "Identity", "Jobs", "JSON", "Mail", "NativeClient", "Node", "Platform",
+                "Push",
                 "Replication",
                 "REST", "S3",
                 "Scanner", "Schema", "Telemetry", "Thumbnails", "Web", "World",
@@ -209,7 +210,8 @@ let package = Package(
         module(
             "Backup", in: "Services",
             uses: [
-                "Cluster", "Coding", "Crypto", "KeyValue", "Raft", "Replication", "Schema", "World",
+                "Cluster", "Coding", "Crypto", "JSON", "KeyValue", "Raft", "Replication", "Schema",
+                "World",
             ]),
         module(
             "Cluster", in: "Services",

@@ -1,6 +1,7 @@
 // Unit tests that need no browser. test_sources.py runs them.
 import { isCacheable } from "../../Sources/Server/Web/Page/api/offline-cache.js";
 import {
+    backupHealth,
     overallHealth,
     repairProgress,
     replicaHealth,
@@ -428,6 +429,9 @@ Deno.test("the cluster is called healthy only on evidence, and the worst problem
         titles({ healthy: true }, {}, { ...down, state: "drained" }),
         "Healthy | Fully replicated | Idle",
     );
+    const backups = { state: "overdue", needs_operator: true, last_error: { reason: "no disk" } };
+    assertEqual(titles({ backups }), "Degraded: backups are overdue | Fully replicated | Idle");
+    assertEqual(backupHealth({ backups }).text, "No backup yet. Error: no disk");
     assertEqual(titles({}, { state: "unknown" }), "Checking replicas | Not known yet | Idle");
     assertEqual(
         titles({ failure_tolerance: 0 }, stuck, down),

@@ -56,3 +56,18 @@ tests:
           - { labels: '{alertname="CairnSlowRequests",severity="warning"}', value: 1 }
           - { labels: '{alertname="CairnGatewaySaturated",severity="warning"}', value: 1 }
           - { labels: '{alertname="CairnClientsThrottled",severity="info"}', value: 1 }
+
+  - name: backups raise alerts, unless only a node that isn't ready says so
+    interval: 1m
+    input_series:
+      - { series: 'cairn_node_ready{job="cairn",instance="a"}', values: 1x120 }
+      - { series: 'cairn_node_ready{job="cairn",instance="b"}', values: 0x120 }
+      - { series: 'cairn_backup_state{job="cairn",instance="b",state="overdue"}', values: 1x120 }
+      - { series: 'cairn_backup_state{job="cairn",instance="a",state="overdue"}', values: 0x19 1x19 0x80 }
+      - { series: 'cairn_backup_state{job="cairn",instance="a",state="unverified"}', values: 0x39 1x19 0x60 }
+      - { series: 'cairn_backup_state{job="cairn",instance="a",state="failing"}', values: 1x9 0x49 1x60 }
+    promql_expr_test:
+      - { expr: &backups 'count by (alertname) (ALERTS{alertstate="firing",alertname=~"CairnBackup.*"})', eval_time: 9m, exp_samples: [] }
+      - { expr: *backups, eval_time: 30m, exp_samples: [{ labels: '{alertname="CairnBackupOverdue"}', value: 1 }] }
+      - { expr: *backups, eval_time: 50m, exp_samples: [{ labels: '{alertname="CairnBackupVerificationFailed"}', value: 1 }] }
+      - { expr: *backups, eval_time: 2h, exp_samples: [{ labels: '{alertname="CairnBackupFailing"}', value: 1 }] }

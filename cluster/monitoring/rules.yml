@@ -68,6 +68,21 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is down"
           action: Start it, or remove it with `cairn admin node remove NODE --dead`.
+      # A node that isn't ready may have missed the latest backups.
+      - alert: CairnBackupOverdue
+        expr: max by (job) (cairn_backup_state{state="overdue"} and on (instance) cairn_node_ready == 1) == 1
+        for: 1m
+        labels: { severity: high }
+        annotations:
+          summary: The last good backup is older than the schedule allows
+          action: "`cairn admin backup schedule show` has the last error, and names the node that makes backups."
+      - alert: CairnBackupVerificationFailed
+        expr: max by (job) (cairn_backup_state{state="unverified"} and on (instance) cairn_node_ready == 1) == 1
+        for: 1m
+        labels: { severity: high }
+        annotations:
+          summary: A backup is damaged, or could not be read
+          action: The next backup stores damaged parts again. Check the backup disk, then run `cairn admin backup schedule run --verify`.
       - alert: CairnNotReady
         expr: cairn_node_ready == 0 unless cairn_node_drained == 1
         for: 5m
@@ -148,6 +163,13 @@ groups:
 
   - name: cairn-warning
     rules:
+      - alert: CairnBackupFailing
+        expr: max by (job) (cairn_backup_state{state="failing"} and on (instance) cairn_node_ready == 1) == 1
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: Making, verifying or pruning backups keeps failing
+          action: "`cairn admin backup schedule show` has the last error."
       - alert: CairnPeerDisconnected
         expr: cairn_peers_disconnected > 0
         for: 5m

@@ -28,6 +28,8 @@ package final class HTTPService: Sendable {
     private let jobs: BackgroundJobs
     private let indexing: SearchIndexing
     private let workFolder: WorkFolder
+    private let backups: BackupScheduler
+    private let backupTasks: [Task<Void, Never>]
     private let sampling: Task<Void, Never>
     private let proxyWatching: Task<Void, Never>
 
@@ -62,6 +64,7 @@ package final class HTTPService: Sendable {
         let scanner = ScanJobs(socket: settings.clamdSocket, files, authenticator)
         let mailer = Mailer(authenticator)
         node.mail.setService { Array(try await mailer.answer($0).utf8) }
+        node.backups.setService { try await BackupWorker.test($0, on: node, authenticator) }
         let mailJobs = MailJobs(mailer, files, logger: log.logger(for: "mail"))
         let pushJobs = PushJobs(
             files, authenticator, clock: SystemClock.shared, logger: log.logger(for: "push"))
@@ -84,6 +87,11 @@ package final class HTTPService: Sendable {
             MetricsRouter(node, admitter, admission, registry: registry, on: loops[0]),
             on: loops[0],
             logger: log.logger(for: "http"))
+        let backupLogger = log.logger(for: "backups")
+        let backups = BackupScheduler(node, authenticator, backupLogger)
+        let backupMonitor = BackupMonitor(node, authenticator, registry, backupLogger)
+        self.backups = backups
+        backupTasks = [Task { await backups.run() }, Task { await backupMonitor.run() }]
         proxyWatching = Task {
             await ProxySettingsWatcher.run(authenticator, node.replicas, servers)
         }
@@ -152,8 +160,12 @@ package final class HTTPService: Sendable {
         for server in servers { await server.replace(certificate: certificate) }
     }
 
-    /// Gives up the running jobs. That takes commands, so the node must still be running.
-    package func stopJobs() async { await jobs.stop() }
+    /// Gives up the running jobs and backups. That takes commands, so the node must still be running.
+    package func stopJobs() async {
+        await jobs.stop()
+        await backups.stop()
+        for task in backupTasks { task.cancel() }
+    }
 
     package func stop(within time: Duration) async {
         sampling.cancel()

@@ -54,7 +54,7 @@ package final class NodeServer: Sendable {
     package let readiness: Readiness
     package let nodeEndpoint: Endpoint
     package let nativeEndpoint: Endpoint
-    private let folder: DataFolder
+    let folder: DataFolder
     package let replicas: Replicas
     package let storage: NodeStorage
     private let maintenance: NodeMaintenance
@@ -66,7 +66,7 @@ package final class NodeServer: Sendable {
     private let nodeTLS: TLS
     private let nativeTLS: TLS
     private let addresses: [Endpoint]
-    private let advertised: @Sendable (Endpoint) -> Endpoint
+    let advertised: @Sendable (Endpoint) -> Endpoint
 
     /// `whenReady` is called each time that the node becomes ready; `whenFailed` when the process
     /// has to exit.

@@ -50,7 +50,7 @@ extension BackupArchive {
         return try BackupRun(continuing: last, groups: groups, made: made)
     }
 
-    func lastReadable() throws(BackupError) -> BackupManifest? {
+    package func lastReadable() throws(BackupError) -> BackupManifest? {
         for name in try names().reversed() {
             if let entry = try list(named: [name]).backups.first { return entry.manifest }
         }

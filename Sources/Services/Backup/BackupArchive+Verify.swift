@@ -21,6 +21,8 @@ package struct BackupFinding: Sendable, Hashable, CustomStringConvertible {
 /// The result of verifying a backup: how much was read, and which problems were found.
 package struct BackupVerification: Sendable {
     package var findings: [BackupFinding] = []
+    /// The hashes of the blobs that are damaged or missing.
+    package var damaged: [[UInt8]] = []
     package var blobCount = 0
     package var byteCount = 0
 }
@@ -124,6 +126,7 @@ extension BackupArchive {
     ) throws(BackupError) {
         guard case .damaged(let what) = error else { throw error }
         verdict.findings.append(BackupFinding(group: group, reason: what))
+        verdict.damaged.append(sum)
         // A missing blob can't be renamed, and needn't be.
         if settingAside { do throws(BackupError) { try setAside(sum) } catch {} }
     }

@@ -27,7 +27,7 @@ package struct BackupArchive: Sendable {
     static let aside = ".damaged"
     static let complete = "complete"
     /// Ends the name of a full backup that was made in place of a log-only one.
-    private static let fallback = "-fallback"
+    static let fallback = "-fallback"
     static let version: UInt32 = 1
 
     package let store: any BackupStore
@@ -145,34 +145,45 @@ package struct BackupArchive: Sendable {
 
     /// Removes the backup before the newest if both are log-only and continue the same full backup,
     /// as `keep` would. The newest covers its moments. Reads three manifests, however many exist.
-    package func removeSuperseded() throws(BackupError) {
+    package func removeSuperseded(keeping protected: Set<String>) throws(BackupError) {
         let last = try list(named: names().suffix(3)).backups
-        guard last.count == 3, last.allSatisfy({ $0.manifest.sharesStates(with: last[0].manifest) })
+        guard last.count == 3, !protected.contains(last[1].name),
+            last.allSatisfy({ $0.manifest.sharesStates(with: last[0].manifest) })
         else { return }
         try remove(listed: [last[1].name])
     }
 
-    /// Prunes old backups, keeping the newest `stateCount` full backups. Of each full backup and
-    /// the log-only backups that continue it, the first and the last are kept; the last one's log
-    /// covers all moments between. Returns the names of the removed backups.
-    ///
-    /// A fallback doesn't count, and is kept as long as the full backup before it. So the operator's
-    /// schedule alone decides how far back the history reaches.
-    package func keep(_ stateCount: Int) throws(BackupError) -> [String] {
-        var chains: [[Entry]] = []
-        for entry in try list().backups {
-            if let last = chains.last?.last, last.manifest.sharesStates(with: entry.manifest) {
-                chains[chains.count - 1].append(entry)
+    /// Removes all but the newest `count` full backups with their logs, as `BackupRetention` counts
+    /// them. Returns the names of the removed backups.
+    package func keep(_ count: Int) throws(BackupError) -> [String] {
+        try remove(from: list().backups, by: BackupRetention(lastCount: count), keeping: [])
+    }
+
+    /// Removes the backups that the rules don't keep, and their blobs. If a backup is unreadable,
+    /// this removes nothing, because the rules would count wrongly.
+    package func prune(by retention: BackupRetention, keeping protected: Set<String>)
+        throws(BackupError)
+    {
+        var (backups, damaged) = try list()
+        if damaged.isEmpty {
+            _ = try remove(from: backups, by: retention, keeping: protected)
+            damaged = try sweep().damaged
+        }
+        if let name = damaged.first { throw .blocksPruning(name) }
+    }
+
+    private func remove(
+        from backups: [Entry], by retention: BackupRetention, keeping protected: Set<String>
+    ) throws(BackupError) -> [String] {
+        var chains: [[String]] = []
+        for (index, entry) in backups.enumerated() {
+            if index > 0, backups[index - 1].manifest.sharesStates(with: entry.manifest) {
+                chains[chains.count - 1].append(entry.name)
             } else {
-                chains.append([entry])
+                chains.append([entry.name])
             }
         }
-        let counted = chains.indices.filter { !chains[$0][0].name.hasSuffix(Self.fallback) }
-        let start =
-            counted.count < stateCount ? 0 : counted.suffix(stateCount).first ?? chains.count
-        let names =
-            (chains[..<start].joined()
-            + chains[start...].flatMap { $0.dropFirst().dropLast() }).map(\.name)
+        let names = retention.removals(from: chains, keeping: protected)
         try remove(listed: names)
         return names
     }
@@ -358,6 +369,7 @@ package enum BackupError: Error, CustomStringConvertible {
     case noBackup(String)
     case newestDamaged(String)
     case damaged(String)
+    case blocksPruning(String)
     case version(String, UInt32)
     case otherCluster(String)
     case notCovered(String, [String])
@@ -371,6 +383,8 @@ package enum BackupError: Error, CustomStringConvertible {
             "the newest backup, \(name), is damaged; restore an earlier time with `--at`, create a "
                 + "new backup with `cairn admin backup create`, and remove this one with "
                 + "`cairn admin backup remove \(name)`"
+        case .blocksPruning(let name):
+            "backup \(name) is damaged; remove it with `cairn admin backup remove \(name)`"
         case .noBackup(let name):
             "there is no backup \(name); `cairn admin backup list` shows the existing backups"
         case .damaged(let what):

@@ -21,6 +21,7 @@ package enum AdminSubcommand: Sendable {
     case backupCreate, backupList, backupVerify, backupRemove, backupRestore, backupExport
     case backupKeyList, backupKeyAdd, backupKeyRemove
     case backupUnfence
+    case backupScheduleSet, backupScheduleShow, backupScheduleRun, backupScheduleOff
     case storageStatus, storageList, storageVerify, storageGarbage, chunkLocate
     case storageDrain, storageWeight, storageRepair
     case jobs, jobsDead, jobsRetry, jobsDrop
@@ -69,6 +70,8 @@ package enum AdminSubcommand: Sendable {
         case .backupCreate, .backupList, .backupVerify, .backupRemove, .backupRestore,
             .backupExport, .backupUnfence:
             try await BackupCommands(settings, folders).run(self)
+        case .backupScheduleSet, .backupScheduleShow, .backupScheduleRun, .backupScheduleOff:
+            try await BackupScheduleCommands(admin: AdminCommands(settings)).run(self)
         case .backupKeyList, .backupKeyAdd, .backupKeyRemove:
             try await ArchiveKeyCommands(settings: settings).run(self)
         case .storageStatus, .storageList, .storageVerify, .storageGarbage, .chunkLocate,

@@ -33,7 +33,7 @@ package struct ClusterBackup: Sendable {
         self.isVerified = isVerified
     }
 
-    package struct CreatedBackup {
+    package struct CreatedBackup: Sendable {
         package let name: String
         package let manifest: BackupManifest
         /// The bytes that this backup added to the archive, not counting file contents.
@@ -41,8 +41,9 @@ package struct ClusterBackup: Sendable {
         package let chunks: ChunkBackup.ChunkCopyResult
     }
 
+    /// With `fallsBack`, a log that can't be continued leads to a full backup, and not to an error.
     /// Throws `StandbyPromoted` if the archive has a promotion's mark; see `fencingIfPromoted`.
-    package func make(isLogOnly: Bool) async throws -> CreatedBackup {
+    package func make(isLogOnly: Bool, fallsBack: Bool = false) async throws -> CreatedBackup {
         var (attempt, isFallback) = (1, false)
         let deadline = ContinuousClock.now + Self.shardsPatience
         while true {
@@ -51,6 +52,10 @@ package struct ClusterBackup: Sendable {
                     isLogOnly: isLogOnly && !isFallback, isFallback: isFallback, attempt: attempt)
             } catch BackupRun.Failure.otherShards {
                 say("The shards have changed, so this is a full backup.")
+                isFallback = true
+                continue
+            } catch BackupRun.Failure.needsStates where fallsBack && !isFallback {
+                say("The last backup can't be continued, so this is a full backup.")
                 isFallback = true
                 continue
             } catch BackupRun.Failure.groupsChanged where ContinuousClock.now < deadline {

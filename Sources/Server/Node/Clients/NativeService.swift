@@ -15,7 +15,8 @@ package import World
 /// 1. A connection first presents an account's secret, or else is limited to the requests that
 ///    nodes make. The account has to be an active administrator for as long as the connection is
 ///    open: `recheck` closes the connections of all other accounts. Account 0 is the cluster
-///    itself, and the owner of this node's folder may act as it.
+///    itself. The owner of this node's folder may act as it, and so may the node that holds the
+///    lease for scheduled backups.
 /// 2. A request to the control group runs as the connection's account, whichever actor it names.
 /// 3. A client that doesn't read its answers is disconnected. A client with more than `waitingMax`
 ///    pending requests gets a refusal.
@@ -153,8 +154,17 @@ package final class NativeService: Sendable {
                 + "another token")
         let shown = secret.secret.array
         let query = AccountQuery(token: FixedBytes(array: Secrets.hash(shown)))
-        if secret.account == 0 { return admission.isOwners(shown) ? nil : refusal }
+        if secret.account == 0, admission.isOwners(shown) { return nil }
         do {
+            if secret.account == 0 {
+                guard !byItself,
+                    case .backupSchedule(let schedule) = try await control.ask(
+                        .backupSchedule(BackupScheduleQuery()), within: .milliseconds(750)),
+                    let lease = schedule.row.lease,
+                    Secrets.matches(shown, hash: lease.secretHash.array)
+                else { return refusal }
+                return nil
+            }
             // The timeout for the account lookup is longer than an election, and shorter than the
             // client's timeout for authentication.
             let answer =

@@ -1,3 +1,4 @@
+internal import Backup
 internal import Cluster
 package import JSON
 internal import Placement
@@ -31,12 +32,15 @@ extension NodeServer {
             }
             let view = await storage.client.view
             let placements = [view?.current, view?.next].compactMap { $0?.members.map(\.node) }
+            let backups = await backupHealth()
+            let isWell = areNodesWell && !nodes.isEmpty && summary.state == .healthy
             return object([
-                ("healthy", .boolean(areNodesWell && !nodes.isEmpty && summary.state == .healthy)),
+                ("healthy", .boolean(isWell && backups?.needsOperator != true)),
                 ("failure_tolerance", number(spareCounts.min() ?? 0)),
                 ("file_data_failure_tolerance", number(summary.failureTolerance(of: placements))),
                 ("nodes", array(nodes.map { Self.json(of: $0, problems[$0.node]) })),
                 ("storage", Self.json(of: summary).content),
+                ("backups", backups?.json.content ?? .null),
             ])
         }
     }

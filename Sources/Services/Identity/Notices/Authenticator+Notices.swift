@@ -23,12 +23,37 @@ extension Authenticator {
         var notice = NoticeRow(kind: .security, time: 0, name: name)
         notice.event = event
         notice.detail = id == nil ? caller.actor.address : nil
+        // The key itself could be one that the client has used in this drive before.
+        try? await add(notice, toDriveOf: owner, request: caller.request?.part(.max))
+    }
+
+    /// Tells all active administrators that backups need attention.
+    package func reportOverdueBackups() async throws {
+        var after: UInt64 = 0
+        while case .accounts(let page) = try await query(
+            .accounts(AccountsQuery(after: after, countMax: 1000)))
+        {
+            for item in page.accounts where item.row.isAdministrator && item.row.status == .active {
+                guard let owner = try await account(AccountQuery(account: item.account)) else {
+                    continue
+                }
+                var notice = NoticeRow(kind: .security, time: 0)
+                notice.event = .backupsOverdue
+                try await add(notice, toDriveOf: owner, request: nil)
+            }
+            guard page.hasMore, let last = page.accounts.last else { return }
+            after = last.account
+        }
+    }
+
+    private func add(
+        _ notice: NoticeRow, toDriveOf owner: AccountAnswer, request: IdempotencyKey?
+    ) async throws {
         let transaction = DriveTransaction(
             drive: owner.drive, actor: Schema.Actor(user: owner.account.account),
             operations: [DriveOperation(action: .changeNotices(ChangeNotices(step: .add(notice))))],
-            // The key itself could be one that the client has used in this drive before.
-            request: caller.request?.part(.max).id)
-        try? await send(.transaction(transaction), toDriveOf: owner)
+            request: request?.id)
+        try await send(.transaction(transaction), toDriveOf: owner)
     }
 
     /// Queues a mail with the link for a temporary password, in place of any earlier such mail.

@@ -28,13 +28,16 @@ package enum ArchiveFlags {
     package static let section = HelpSection(
         "Archive", [backups, endpoint, region, credentials, timeout] + unlock.keys)
 
-    package static func location(_ settings: Settings) throws -> ArchiveLocation {
+    package static func location(_ settings: Settings, timeout fixed: Duration? = nil) throws
+        -> ArchiveLocation
+    {
         let text = settings[backups]
         let login = try ArchiveLocation.isS3(text) ? settings[credentials].map(SmallFile.text) : nil
         do throws(ArchiveError) {
             return try ArchiveLocation(
                 text, endpoint: settings[endpoint], region: settings[region],
-                credentials: login.map(S3Credentials.init(parsing:)), timeout: settings[timeout])
+                credentials: login.map(S3Credentials.init(parsing:)),
+                timeout: fixed ?? settings[timeout])
         } catch { throw UsageError(description: "\(error)") }
     }
 

@@ -15,12 +15,12 @@ internal import World
 
 /// Commands that back up to an archive and restore a cluster from it.
 struct BackupCommands {
-    private static let new = Key(
+    static let new = Key(
         "new", .boolean, default: false,
         help:
             "Allow an archive that has no backups yet. Without this flag an empty one is refused, "
             + "because the backup disk may not be mounted.", reach: .flag)
-    private static let plain = Key(
+    static let plain = Key(
         flag: "plain", help: "Allow an archive without encryption for an encrypted cluster.")
     private static let logOnly = Key(
         "log-only", .boolean, default: false,
@@ -47,6 +47,7 @@ struct BackupCommands {
     static let command = AdminCLICommand(
         group: "backup", summary: "Back up and restore the cluster.",
         commands: [
+            BackupScheduleCommands.command,
             Command(
                 "create", summary: "Create a backup while the cluster is running.",
                 discussion: "A backup holds accounts, settings, and all files with their versions. "
@@ -60,10 +61,10 @@ struct BackupCommands {
                         "Create the first backup in this folder."),
                     Example(
                         "cairn admin backup create --backups /mnt/backups --keep 30",
-                        "Run hourly from a timer, and keep the last 30 backups."),
+                        "Create a backup, and keep only the last 30."),
                     Example(
                         "cairn admin backup create --backups /mnt/backups --log-only",
-                        "Run every minute in between, for point-in-time restore."),
+                        "Back up the log since the last backup."),
                     Example(
                         "cairn admin backup create --backups s3://backups/cairn --new "
                             + "--endpoint https://s3.example.org --credentials s3.txt "
@@ -197,7 +198,7 @@ struct BackupCommands {
     private func create() async throws {
         let cluster = try ClusterConnection(settings)
         let key = try ArchiveFlags.key(settings)
-        try await requireConsent(for: key, cluster)
+        try await Self.requireConsent(for: key, settings, cluster)
         if settings.isDryRun { return try await plan(cluster, key: key) }
         let lock = try await storage.waitForLock()
         defer { lock.release() }
@@ -253,7 +254,9 @@ struct BackupCommands {
     }
 
     /// A plain archive would reveal what an encrypted cluster protects.
-    private func requireConsent(for key: UnlockKey?, _ cluster: ClusterConnection) async throws {
+    static func requireConsent(
+        for key: UnlockKey?, _ settings: Settings, _ cluster: ClusterConnection
+    ) async throws {
         guard key == nil || !settings[Self.plain] else {
             throw UsageError(description: "--plain can't be combined with a key")
         }

@@ -1,3 +1,4 @@
+internal import Backup
 internal import Cluster
 internal import CommandLine
 internal import Control
@@ -87,6 +88,8 @@ struct ClusterStatus: Sendable {
     /// The connection that provided this status. `caveat` warns if it read only local data.
     let source: ClusterConnection
     let caveat: String?
+    /// Nil during an upgrade from a release without scheduled backups.
+    let backups: BackupHealth?
     /// Only `cairn admin status` asks the shards for their jobs.
     var jobs: [JobSummary] = []
     var infectedCount: UInt64 = 0
@@ -143,7 +146,8 @@ struct ClusterStatus: Sendable {
         }
         return ClusterStatus(
             nodes: nodes, groups: groups, layout: try await Layout(cluster, items, shards),
-            hotDrives: await hotDrives(of: nodes, cluster), source: cluster, caveat: caveat)
+            hotDrives: await hotDrives(of: nodes, cluster), source: cluster, caveat: caveat,
+            backups: (try? await cluster.backupSchedule()).map { BackupHealth($0) })
     }
 
     static func look(
@@ -233,6 +237,9 @@ struct ClusterStatus: Sendable {
 
     var isWell: Bool { isServing && storage.state == .healthy && readOnlyReason.isEmpty }
 
+    /// Overdue backups need an operator, but are no reason to refuse or delay other work.
+    var isHealthy: Bool { isWell && backups?.needsOperator != true }
+
     private var isAwaitingReplicaCheck: Bool { isServing && storage.state == .unknown }
 
     var isServing: Bool {
@@ -288,6 +295,7 @@ struct ClusterStatus: Sendable {
             }
         }
         advice += storage.advice + encryptionAdvice
+        advice += (backups?.problems ?? []).map { Terminal.escaped($0) }
         advice += jobs.flatMap(\.advice)
         if infectedCount > 0 {
             advice.append(
@@ -360,6 +368,7 @@ struct ClusterStatus: Sendable {
             return "node \(node.number) is \(node.health)"
         }
         if storage.fullCount > 0 { return "disk space is low" }
+        if isWell, let alarm = backups?.alarm { return alarm }
         return isServing ? "some chunks are not fully replicated" : "a voter is far behind"
     }
 
@@ -372,20 +381,22 @@ struct ClusterStatus: Sendable {
         // Show the Raft groups only while something is wrong.
         let groupLines =
             isWell ? [] : ["", "Raft groups, with the nodes that replicate them:", groupTable]
+        let backupLines = backups.map { [$0.summary] } ?? []
         let lines =
-            [isWell ? "Healthy" : caveat ?? halt ?? fence ?? trouble, "", nodeTable, ""]
-            + toleranceLines + shardLines + encryptionLines + groupLines
+            [isHealthy ? "Healthy" : caveat ?? halt ?? fence ?? trouble, "", nodeTable, ""]
+            + toleranceLines + shardLines + encryptionLines + backupLines + groupLines
             + (advice.isEmpty ? [] : ["", "Next:"] + advice.map { "  " + $0 })
         return lines.joined(separator: "\n")
     }
 
     var json: JSONValue {
         object([
-            ("healthy", .boolean(isWell)), ("warning", caveat.map { .string($0) } ?? .null),
+            ("healthy", .boolean(isHealthy)), ("warning", caveat.map { .string($0) } ?? .null),
             ("read_only", readOnlyReason.isEmpty ? .null : .string(readOnlyReason)),
             ("nodes", array(nodes.map(\.json))),
             ("groups", array(groups.map(\.json))), ("storage", storage.json.content),
             ("failure_tolerance", toleranceJSON.content), ("shards", shardsJSON.content),
+            ("backups", backups?.json.content ?? .null),
             ("next", array(advice.map { JSONValue(.string($0)) })),
         ])
     }

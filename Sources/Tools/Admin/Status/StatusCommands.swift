@@ -43,7 +43,7 @@ struct StatusCommands {
             }
         }
         admin.say(look.text, look.json)
-        if !look.isWell { Terminal.exit(.failed) }
+        if !look.isHealthy { Terminal.exit(.failed) }
     }
 
     func watch() async throws {

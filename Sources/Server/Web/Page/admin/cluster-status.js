@@ -1,7 +1,7 @@
-// Renders the cluster's status: overall health, replicas, repair, disk usage and the nodes.
+// Renders the cluster's status: overall health, replicas, repair, disk usage, backups and the nodes.
 import { h, icon } from "../base/dom.js";
 import { sizeText } from "../base/format.js";
-import { overallHealth, repairProgress, replicaHealth } from "./health.js";
+import { backupHealth, overallHealth, repairProgress, replicaHealth } from "./health.js";
 import { table } from "./table.js";
 
 const levelIcons = { ok: "check", unknown: "clock", warning: "warning", error: "warning" };
@@ -28,6 +28,7 @@ export function renderClusterStatus(status) {
             card("Copies of files", replicaHealth(status)),
             card("Repair", repairProgress(status)),
             card("Disk usage", diskUsage(status.nodes)),
+            card("Backups", backupHealth(status)),
         ),
         h("h2", {}, "Nodes"),
         h(

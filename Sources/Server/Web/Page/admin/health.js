@@ -2,6 +2,8 @@
 // where `level` is "ok", "unknown", "warning" or "error".
 import { countText, durationText, timeText } from "../base/format.js";
 
+const backupAlarms = { overdue: "are overdue", unverified: "failed verification" };
+
 // Returns the nodes that aren't drained. A drained node has no work, so it may be switched off.
 function nodesInService({ nodes }) {
     return nodes.filter((node) => node.state !== "drained");
@@ -22,6 +24,9 @@ export function overallHealth(status) {
     const troubledCount = nodes.filter((node) => node.problems.length > 0).length;
     if (troubledCount > 0) {
         return result("warning", `Degraded: problems on ${countText(troubledCount, "node")}`);
+    }
+    if (status.backups?.needs_operator) {
+        return result("warning", `Degraded: backups ${backupAlarms[status.backups.state]}`);
     }
     return status.healthy ? result("ok", "Healthy") : result("unknown", "Checking replicas");
 }
@@ -65,6 +70,29 @@ export function replicaHealth({ storage, nodes }) {
         ? `${countText(storage.chunks_below_target, "chunk")} under-replicated`
         : "Replicas unavailable";
     return { level: "warning", title, text };
+}
+
+export function backupHealth({ backups }) {
+    if (!backups) return { level: "unknown", title: "Unknown", text: "" };
+    const { state, last_backup: last, last_verification: verified, last_error: error } = backups;
+    if (state === "off") {
+        const text = "Turn them on with “cairn admin backup schedule set”.";
+        return { level: "unknown", title: "Not scheduled", text };
+    }
+    const verification = verified ? `Verified: ${timeText(verified.at)}` : "Not verified yet";
+    const lastText = last ? `Last good backup: ${timeText(last.at)}` : "No backup yet";
+    if (state === "starting") {
+        return { level: "unknown", title: "Starting", text: "The first backup isn't finished." };
+    }
+    if (state === "healthy") {
+        return { level: "ok", title: "Up to date", text: `${lastText}. ${verification}.` };
+    }
+    const titles = { failing: "Failing", unverified: "Verification failed", overdue: "Overdue" };
+    return {
+        level: backups.needs_operator ? "error" : "warning",
+        title: titles[state],
+        text: `${lastText}. ${error ? `Error: ${error.reason}` : "See “cairn admin status”."}`,
+    };
 }
 
 // While a repair runs, the result also has `fraction`: the share of all replicas that are in place.

@@ -1,0 +1,69 @@
+internal import Backup
+internal import Cluster
+internal import Identity
+internal import Node
+internal import Platform
+internal import Schema
+internal import Telemetry
+internal import World
+
+/// Shows the state of scheduled backups in the metrics, and notifies administrators. It runs on
+/// every node, because the node that should make the backups may be dead.
+struct BackupMonitor: Sendable {
+    private let node: NodeServer
+    private let authenticator: Authenticator
+    private let logger: Logger
+    private let states: [(state: BackupHealth.State, gauge: Gauge)]
+    private let backedUp: Gauge
+    private let verified: Gauge
+
+    private static let second: UInt64 = 1_000_000_000
+    private static let reminderInterval = 86_400 * second
+
+    init(
+        _ node: NodeServer, _ authenticator: Authenticator, _ registry: MetricsRegistry,
+        _ logger: Logger
+    ) {
+        self.node = node
+        self.authenticator = authenticator
+        self.logger = logger
+        let family = registry.gauge(
+            "cairn_backup_state", "1 for the state that scheduled backups are in.",
+            labels: ["state"])
+        states = BackupHealth.State.allCases.map { ($0, family.child($0.rawValue)) }
+        backedUp = registry.gauge(
+            "cairn_backup_last_success_timestamp_seconds",
+            "When the last good scheduled backup ended; 0 if there is none.")
+        verified = registry.gauge(
+            "cairn_backup_last_verification_timestamp_seconds",
+            "When a scheduled backup was last found intact; 0 if never.")
+    }
+
+    /// Runs until it is cancelled.
+    func run() async {
+        repeat {
+            guard let health = await node.backupHealth() else { continue }
+            for (state, gauge) in states { gauge.set(state == health.state ? 1 : 0) }
+            let history = health.row.history
+            backedUp.set(Int((history.backup?.time ?? 0) / Self.second))
+            verified.set(Int((history.verification?.time ?? 0) / Self.second))
+            if health.needsOperator { await notify(last: health.row.notified) }
+        } while (try? await Task.sleep(for: .seconds(2))) != nil
+    }
+
+    /// Notifies at most once a day.
+    private func notify(last: UInt64?) async {
+        let now = BackupScheduler.now
+        guard last.map({ max($0, now) - min($0, now) >= Self.reminderInterval }) ?? true,
+            await node.leadsControlGroup
+        else { return }
+        do {
+            // The time is stored first, so that a drive that fails can't cause a flood in others.
+            let note = ChangeBackupSchedule(step: .alert(NoteBackupAlert(time: now)))
+            try await LocalControlClient(node.replicas).command(.changeBackupSchedule(note))
+            try await authenticator.reportOverdueBackups()
+        } catch {
+            logger.warning("administrators were not notified", ["reason": .text("\(error)")])
+        }
+    }
+}

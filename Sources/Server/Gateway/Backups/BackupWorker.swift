@@ -1,0 +1,103 @@
+internal import Archives
+internal import Backup
+internal import BackupDriver
+internal import Identity
+internal import NativeClient
+internal import Node
+internal import Platform
+internal import Replication
+internal import Schema
+internal import Telemetry
+internal import World
+
+/// Does the work that `BackupScheduler` finds due. Its calls block, so they need a blocking lane.
+struct BackupWorker: Sendable {
+    let destination: BackupDestination
+    let leaseTime: Duration
+    let node: NodeServer
+    let authenticator: Authenticator
+    let token: AccessToken
+    let network: EventLoop
+    let logger: Logger
+    let stop = StopFlag()
+
+    /// A bucket's lock lasts four times the store's timeout, which is half of `leaseTime`. So this
+    /// outlasts the lock of a node that has died.
+    private var lockPatience: Duration { leaseTime * 3 }
+
+    func withLockedArchive(_ body: (BackupArchive) async throws -> Void) async throws {
+        let place = try await place()
+        let archive = try place.open(until: stop)
+        let lock = try await place.lock(within: lockPatience)
+        defer { lock.release() }
+        try await body(archive)
+    }
+
+    func backUp(
+        _ kind: BackupTimetable.Kind, to archive: BackupArchive
+    ) async throws -> ClusterBackup.CreatedBackup {
+        let cluster = try BackupConnection(
+            await node.adminAddresses(), token: token, timeout: .seconds(30), on: network)
+        let backup = ClusterBackup(cluster, archive, isVerified: true) { [logger] in
+            logger.info("backup in progress", ["note": .text($0)])
+        }
+        let result: Result<ClusterBackup.CreatedBackup, any Error>
+        do {
+            result = .success(try await backup.make(isLogOnly: kind == .logOnly, fallsBack: true))
+        } catch { result = .failure(error) }
+        await cluster.close()
+        return try result.get()
+    }
+
+    /// Reads without the lock, so that backups continue. Only setting damaged blobs aside needs it.
+    func verify(_ name: String) async throws {
+        let verdict = try await place().open(until: stop).verify(name)
+        guard let first = verdict.findings.first else { return }
+        do {
+            try await withLockedArchive { archive in
+                for sum in verdict.damaged { try? archive.readBack(sum) }
+            }
+        } catch { logger.warning("damage not set aside", ["reason": .text("\(error)")]) }
+        throw ScheduledArchive.Unusable(
+            description: "backup \(name) is damaged (\(first)); the next backup stores such parts "
+                + "again")
+    }
+
+    private func place() async throws -> ScheduledArchive {
+        guard
+            let bytes = try await authenticator.sealer().open(
+                destination.secrets, context: Self.context(of: destination))
+        else {
+            throw ScheduledArchive.Unusable(
+                description: "the stored credentials aren't those of \(destination.location); run "
+                    + "`cairn admin backup schedule set`")
+        }
+        return try ScheduledArchive(
+            destination, BackupSecrets(decoding: bytes), cluster: node.cluster.bytes16,
+            timeout: leaseTime / 2)
+    }
+
+    /// Answers `cairn admin backup schedule set` with the destination and its sealed secrets.
+    static func test(
+        _ request: ClientTestBackups, on node: NodeServer, _ authenticator: Authenticator
+    ) async throws -> [UInt8] {
+        let cluster = node.cluster.bytes16
+        let lane = try EventLoop(name: "backup-test", mayBlock: true)
+        defer { lane.stop() }
+        try await Task.detached(executorPreference: lane) {
+            try await ScheduledArchive(
+                request.destination, request.secrets, cluster: cluster, timeout: .seconds(10)
+            ).prepare(isNew: request.isNew)
+        }.value
+        var destination = request.destination
+        destination.secrets = try await authenticator.sealer().seal(
+            request.secrets.encoded(), context: context(of: destination))
+        return try destination.encoded()
+    }
+
+    /// The secrets open only for their archive, so they can't be sent to another store.
+    private static func context(of destination: BackupDestination) -> [UInt8] {
+        lengthPrefixed(
+            ["backups", destination.location, destination.endpoint ?? ""].map { Array($0.utf8) })
+    }
+}

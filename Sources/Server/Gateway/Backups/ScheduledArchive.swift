@@ -1,0 +1,153 @@
+internal import Archives
+internal import Backup
+internal import Encryption
+internal import Schema
+internal import Synchronization
+internal import World
+
+/// The archive of scheduled backups. Its calls block.
+///
+/// The object `cluster` marks the archive as this cluster's. Nothing is written without that marker,
+/// not even the lock, so the folder of an unmounted disk stays empty.
+struct ScheduledArchive {
+    struct Unusable: Error, CustomStringConvertible {
+        let description: String
+    }
+
+    private let storage: ArchiveStorage
+    private let key: UnlockKey?
+    private let cluster: String
+
+    private static let marker = "cluster"
+    private static let probe = "probe"
+
+    /// `timeout` is how long a request to an S3 store may stall.
+    init(
+        _ destination: BackupDestination, _ secrets: BackupSecrets, cluster: FixedBytes<16>,
+        timeout: Duration
+    ) throws {
+        storage = ArchiveStorage(
+            try ArchiveLocation(
+                destination.location, endpoint: destination.endpoint,
+                region: destination.region ?? ArchiveLocation.regionDefault,
+                credentials: secrets.credentials.map { try S3Credentials(parsing: $0) },
+                timeout: timeout))
+        key = try secrets.key.map { try UnlockKey(text: String(decoding: $0, as: UTF8.self)) }
+        self.cluster = "\(cluster)"
+    }
+
+    /// Opens the archive, whose calls fail once `stop` is set.
+    func open(until stop: StopFlag) throws -> BackupArchive {
+        guard let archive = try marked() else {
+            throw Unusable(
+                description: "\(storage.location) lacks this cluster's marker, so nothing is "
+                    + "written there; mount its disk, or run `cairn admin backup schedule set` again"
+            )
+        }
+        return BackupArchive(StoppableStore(store: archive.store, stop: stop))
+    }
+
+    /// Returns nil if the location doesn't have this cluster's marker.
+    private func marked() throws -> BackupArchive? {
+        do {
+            let archive = try storage.open(key: key)
+            let found = try archive.store.readIfPresent(Self.marker)
+            return found == Array(cluster.utf8) ? archive : nil
+        } catch ArchiveError.empty {
+            return nil
+        } catch ArchiveError.store(let error) where error.kind == .notFound {
+            return nil
+        }
+    }
+
+    func lock(within time: Duration) async throws -> ArchiveLock {
+        let deadline = ContinuousClock.now + time
+        repeat {
+            if let lock = try storage.lock() { return lock }
+            // Two processes that try a bucket's lock at the same moment both fail.
+            try await Task.sleep(for: .milliseconds(Int.random(in: 500...1500)))
+        } while ContinuousClock.now < deadline
+        throw Unusable(description: "another command has locked \(storage.location)")
+    }
+
+    /// Marks the archive, and tests that objects can be written, read and removed.
+    func prepare(isNew: Bool) async throws {
+        var archive = try marked()
+        if archive == nil { archive = try await mark(isNew: isNew) }
+        guard let store = archive?.store else { return }
+        let bytes = Array("\(UInt64.random(in: 0 ... .max))".utf8)
+        try store.write(Self.probe, bytes)
+        try store.sync()
+        let found = try store.read(Self.probe)
+        try store.remove(Self.probe)
+        guard found == bytes else {
+            throw Unusable(description: "\(storage.location) doesn't return what was written")
+        }
+    }
+
+    private func mark(isNew: Bool) async throws -> BackupArchive {
+        if try !isNew && storage.open(key: key).isEmpty() {
+            throw ArchiveError.empty(storage.location)
+        }
+        let lock = try await lock(within: .seconds(10))
+        defer { lock.release() }
+        let archive = try storage.open(key: key, mayCreate: isNew)
+        let owners = [
+            try archive.store.readIfPresent(Self.marker).map {
+                String(decoding: $0, as: UTF8.self)
+            },
+            try archive.lastReadable().map { "\($0.cluster)" },
+        ]
+        if let other = owners.compactMap(\.self).first(where: { $0 != cluster }) {
+            throw BackupError.otherCluster(other)
+        }
+        try archive.store.write(Self.marker, Array(cluster.utf8))
+        try archive.store.sync()
+        return archive
+    }
+}
+
+/// Stops work that blocks, and that therefore doesn't notice the cancellation of its task.
+final class StopFlag: Sendable {
+    private let isSet = Atomic(false)
+
+    func set() { isSet.store(true, ordering: .relaxed) }
+
+    fileprivate func check(_ name: String) throws(FileError) {
+        guard isSet.load(ordering: .relaxed) else { return }
+        throw FileError(
+            kind: .other(code: 0), operation: "use", path: name,
+            reason: "this node no longer makes the backups")
+    }
+}
+
+private struct StoppableStore: BackupStore {
+    let store: any BackupStore
+    let stop: StopFlag
+
+    var threads: (any BackupThreads)? { store.threads }
+
+    private func store(for name: String) throws(FileError) -> any BackupStore {
+        try stop.check(name)
+        return store
+    }
+
+    func names(in folder: String) throws(FileError) -> [String] {
+        try store(for: folder).names(in: folder)
+    }
+
+    func contains(_ name: String) throws(FileError) -> Bool { try store(for: name).contains(name) }
+    func read(_ name: String) throws(FileError) -> [UInt8] { try store(for: name).read(name) }
+
+    func write(_ name: String, _ bytes: [UInt8]) throws(FileError) {
+        try store(for: name).write(name, bytes)
+    }
+
+    func rename(_ name: String, to other: String) throws(FileError) {
+        try store(for: name).rename(name, to: other)
+    }
+
+    func remove(_ name: String) throws(FileError) { try store(for: name).remove(name) }
+    func sync() throws(FileError) { try store.sync() }
+    func sweep() throws(FileError) { try store.sweep() }
+}

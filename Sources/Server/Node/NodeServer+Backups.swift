@@ -1,0 +1,42 @@
+package import Backup
+internal import Cluster
+package import NativeClient
+internal import Platform
+internal import Replication
+package import Schema
+package import World
+
+// What scheduled backups need from their node.
+extension NodeServer {
+    /// The schedule in this node's replica, which may be stale. Nil if it can't be read, as during
+    /// an upgrade.
+    package func backupSchedule() async -> BackupScheduleAnswer? {
+        let answer = try? await LocalControlClient(replicas).queryLocal(
+            .backupSchedule(BackupScheduleQuery()))
+        guard case .backupSchedule(let schedule) = answer else { return nil }
+        return schedule
+    }
+
+    package func backupHealth() async -> BackupHealth? {
+        let now = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
+        return await backupSchedule().map { BackupHealth($0, at: now) }
+    }
+
+    /// The token with which the holder of the backup lease reads from all nodes.
+    package func token(forLease secret: [UInt8]) throws -> AccessToken {
+        let authority = try fingerprint(ofAuthority: folder.readCertificates().authority)
+        return AccessToken(.admin, authority: authority, secret: secret)
+    }
+
+    /// The addresses for native clients, beginning with this node's.
+    package func adminAddresses() async -> [Endpoint] {
+        let others = await replicas.tasks.reconciler?.map?.nodes.filter {
+            $0.row.state == .active && $0.node != node
+        }
+        return [advertised(nativeEndpoint)] + (others ?? []).compactMap(\.row.addressForClients)
+    }
+
+    package var leadsControlGroup: Bool {
+        get async { await replicas.look { $0.leads(StateMachineFactory.control) } }
+    }
+}

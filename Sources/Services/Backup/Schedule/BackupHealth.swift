@@ -1,0 +1,88 @@
+package import JSON
+package import Schema
+
+/// The state of scheduled backups, as `cairn admin status`, the web page and the metrics show it.
+package struct BackupHealth: Sendable {
+    package enum State: String, CaseIterable, Sendable {
+        case off
+        /// The first backup isn't finished.
+        case starting
+        case healthy
+        /// Something has failed, and is tried again. The last good backup is recent.
+        case failing
+        /// The last verification has failed.
+        case unverified
+        case overdue
+    }
+
+    package let row: BackupScheduleRow
+    package let state: State
+    /// What is wrong, most important first.
+    package let problems: [String]
+    /// The nanoseconds since the last good backup.
+    package let age: UInt64?
+
+    package init(_ schedule: BackupScheduleAnswer, at now: UInt64) {
+        row = schedule.row
+        let (history, policy) = (row.history, schedule.policy)
+        func elapsed(_ time: UInt64) -> UInt64 { now - min(now, time) }
+        age = history.backup.map { elapsed($0.time) }
+        guard let destination = row.destination else {
+            (state, problems) = (.off, [])
+            return
+        }
+        var problems = [
+            history.verificationError.map { "the last verification failed: \($0.text)" },
+            history.backupError.map { "the last backup failed: \($0.text)" },
+            history.incomplete.map { "the newest backups are incomplete: \($0.text)" },
+            history.pruneError.map { "old backups can't be removed: \($0.text)" },
+        ].compactMap(\.self)
+        let isOverdue = age ?? elapsed(row.since) > policy.interval + policy.grace
+        if isOverdue {
+            let since = BackupTime.text(of: history.backup?.time ?? row.since)
+            let runner = (destination.node ?? row.lease?.node).map { "; node \($0) makes them" }
+            problems.insert(
+                "backups are overdue: there is none since \(since)\(runner ?? "")", at: 0)
+        } else if history.backup != nil, history.verificationError == nil,
+            elapsed(history.verification?.time ?? row.since)
+                > 2 * policy.verifyInterval + policy.grace
+        {
+            problems.append(
+                "the verification of backups is overdue; try `cairn admin backup schedule run "
+                    + "--verify`")
+        }
+        self.problems = problems
+        state =
+            if isOverdue { .overdue } else if history.verificationError != nil {
+                .unverified
+            } else if !problems.isEmpty { .failing } else if age == nil { .starting } else {
+                .healthy
+            }
+    }
+
+    /// Whether a restore might disappoint. One failed attempt isn't enough for that.
+    package var needsOperator: Bool { state == .overdue || state == .unverified }
+
+    package var json: JSONValue {
+        func json(_ outcome: BackupOutcome?, as name: String) -> JSONValue.Content {
+            guard let outcome else { return .null }
+            let time = BackupTime.text(of: outcome.time)
+            return object([("at", .string(time)), (name, .string(outcome.text))]).content
+        }
+        let (destination, history) = (row.destination, row.history)
+        let errors = [
+            history.backupError, history.incomplete, history.verificationError, history.pruneError,
+        ]
+        return object([
+            ("state", .string(state.rawValue)), ("needs_operator", .boolean(needsOperator)),
+            ("destination", destination.map { .string($0.location) } ?? .null),
+            ("endpoint", destination?.endpoint.map { .string($0) } ?? .null),
+            ("encrypted", .boolean(destination?.isEncrypted == true)),
+            ("node", (destination?.node ?? row.lease?.node).map { number($0) } ?? .null),
+            ("last_backup", json(history.backup, as: "backup")),
+            ("last_verification", json(history.verification, as: "backup")),
+            ("last_error", json(errors.compactMap(\.self).max { $0.time < $1.time }, as: "reason")),
+            ("problems", array(problems.map { JSONValue(.string($0)) })),
+        ])
+    }
+}

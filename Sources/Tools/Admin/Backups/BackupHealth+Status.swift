@@ -1,0 +1,44 @@
+internal import Backup
+internal import Control
+internal import Platform
+internal import Schema
+internal import World
+
+extension BackupHealth {
+    init(_ schedule: BackupScheduleAnswer) {
+        self.init(
+            schedule, at: UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970))
+    }
+
+    /// The line for `cairn admin status`.
+    var summary: String {
+        guard let destination = row.destination else {
+            return "Backups: not scheduled; `cairn admin backup schedule set` turns them on"
+        }
+        let (backup, verification) = (row.history.backup, row.history.verification)
+        return "Backups: to \(destination.location); "
+            + (backup.map { "last good backup \(BackupTime.text(of: $0.time))" } ?? "none yet")
+            + (verification.map { ", last verified \(BackupTime.text(of: $0.time))" } ?? "")
+    }
+
+    /// Why the cluster isn't healthy, if backups are the reason.
+    var alarm: String? {
+        guard needsOperator else { return nil }
+        return state == .overdue ? "backups are overdue" : "a backup has failed its verification"
+    }
+}
+
+extension ClusterConnection {
+    func backupSchedule() async throws -> BackupScheduleAnswer {
+        do {
+            if case .backupSchedule(let schedule) = try await control(
+                .backupSchedule(BackupScheduleQuery()))
+            {
+                return schedule
+            }
+        } catch let error as ControlError where error.code == .malformed {}
+        throw AdminCommands.Refused(
+            description: "backups can be scheduled once the cluster's upgrade is finished; check "
+                + "`cairn admin upgrade status`")
+    }
+}

@@ -1,0 +1,221 @@
+"""The cluster makes, verifies and prunes its backups by itself."""
+
+import json
+import os
+import subprocess
+import threading
+import time
+import urllib.request
+
+import pytest
+
+import stores
+from local_cluster import ROOT
+
+
+def wait_for(condition):
+    deadline = time.monotonic() + 180
+    while not (result := condition()):
+        assert time.monotonic() < deadline, "the condition never came true"
+        time.sleep(0.3)
+    return result
+
+
+def attempt(cluster, *words):
+    """Runs a command of `cairn admin` that may fail."""
+    return subprocess.run([f"{ROOT}/cluster/local", "cairn", "admin", *map(str, words)], capture_output=True, text=True,
+                          env=os.environ | cluster.variables)
+
+
+def configure(cluster, **settings):
+    for name, value in settings.items():
+        cluster.admin("settings", "set", "backup." + name.replace("_", "-"), value)
+
+
+def schedule(cluster, *words):
+    return json.loads(cluster.admin("backup", "schedule", *(words or ["show"]), "--json"))
+
+
+def wait_for_state(cluster, *states):
+    return wait_for(lambda: (shown := schedule(cluster))["state"] in states and shown)
+
+
+def wait_for_backup(cluster):
+    """Waits for a backup that has everything up to now. Of two more backups, the second begins after now."""
+    for _ in range(2):
+        before = schedule(cluster)["last_backup"]
+        wait_for(lambda: schedule(cluster)["last_backup"] != before)
+
+
+def upload(user, name):
+    user.put("root", name, os.urandom(300_000), "application/octet-stream")
+
+
+def restored_hashes(cluster, user, *options):
+    """Destroys the cluster, restores it as one node, and returns the hashes of the user's files."""
+    cluster.run("destroy")
+    cluster.data(1).parent.mkdir(parents=True)
+    made = json.loads(subprocess.check_output(
+        [os.environ["CAIRN"], "admin", "backup", "restore", *map(str, options), "--data", cluster.data(1), "--json"]))
+    (cluster.folder / "token").write_text(made["token"])
+    cluster.run("up", 1)
+    return cluster.user(user.name).hashes("root")
+
+
+def metrics(cluster):
+    with urllib.request.urlopen(f"http://127.0.0.1:{int(cluster.variables['LOCAL_PORT']) + 14}/metrics") as response:
+        return response.read().decode()
+
+
+@pytest.fixture
+def bucket(tmp_path):
+    (tmp_path / "store").mkdir()
+    with stores.garage(tmp_path / "store") as bucket:
+        yield bucket
+
+
+@pytest.mark.smoke
+def test_a_scheduled_backup_restores_every_file_and_the_new_cluster_leaves_the_archive_alone(start_cluster, tmp_path):
+    cluster, archive = start_cluster(), tmp_path / "archive"
+    assert "Backups: not scheduled" in wait_for(lambda: (run := attempt(cluster, "status")).returncode == 0 and run.stdout)
+    anna = cluster.user("anna")
+    upload(anna, "before")
+    archive.mkdir()
+    assert "--new" in attempt(cluster, "backup", "schedule", "set", "--backups", archive).stderr
+    assert not os.listdir(archive)
+    configure(cluster, interval="1s")
+    schedule(cluster, "set", "--backups", archive, "--new")
+    wait_for(lambda: schedule(cluster)["last_verification"])
+    upload(anna, "after")
+    wait_for_backup(cluster)
+    assert "last good backup 2" in cluster.admin("status")
+    hashes = anna.hashes("root")
+    assert len(hashes) == 2 and restored_hashes(cluster, anna, "--backups", archive) == hashes
+    assert schedule(cluster)["state"] == "off"
+    assert "backups of cluster" in attempt(cluster, "backup", "schedule", "set", "--backups", archive, "--new").stderr
+
+
+def test_an_unmounted_disk_is_not_written_to_and_administrators_are_told(start_cluster, tmp_path):
+    cluster, archive = start_cluster(), tmp_path / "archive"
+    anna, ben = cluster.user("anna"), cluster.user("ben")
+    configure(cluster, interval="1s")
+    schedule(cluster, "set", "--backups", archive, "--new")
+    wait_for(lambda: schedule(cluster)["last_verification"])
+    cluster.run("down")
+    archive.rename(tmp_path / "disk")
+    archive.mkdir()
+    cluster.run("up", 1)
+    wait_for(lambda: "marker" in str(schedule(cluster)["last_error"]))
+    assert schedule(cluster)["state"] == "failing" and "the last backup failed" in cluster.admin("status")
+
+    configure(cluster, grace_period="1s")
+    wait_for_state(cluster, "overdue")
+    status = attempt(cluster, "status")
+    assert status.returncode == 1 and status.stdout.startswith("Degraded: backups are overdue")
+    assert json.loads(attempt(cluster, "status", "--json").stdout)["backups"]["state"] == "overdue"
+    assert not anna.api("GET", "admin/status")["healthy"]
+    wait_for(lambda: 'cairn_backup_state{state="overdue"} 1' in metrics(cluster))
+
+    def alerts(user):
+        return [item for item in user.api("GET", "notifications")["items"] if "Backups" in item["text"]]
+
+    wait_for(lambda: alerts(anna))
+    assert attempt(cluster, "backup", "schedule", "run").returncode == 1
+    assert not os.listdir(archive)
+
+    configure(cluster, grace_period="15m")
+    (tmp_path / "disk").rename(archive)
+    wait_for_state(cluster, "healthy")
+    assert len(alerts(anna)) == 1 and not alerts(ben)
+
+
+def test_damage_is_found_stops_pruning_and_is_repaired(start_cluster, tmp_path):
+    cluster, archive = start_cluster(), tmp_path / "archive"
+    anna = cluster.user("anna")
+    upload(anna, "file")
+    configure(cluster, interval="1h", keep_last=2, keep_hourly=0, keep_daily=0)
+    schedule(cluster, "set", "--backups", archive, "--new")
+
+    def names():
+        return sorted(os.listdir(archive / "backups"))
+
+    # The last verified backup is kept too.
+    wait_for(lambda: schedule(cluster)["last_verification"])
+    first = names()
+    made = [schedule(cluster, "run")["last_backup"]["backup"] for _ in range(3)]
+    assert names() == first + made[1:]
+
+    chunk = max((path for path in archive.glob("blobs/*/*")), key=lambda path: path.stat().st_size)
+    content = chunk.read_bytes()
+    chunk.write_bytes(content[::-1])
+    assert "is damaged" in attempt(cluster, "backup", "schedule", "run", "--verify").stderr
+    assert schedule(cluster)["state"] == "unverified" and attempt(cluster, "status").returncode == 1
+    before = names()
+    schedule(cluster, "run")
+    assert chunk.read_bytes() == content and names()[:-1] == before
+    assert schedule(cluster, "run", "--verify")["state"] == "healthy"
+    schedule(cluster, "run")
+    assert len(names()) == 2
+
+    assert schedule(cluster, "off")["state"] == "off"
+    assert "no backups are scheduled" in attempt(cluster, "backup", "schedule", "run").stderr
+
+
+def test_backups_to_a_bucket_survive_the_death_and_the_pause_of_their_node(start_cluster, bucket, tmp_path):
+    cluster, key = start_cluster(3), tmp_path / "key"
+    anna = cluster.user("anna")
+    assert "--node" in attempt(cluster, "backup", "schedule", "set", "--backups", tmp_path / "archive", "--new").stderr
+    subprocess.run([os.environ["CAIRN"], "key", "new", key], check=True, capture_output=True)
+    options = [*bucket.options("cairn"), "--key-file", key]
+    configure(cluster, interval="1s", full_interval="10s", lease_time="10s", keep_last=2, keep_hourly=0, keep_daily=0)
+    wait_for(lambda: attempt(cluster, "status").returncode == 0)
+    schedule(cluster, "set", *options, "--new")
+    for stop, start in ("kill", "restart"), ("pause", "resume"):
+        upload(anna, stop)
+        wait_for_backup(cluster)
+        node = wait_for(lambda: schedule(cluster)["node"])
+        cluster.run(stop, node)
+        wait_for(lambda: (run := attempt(cluster, "backup", "schedule", "show", "--json")).returncode == 0
+                 and json.loads(run.stdout)["node"] not in (None, node))
+        wait_for_backup(cluster)
+        stores.until_done(lambda: cluster.run(start, node))
+        wait_for(lambda: attempt(cluster, "status").returncode == 0)
+    upload(anna, "last")
+    assert stores.until_done(lambda: schedule(cluster, "run", "--verify"))["encrypted"]
+
+    shown = "".join(cluster.admin(*words) for words in (
+        ["backup", "schedule", "show"], ["backup", "schedule", "show", "--json"], ["audit"], ["doctor", "--json"]))
+    shown += "".join((cluster.folder / node / "log").read_text() for node in "123")
+    assert bucket.secret not in shown and key.read_text().split("-")[-2] not in shown
+    hashes = anna.hashes("root")
+    assert len(hashes) == 3 and restored_hashes(cluster, anna, *options) == hashes
+
+
+def test_a_store_that_hangs_delays_neither_users_nor_a_shutdown_and_backups_resume(start_cluster, bucket):
+    cluster, is_back, has_hung = start_cluster(), threading.Event(), threading.Event()
+    anna = cluster.user("anna")
+
+    def hang(*_):
+        has_hung.set()
+        is_back.wait()
+
+    with stores.Proxy(bucket) as proxy:
+        options = bucket.options("cairn", proxy.endpoint)
+        configure(cluster, interval="1s", lease_time="10s")
+        schedule(cluster, "set", *options, "--new")
+        wait_for(lambda: schedule(cluster)["last_verification"])
+        proxy.fault = hang
+        assert has_hung.wait(180)
+        upload(anna, "meanwhile")
+        # This fails unless the node stops within twenty seconds.
+        cluster.run("down")
+        cluster.run("up", 1)
+        proxy.fault = lambda *_: stores.error(503, "ServiceUnavailable")
+        is_back.set()
+        last = wait_for_state(cluster, "failing")["last_backup"]
+        assert attempt(cluster, "backup", "schedule", "run").returncode == 1
+        assert schedule(cluster)["last_backup"] == last
+        proxy.fault = None
+        wait_for_backup(cluster)
+        hashes = anna.hashes("root")
+        assert len(hashes) == 1 and restored_hashes(cluster, anna, *options) == hashes
