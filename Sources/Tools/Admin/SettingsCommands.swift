@@ -212,5 +212,5 @@ extension Setting {
 }
 
 extension Kind {
-    fileprivate func text(_ value: Value) -> String { write(value).plainText }
+    func text(_ value: Value) -> String { write(value).plainText }
 }
