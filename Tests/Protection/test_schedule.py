@@ -129,6 +129,16 @@ def test_an_unmounted_disk_is_not_written_to_and_administrators_are_told(start_c
     assert len(alerts(anna)) == 1 and not alerts(ben)
 
 
+def test_a_scheduled_backup_that_finds_a_promotion_makes_the_cluster_read_only(start_cluster, tmp_path):
+    cluster, archive = start_cluster(), tmp_path / "archive"
+    configure(cluster, interval="1s")
+    schedule(cluster, "set", "--backups", archive, "--new")
+    wait_for_backup(cluster)
+    (archive / f"promoted-{(archive / 'cluster').read_text()}").write_text("2026-11-21T20:15:03Z\n")
+    wait_for(lambda: "fenced" in str(schedule(cluster)["last_error"]))
+    assert attempt(cluster, "status").stdout.startswith("Read-only: its standby was promoted")
+
+
 def test_damage_is_found_stops_pruning_and_is_repaired(start_cluster, tmp_path):
     cluster, archive = start_cluster(), tmp_path / "archive"
     anna = cluster.user("anna")

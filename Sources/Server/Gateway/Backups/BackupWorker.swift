@@ -1,6 +1,7 @@
 internal import Archives
 internal import Backup
 internal import BackupDriver
+internal import Cluster
 internal import Identity
 internal import NativeClient
 internal import Node
@@ -28,9 +29,13 @@ struct BackupWorker: Sendable {
     func withLockedArchive(_ body: (BackupArchive) async throws -> Void) async throws {
         let place = try await place()
         let archive = try place.open(until: stop)
-        let lock = try await place.lock(within: lockPatience)
-        defer { lock.release() }
-        try await body(archive)
+        try await LocalControlClient(node.replicas).fencingIfPromoted {
+            // Waiting for the lock must not delay the fence.
+            if let promotion = try archive.promotion(of: node.cluster.bytes16) { throw promotion }
+            let lock = try await place.lock(within: lockPatience)
+            defer { lock.release() }
+            try await body(archive)
+        }
     }
 
     func backUp(
