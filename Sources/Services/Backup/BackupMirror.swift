@@ -35,9 +35,9 @@ package struct BackupMirror: Sendable {
         if fetched?.sharesStates(with: manifest) != true { self = BackupMirror(copy) }
         fetched = manifest
         let named = manifest.groups.flatMap { $0.logs + $0.chunks + $0.lists }
-        try fetch((named + [manifest.absent].compactMap { $0 }).map(\.sum.array), from: archive)
+        try fetch((named + [manifest.absent].compactMap { $0 }).map { $0.sum.array }, from: archive)
         for group in manifest.groups {
-            try fetch(copy.blocks(of: group).map(\.sum.array), from: archive)
+            try fetch(copy.blocks(of: group).map { $0.sum.array }, from: archive)
         }
         var chunks = scanned
         try copy.add(manifest, to: &chunks)
