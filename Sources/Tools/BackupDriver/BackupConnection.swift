@@ -1,4 +1,4 @@
-package import Cluster
+internal import Cluster
 package import NativeClient
 package import Platform
 package import Schema
