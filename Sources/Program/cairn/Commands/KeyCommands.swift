@@ -20,7 +20,7 @@ enum KeyCommand: Sendable {
     private static let known = UnlockKeyFlags(purpose: "unlocks the folder")
     private static let added = UnlockKeyFlags(prefix: "new-", purpose: "is added")
     private static let others = Key(
-        "other-key-files", .list(of: .path), default: [String](),
+        optional: "other-key-files", .list(of: .path),
         help: "Files with all other unlock keys of the folder.", reach: .flag)
     private static let folderSection = HelpSection("Folder", [data] + known.keys)
 
@@ -134,7 +134,7 @@ enum KeyCommand: Sendable {
     }
 
     private static func renew(_ settings: Settings) throws {
-        let others = try settings[others].map { try UnlockKeySource.file($0).read() }
+        let others = try (settings[others] ?? []).map { try UnlockKeySource.file($0).read() }
         try change(settings) { keyring, key in try keyring.renew(with: [key] + others) }
         Terminal.put(
             "The folder has a new data key. Restart the node to convert its files; `cairn admin "
