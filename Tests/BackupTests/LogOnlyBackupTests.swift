@@ -70,7 +70,7 @@ import Testing
             try site.upload([[0, 0], [200, 0], [200, 1]])
             _ = site.store.takeCost()
             #expect(try await site.backUp().count == 2)
-            try site.archive.removeSuperseded()
+            try site.archive.removeSuperseded(keeping: [])
             costs.append(site.store.takeCost())
         }
         #expect(costs[1] == costs[0])
@@ -96,13 +96,13 @@ import Testing
         var site = Site()
         for expected in [[10], [10, 11], [10, 12], [10, 13]] as [[UInt64]] {
             try await site.backUp()
-            try site.archive.removeSuperseded()
+            try site.archive.removeSuperseded(keeping: [])
             #expect(try site.archive.list().backups.map(\.manifest.time) == expected)
         }
         site.manifest.groups[0].state.time += 1
         for expected in [[10, 13, 14], [10, 13, 14, 15]] as [[UInt64]] {
             try await site.backUp()
-            try site.archive.removeSuperseded()
+            try site.archive.removeSuperseded(keeping: [])
             #expect(try site.archive.list().backups.map(\.manifest.time) == expected)
         }
     }
