@@ -160,21 +160,25 @@ extension MountStore {
         }
     }
 
+    /// It leaves the table alone, which can't be written while the disk is full.
     private func replaceBytes(
         of handle: OpenFile, _ data: FileData, with bytes: [UInt8], at offset: Int,
         newByteCount: Int
     ) throws {
-        do {
-            try locked { try truncate(handle.inode, to: newByteCount) { false } }
-            try writeAll(handle, bytes, at: offset)
-        } catch {
-            try locked {
+        try locked {
+            do {
+                let file = try descriptor(of: data)
+                try file.truncate(to: newByteCount)
+                data.byteCount = newByteCount
+                markWritten(handle.inode)
+                try file.write(bytes, at: offset)
+            } catch {
                 data.undo?.isTorn = true
                 warn(
                     "cannot write \"\(handle.inode.path)\": \(Errno(error)); mount again to repair "
                         + "the file")
+                throw error
             }
-            throw error
         }
     }
 

@@ -53,8 +53,8 @@ extension MountedVault {
 
     /// Pages of a mapped file may have been written after `flush`.
     package func close(_ handle: OpenFile) {
-        try? flush(handle)
-        try? store.locked { release(handle) }
+        let isCommitted = (try? flush(handle)) != nil
+        try? store.locked { if isCommitted { release(handle) } else { unclosed.append(handle) } }
     }
 
     package func sync(_ number: UInt64) throws {

@@ -24,6 +24,8 @@ package final class MountedVault: MountedTree, @unchecked Sendable {
     /// The symbolic links that the kernel knows.
     var links: Set<UInt64> = []
     var openFiles: [UInt64: VaultFile] = [:]
+    /// The handles whose writes couldn't be committed, as on a full disk. `maintain` tries again.
+    var unclosed: [OpenFile] = []
     /// The stale folders of which the kernel may have cached something.
     var outdated: [UInt64: VaultDirectory] = [:]
     /// The ids and long names that couldn't be fetched, each with the folder that lists it.
@@ -75,6 +77,7 @@ package final class MountedVault: MountedTree, @unchecked Sendable {
     }
 
     package func maintain() throws {
+        try store.locked { exchange(&unclosed, with: []) }.forEach(close)
         try store.maintain()
         try store.locked {
             for (number, (file, directory)) in awaited
