@@ -64,6 +64,16 @@ import World
         for count in 0..<text.utf8.count - 2 {
             #expect(NodeRecord(String(text.prefix(count))) == nil)
         }
-        #expect(NodeRecord(text.replacing("\"version\": 1", with: "\"version\": 2")) == nil)
+        #expect(NodeRecord(text.replacing("\"version\": 1", with: "\"version\": 3")) == nil)
+    }
+
+    @Test func `only an encrypted node's record has the version that older releases refuse`() {
+        var record = NodeRecord(
+            cluster: ClusterID(high: 1, low: 2), node: 3, incarnation: Incarnation(4),
+            store: StoreID(high: 5, low: 6), isFounder: true)
+        #expect(record.text.contains("\"version\": 1"))
+        record.isEncrypted = true
+        #expect(record.text.contains("\"version\": 2"))
+        #expect(NodeRecord(record.text) == record)
     }
 }

@@ -31,7 +31,8 @@ HEADER = b"CAIRNENC"
 # The files of an encrypted node that have no header. None holds a secret, or anything about users.
 PLAIN = {"node.json", "keyring", "admin-address", "tls/authority.crt", "tls/node.crt"}
 # The scan ignores letter case, and a marker's ending, which the search index stems.
-MARKER = re.compile(rb"zebrafinch([a-z]+?)marker|private key|cairn-admin-|cairn-key-1-", re.IGNORECASE)
+MARKER = re.compile(rb"zebrafinch([a-z]+?)marker")
+SECRETS = b"private key", b"cairn-admin-", b"cairn-key-1-"
 HAS_RENDERERS = all(map(shutil.which, ["bwrap", "pdftotext", "vipsthumbnail"]))
 
 
@@ -87,9 +88,13 @@ def files(folder):
 
 
 def found(*paths):
-    """Maps each marker and secret in the files to one file that has it."""
-    return {
-        (match[1] or match[0]).decode().lower(): path for path in paths for match in MARKER.finditer(path.read_bytes())}
+    """Maps each marker and secret in the files or their names to one file that has it."""
+    places = {}
+    for path in paths:
+        # Journals and volumes end with many megabytes of zeros.
+        content = bytes(path).lower() + path.read_bytes().rstrip(b"\0").lower()
+        places |= {word.decode(): path for word in MARKER.findall(content) + [word for word in SECRETS if word in content]}
+    return places
 
 
 def data_key(path):
@@ -234,7 +239,6 @@ def test_the_scan_finds_the_markers_of_all_features_only_in_a_plain_cluster(star
         for data in cluster.data(1), cluster.data(2), cluster.data(3), tmp_path / "restored":
             check_disk(data, key)
         assert not found(*files(archive))
-        assert not [path for path in files(archive) if MARKER.search(bytes(path))]
     else:
         assert set(found(*files(cluster.data(1)))) == features | {"private key", "cairn-admin-"}
         for folder in cluster.data(3), archive, tmp_path / "restored":

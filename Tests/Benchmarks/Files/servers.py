@@ -338,6 +338,10 @@ class Cairn(Server):
         return json.loads(self.execute(CAIRN, *words, "--json"))
 
     def start(self):
+        if key := os.environ.get("LOCAL_KEY_FILE"):
+            self.environment["CAIRN_KEY_FILE"] = os.path.abspath(key)
+            if not os.path.exists(key):
+                self.execute(CAIRN, "key", "new", os.path.abspath(key))
         self.environment |= {"CAIRN_ADMIN_TOKEN": self.cairn("init", "--data", self.folder / "1")["token"],
                              "CAIRN_ADDRESS": f"{HOST}:{self.ports[0] + 2}"}
         for number, port in enumerate(self.ports, 1):
