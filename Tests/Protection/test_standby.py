@@ -166,7 +166,7 @@ def test_a_cluster_that_is_destroyed_under_load_fails_over_by_the_runbook(start_
     primary.admin("settings", "set", "backup.interval", "1s")
     primary.admin("settings", "set", "backup.full-interval", "5s")
     primary.admin("settings", "set", "backup.keep-last", "1")
-    primary.admin("backup", "schedule", "set", "--backups", standby.archive, "--new")
+    primary.admin("backup", "schedule", "set", "--backups", standby.archive, "--node", 1, "--new")
     standby.follow()
 
     acknowledged, sent = {}, {}
@@ -258,7 +258,7 @@ def test_the_old_cluster_refuses_writes_after_a_promotion(primary, standby, tmp_
 
     if is_scheduled:
         primary.admin("settings", "set", "backup.interval", "1s")
-        primary.admin("backup", "schedule", "set", "--backups", standby.archive)
+        primary.admin("backup", "schedule", "set", "--backups", standby.archive, "--node", 1)
         wait_until(lambda: "promoted" in primary.admin("settings", "get", "cluster.read-only-reason"))
     else:
         with pytest.raises(AssertionError, match="this cluster is fenced"):
