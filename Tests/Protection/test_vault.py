@@ -170,9 +170,9 @@ def test_pycryptomator_opens_our_vault_and_the_server_sees_no_plaintext(anna, no
     assert files_in(tmp_path / "back/v") == SAMPLE
     assert anna.run("cat", f"/v/{MARKER}/{LONG}/deep") == SAMPLE[f"{MARKER}/{LONG}/deep"]
     assert anna.proxy.has_seen("vault.cryptomator") and not anna.proxy.has_seen(MARKER)
-    stored = [path.read_bytes() for path in node.data(1).rglob("*") if path.is_file()]
-    assert any(b"dir.c9r" in content for content in stored)
-    assert not any(MARKER.encode() in content for content in stored)
+    # The node is running, so `grep` may miss a file that has just been deleted. Only its output counts.
+    found = [subprocess.run(["grep", "-rlF", text, node.data(1)], capture_output=True).stdout for text in ("dir.c9r", MARKER)]
+    assert found[0] and not found[1]
 
 
 def test_we_open_the_vault_of_pycryptomator_and_it_reads_our_changes(anna, tmp_path):
