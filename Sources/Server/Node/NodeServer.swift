@@ -296,6 +296,9 @@ extension Logger {
             } else {
                 debug("role changed", ["event": .text("\(notice)")])
             }
+        // Scheduled backups wake idle groups several times a minute.
+        case .core(_, .quiesced), .core(_, .woke):
+            debug("replication event", ["event": .text("\(notice)")])
         default:
             if notice.isAlarming {
                 warning("replication event", ["event": .text("\(notice)")])

@@ -1,5 +1,6 @@
 internal import Backup
 internal import Control
+internal import NativeClient
 internal import Platform
 internal import Schema
 internal import World
@@ -30,13 +31,15 @@ extension BackupHealth {
 
 extension ClusterConnection {
     func backupSchedule() async throws -> BackupScheduleAnswer {
+        // A cluster at an older format version refuses the query, and an older node can't decode it.
         do {
             if case .backupSchedule(let schedule) = try await control(
                 .backupSchedule(BackupScheduleQuery()))
             {
                 return schedule
             }
-        } catch let error as ControlError where error.code == .malformed {}
+        } catch let error as ControlError where error.code == .malformed {
+        } catch ClientError.refused(let failure) where failure.reason == .malformed {}
         throw AdminCommands.Refused(
             description: "backups can be scheduled once the cluster's upgrade is finished; check "
                 + "`cairn admin upgrade status`")
