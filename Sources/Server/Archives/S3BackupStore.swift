@@ -67,7 +67,11 @@ final class S3BackupStore: BackupStore {
     }
 
     func read(_ name: String) throws(FileError) -> [UInt8] {
-        let bytes = try client.get(name)
+        let bytes: [UInt8]
+        do throws(FileError) { bytes = try client.get(name) } catch {
+            let isWritten = unconfirmed.withLock { $0[name] != nil }
+            throw isWritten && error.kind == .notFound ? notStored(name) : error
+        }
         unconfirmed.withLock { if $0[name] == bytes.count { $0[name] = nil } }
         return bytes
     }
@@ -124,7 +128,11 @@ final class S3BackupStore: BackupStore {
 
     private func confirm(_ name: String, byteCount: Int) throws(FileError) {
         guard try client.byteCount(of: name) != byteCount else { return }
-        throw client.failure("write", name, "the store accepted the object, but doesn't have it")
+        throw notStored(name)
+    }
+
+    private func notStored(_ name: String) -> FileError {
+        client.failure("write", name, "the store accepted the object, but doesn't have it")
     }
 
     /// An interrupted request leaves nothing behind.
