@@ -99,16 +99,21 @@ import World
         host.run { try host.expectAllChunks(in: $0) }
     }
 
-    @Test(arguments: 0..<20 as Range<UInt64>)
-    func `a power cut within a step loses no chunk, even with the index`(seed: UInt64) {
+    /// These runs stop before the volumes are removed. A virtual disk doesn't undo the writes after
+    /// a power cut in a file that the same job goes on to remove.
+    @Test(arguments: 0..<40 as Range<UInt64>)
+    func `a power cut within a move loses no chunk, even if the index is lost`(seed: UInt64) {
         let host = Host(seed: seed)
         host.machine.disk.settings.crashProbability = 0.05
-        for _ in 0..<4 {
+        // The third step moves the deleted chunks. Without the index, they count as stored.
+        for stepCount in [3, 1, 1] {
+            host.run { store in
+                try host.expectAllChunks(in: store)
+                for _ in 0..<stepCount { _ = try store.continueRetirement(at: 8) }
+            }
             host.device = InMemoryDisk()
-            host.run { try host.expectFinished($0) }
         }
         host.machine.disk.settings.crashProbability = 0
-        host.device = InMemoryDisk()
         host.run { try host.expectFinished($0) }
     }
 

@@ -226,6 +226,13 @@ def test_the_scan_finds_the_markers_of_all_features_only_in_a_plain_cluster(star
     cluster = start_cluster(LOCAL_KEY_FILE=key if is_encrypted else "", TMPDIR=str(temporary), CAIRN_LOG_LEVEL="debug",
                             CAIRN_ACCESS_LOG="true")
     features = store_markers(cluster, tmp_path / "home")
+    cluster.run("kill", 1)
+    if is_encrypted:
+        check_disk(cluster.data(1), key)
+    else:
+        assert set(found(*files(cluster.data(1)))) == features | {"private key", "cairn-admin-"}
+        assert "small" in found(*files(cluster.data(1) / "search"))
+
     # The new nodes get snapshots, and repair copies the chunks to them.
     cluster.run("up", 3)
     eventually(lambda: (look := status(cluster))["healthy"] and look["failure_tolerance"] == {"metadata": 1, "file_data": 1})
@@ -240,10 +247,8 @@ def test_the_scan_finds_the_markers_of_all_features_only_in_a_plain_cluster(star
             check_disk(data, key)
         assert not found(*files(archive))
     else:
-        assert set(found(*files(cluster.data(1)))) == features | {"private key", "cairn-admin-"}
         for folder in cluster.data(3), archive, tmp_path / "restored":
             assert "large" in found(*files(folder))
-        assert "small" in found(*files(cluster.data(1) / "search"))
 
 
 # Keys
