@@ -69,7 +69,7 @@ extension APIClient {
     /// vaults that were never unlocked on this machine, and costs at most one request.
     package func refuseVault(_ folder: RemoteItem, at path: RemotePath) throws {
         guard folder.vault == nil, folder.metadata.childCount ?? 0 >= 2, link?.isUploadOnly != true,
-            try child(VaultConfiguration.name, of: folder.id) != nil
+            try isVault(folder.id)
         else { return }
         throw VaultAccessError.locked(path)
     }
@@ -80,7 +80,11 @@ extension APIClient {
     {
         guard !names.contains(VaultConfiguration.name) else { return false }
         return try knownVaults().entry(containing: path) != nil
-            || child(VaultConfiguration.name, of: id) != nil
+            || isVault(id)
+    }
+
+    private func isVault(_ folder: String) throws -> Bool {
+        try child(VaultConfiguration.name, of: folder)?.name == VaultConfiguration.name
     }
 
     /// Whether these are the items of a vault's folder.
