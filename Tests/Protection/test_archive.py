@@ -54,7 +54,9 @@ class Archive:
         self.site, self.options, self.variables = site, options, site.variables | variables
 
     def run(self, *words, code=0):
-        return cairn("admin", "backup", *words, *self.options, variables=self.variables, code=code)
+        # A short timeout also shortens the pauses between the attempts of a command that will fail.
+        timeout = ["--store-timeout", "5s"] * (code != 0)
+        return cairn("admin", "backup", *words, *self.options, *timeout, variables=self.variables, code=code)
 
     def json(self, *words):
         return json.loads(self.run(*words, "--json").stdout)
@@ -108,8 +110,6 @@ def remote(site, minio, proxy, tmp_path):
     archive = Archive(site, [*minio.options(prefix, proxy.endpoint), "--key-file", new_key(tmp_path / "key")])
     archive.run("create", "--new")
     site.save(30_000)
-    # A short timeout also shortens the pauses between attempts.
-    archive.variables["CAIRN_STORE_TIMEOUT"] = "5s"
     archive.keys = lambda folder: set(minio.keys(f"{prefix}/{folder}/"))
     archive.prefix = prefix
     return archive
@@ -347,7 +347,7 @@ def hold_before_manifest(proxy):
     is_held, may_continue = threading.Event(), threading.Event()
 
     def fault(verb, target, forward):
-        if verb == "PUT" and target.endswith("/complete") and not may_continue.is_set():
+        if verb == "PUT" and target.endswith("/catalog") and not may_continue.is_set():
             is_held.set()
             may_continue.wait(300)
         return forward()
@@ -374,7 +374,7 @@ def test_pruning_waits_for_a_running_backup(remote, proxy, tmp_path):
 def test_a_frozen_writer_loses_the_lock_and_publishes_nothing(remote, proxy):
     first, = remote.names()
     is_held, may_continue = hold_before_manifest(proxy)
-    with start(remote, "create") as backup:
+    with start(remote, "create", "--store-timeout", "5s") as backup:
         try:
             assert is_held.wait(300)
             backup.send_signal(signal.SIGSTOP)
