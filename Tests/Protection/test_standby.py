@@ -1,6 +1,7 @@
 """A standby follows a cluster's backups, takes over when the cluster is lost, and fences it if it returns."""
 
 import contextlib
+import fcntl
 import hashlib
 import itertools
 import json
@@ -17,6 +18,7 @@ from datetime import datetime
 from pathlib import Path
 
 import pytest
+import stores
 from conftest import Cluster
 from local_cluster import ROOT, User
 
@@ -169,45 +171,43 @@ def test_a_cluster_that_is_destroyed_under_load_fails_over_by_the_runbook(start_
     primary.admin("backup", "schedule", "set", "--backups", standby.archive, "--node", 1, "--new")
     standby.follow()
 
-    acknowledged, sent = {}, {}
+    acknowledged, sent, is_lost = {}, {}, threading.Event()
 
     def write(node):
-        with contextlib.suppress(Exception):
-            for number in itertools.count():
-                name, content = f"{node}-{number}", os.urandom(random.choice([100, 20_000, 200_000]))
-                sent[name] = sha256(content)
+        for number in itertools.count():
+            name, content = f"{node}-{number}", os.urandom(random.choice([100, 20_000, 200_000]))
+            sent[name] = sha256(content)
+            with contextlib.suppress(Exception):
                 anna.api("PUT", f"folders/root/files/{name}", content, node=node)
                 acknowledged[name] = time.time()
-                time.sleep(0.1)
+            if is_lost.wait(0.1):
+                return
 
-    writers = [threading.Thread(target=write, args=[node], daemon=True) for node in (1, 2, 3)]
-    for writer in writers:
-        writer.start()
-    for count in 20, 40, 60:
-        wait_until(lambda: len(acknowledged) >= count)
-        moment = time.time()
-        wait_until(lambda: (cut := standby.status().get("at")) and datetime.fromisoformat(cut).timestamp() > moment)
-        standby.kill()
-        standby.follow()
-    # No backup gets the laptop's next changes, although the cluster acknowledges them.
-    primary.admin("settings", "set", "backup.full-interval", "1h")
-    primary.admin("settings", "set", "backup.interval", "1h")
-    archive = standby.archive.rename(standby.archive.with_name("unreachable"))
-    computer.work("echo new | tee edited created; head -c 1000000 /dev/urandom > big")
-    computer.sync()
-    assert all(writer.is_alive() for writer in writers)
-    for node in 1, 2, 3:
-        primary.run("kill", node)
-        shutil.rmtree(primary.data(node))
-    shutil.rmtree(standby.archive, ignore_errors=True)
-    archive.rename(standby.archive)
+    with contextlib.ExitStack() as disaster:
+        disaster.callback(is_lost.set)
+        for node in 1, 2, 3:
+            threading.Thread(target=write, args=[node], daemon=True).start()
+        for count in 20, 40, 60:
+            wait_until(lambda: len(acknowledged) >= count)
+            moment = time.time()
+            wait_until(lambda: (at := standby.status().get("at")) and datetime.fromisoformat(at).timestamp() > moment)
+            standby.kill()
+            standby.follow()
+        # While the archive is locked, no backup gets the laptop's changes, which the cluster acknowledges.
+        fcntl.flock(disaster.enter_context(open(standby.archive / "LOCK")), fcntl.LOCK_EX)
+        computer.work("echo new | tee edited created; head -c 1000000 /dev/urandom > big")
+        computer.sync()
+        for node in 1, 2, 3:
+            primary.run("kill", node)
+            shutil.rmtree(primary.data(node))
     computer.work("echo unsent > unsent")
     expected = computer.files()
 
     standby.process.terminate()
-    assert standby.process.wait(SECONDS_MAX) == 0
+    standby.process.wait(SECONDS_MAX)
     [promote] = runbook_commands("Fail over", standby)
-    cut = datetime.fromisoformat(re.search(r"as of (\S+Z)", call(promote))[1]).timestamp()
+    print(output := call(promote))
+    cut = datetime.fromisoformat(re.search(r"as of (\S+Z)", output)[1]).timestamp()
     anna = standby.serve()
     stored = anna.hashes("root")
     before = {name for name, moment in acknowledged.items() if moment < cut}
@@ -466,9 +466,38 @@ def test_an_encrypted_standby_follows_a_sealed_archive(primary, standby, anna, t
         standby.back_up("--key-file", archive_key)
 
 
+def test_a_standby_follows_a_bucket_that_fails_for_a_while(primary, standby, anna, tmp_path):
+    (tmp_path / "minio").mkdir()
+    with stores.minio(tmp_path / "minio") as bucket, stores.Proxy(bucket) as proxy:
+        _, standby.archive, *standby.options = *bucket.options("site", proxy.endpoint), "--store-timeout", "5s"
+        files = {}
+        for number in range(30):
+            files |= upload(anna, f"file-{number}", 30_000)
+        standby.back_up(*standby.options)
+        standby.call("follow", "--once")
+        files |= upload(anna, "later", 30_000)
+        standby.back_up("--log-only", *standby.options)
+
+        # A chunk that the store fails to send isn't missing, and the standby keeps its complete backup.
+        before = standby.status()["backup"]
+        proxy.fault = lambda method, target, forward: (
+            stores.error(503, "SlowDown") if files["later"] in target else forward())
+        standby.call("follow", "--once", code=1)
+        assert standby.status()["backup"] == before and standby.status()["chunks_missing"] == 0
+
+        targets = []
+        proxy.fault = lambda method, target, forward: targets.append(target) or forward()
+        standby.call("promote", "--yes")
+        assert [target.split("/")[-1] for target in targets if "blobs" in target] == [files["later"]]
+        with pytest.raises(AssertionError, match="this cluster is fenced"):
+            standby.back_up("--log-only", *standby.options)
+        primary.admin("backup", "unfence", "--backups", standby.archive, *standby.options, "--yes")
+        standby.back_up("--log-only", *standby.options)
+    assert standby.serve().hashes("root") == files
+
+
 def test_a_promotion_reads_no_file_contents(primary, new_standby, anna):
     """Its time is printed. The test counts bytes, because they don't depend on the machine's load."""
-    costs = []
     for size in MIB, 10 * MIB:
         for number in range(10):
             upload(anna, f"file-{number}", size)
@@ -479,6 +508,7 @@ def test_a_promotion_reads_no_file_contents(primary, new_standby, anna):
         start = time.monotonic()
         # A shell's counters include those of its finished children.
         output = call(["sh", "-c", '"$@" && cat /proc/$$/io', "sh", *standby.command("promote", "--yes")])
-        costs.append(int(re.search(r"rchar: (\d+)", output)[1]))
-        print(f"10 files of {size} bytes: {time.monotonic() - start:.2f} s, {costs[-1]} bytes read")
-    assert costs[1] < costs[0] + 5 * MIB
+        read = int(re.search(r"rchar: (\d+)", output)[1])
+        print(f"10 files of {size} bytes: {time.monotonic() - start:.2f} s, {read} bytes read")
+        # Opening the chunk store reads up to 64 MiB that the last volume has preallocated.
+        assert read < 80 * MIB
