@@ -350,6 +350,36 @@ def test_an_older_data_key_stays_while_a_disk_or_a_damaged_chunk_may_need_it(sta
     check_disk(data, key)
 
 
+def test_a_disk_that_is_away_during_a_conversion_stays_readable(start_cluster, tmp_path):
+    key = new_key(tmp_path / "key")
+    cluster = start_cluster(LOCAL_KEY_FILE=key)
+    data, anna, content = cluster.data(1), cluster.user("anna"), random.randbytes(100_000)
+    file = anna.put("root", "a", content, "application/octet-stream")
+    server = Server(cluster, 1)
+    (data / "chunks").rename(tmp_path / "unmounted")
+    # The first start leaves an index in the mount point, which then looks like a disk.
+    for _ in range(3):
+        with server.running("--key-file", key):
+            eventually(lambda: server.has_logged('"ready"') and not keys_of(data, key)["older_data_keys"])
+        cairn("key", "renew", "--data", data, "--key-file", key)
+    shutil.rmtree(data / "chunks")
+    (tmp_path / "unmounted").rename(data / "chunks")
+    with server.running("--key-file", key):
+        eventually(lambda: server.has_logged('"ready"') and states(cluster) == ["encrypted"])
+        assert anna.api("GET", f"files/{file}/download") == content
+    check_disk(data, key)
+
+
+def test_a_first_conversion_waits_for_the_disk_with_the_chunks(start_cluster, tmp_path):
+    cluster, key = start_cluster(), new_key(tmp_path / "key")
+    server = Server(cluster, 1)
+    (cluster.data(1) / "chunks").rename(tmp_path / "unmounted")
+    (cluster.data(1) / "chunks").mkdir()
+    with server.running("--key-file", key) as process:
+        eventually(lambda: process.poll() is not None or '"ready"' in (server.folder / "own.log").read_text())
+    assert "mount it" in (server.folder / "own.log").read_text()
+
+
 # Conversion
 
 

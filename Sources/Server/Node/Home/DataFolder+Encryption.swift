@@ -1,4 +1,6 @@
+internal import Crypto
 internal import Encryption
+internal import KeyValue
 package import NativeClient
 internal import Platform
 internal import Replication
@@ -10,13 +12,16 @@ package import World
 final class FolderEncryption: Sendable {
     /// The keyring as it was when the folder was opened. A new one isn't on the disk yet.
     let keyring: Keyring
+    /// The keys of the keyring, followed by the retired ones.
     let keys: DataKeys
     /// The volumes that are plain or use an older key. Nil unless the folder is being converted.
     let outdatedVolumes = Mutex<Set<String>?>(nil)
 
-    init(_ keyring: Keyring, _ key: UnlockKey) throws(KeyError) {
+    init(_ keyring: Keyring, _ key: UnlockKey, in path: String) throws(KeyError) {
         self.keyring = keyring
-        keys = try keyring.unlock(with: key)
+        let own = try keyring.unlock(with: key)
+        let retired = DataFolder.retiredKeys(in: path, under: own).filter { own[$0.id] == nil }
+        keys = DataKeys(current: own.current, older: own.older + retired)
     }
 
     var isConverting: Bool { outdatedVolumes.withLock { $0 != nil } }
@@ -27,12 +32,15 @@ final class FolderEncryption: Sendable {
 /// 1. The first key writes the marker `converting`, then the keyring, then a `node.json` that older
 ///    releases refuse. `cairn key renew` only changes the keyring.
 /// 2. Each start rewrites the files that need it, except volumes. Storage maintenance retires those.
-/// 3. Then the older data keys and the marker are removed.
+/// 3. Then the older data keys leave the keyring, and the marker is removed. A disk may have been
+///    unmounted all the while, so these keys are **retired**: kept in a file that is encrypted.
 ///
 /// Files pass for plain only while the marker exists. A crash at any step repeats the steps.
 extension DataFolder {
     static let keyringName = LocalAdminAccess.keyringName
     private static let markerName = "converting"
+    private static let retiredName = "retired-keys"
+    private static let retiredCountMax = 32
     static let volumes = "chunks/volumes"
     /// The secrets outside the folders that are converted whole.
     private static let secretNames = [
@@ -51,11 +59,22 @@ extension DataFolder {
             {
                 throw UnusableFolder.noKeyring(path)
             }
-            return try key.map { try FolderEncryption(Keyring(unlockKey: $0), $0) }
+            return try key.map { try FolderEncryption(Keyring(unlockKey: $0), $0, in: path) }
         }
         guard let key else { throw UnusableFolder.needsKey(path) }
-        do { return try FolderEncryption(keyring, key) } catch {
+        do { return try FolderEncryption(keyring, key, in: path) } catch {
             throw UnusableFolder.locked(path, error)
+        }
+    }
+
+    /// Damage to this file must not stop the node. A file that needs a lost key says so itself.
+    fileprivate static func retiredKeys(in path: String, under keys: DataKeys) -> [DataKey] {
+        guard let root = try? OSFileSystem(root: path),
+            let text = try? text(
+                of: retiredName, in: EncryptedFileSystem(root, keys: keys, random: SystemRandom()))
+        else { return [] }
+        return text.split(separator: "\n").compactMap { line in
+            Digest(hex: String(line)).map { DataKey($0.withBytes { SecretBytes(copying: $0) }) }
         }
     }
 
@@ -103,8 +122,13 @@ extension DataFolder {
     /// Reads a small file that is encrypted if the node is.
     func readSecret(_ name: String) throws(FileError) -> String {
         guard encryption != nil else { return try SmallFile.text(at: "\(path)/\(name)") }
+        return try Self.text(of: name, in: files(at: path))
+    }
+
+    private static func text(of name: String, in files: any FileSystem) throws(FileError) -> String
+    {
         let buffer = AlignedBuffer(capacity: 16 * AlignedBuffer.alignment)
-        try files(at: path).open(name, OpenMode(.mustExist, isReadOnly: true))
+        try files.open(name, OpenMode(.mustExist, isReadOnly: true))
             .read(into: buffer, at: 0)
         return buffer.withBytes {
             unsafe $0.withUnsafeBytes { unsafe String(decoding: $0, as: UTF8.self) }
@@ -156,12 +180,10 @@ extension DataFolder {
         }
         let names = try SmallFile.names(in: path)
         let mayBePlain = names.contains(Self.markerName)
-        guard mayBePlain || !encryption.keys.older.isEmpty else { return [] }
+        guard mayBePlain || !encryption.keyring.olderKeyIDs.isEmpty else { return [] }
         let chunks = names.contains("chunks") ? try SmallFile.names(in: path + "/chunks") : nil
-        // The end of the conversion would drop the key of a disk that only isn't mounted.
-        if chunks?.contains("index") == false, !encryption.keys.older.isEmpty {
-            throw UnusableFolder.noChunks(path + "/chunks")
-        }
+        // The conversion would end without a disk that only isn't mounted.
+        if chunks?.contains("index") == false { throw UnusableFolder.noChunks(path + "/chunks") }
         willRewrite()
         let root = try OSFileSystem(root: path)
         let files = EncryptedFileSystem(root, keys: encryption.keys, random: SystemRandom()) { _ in
@@ -207,6 +229,12 @@ extension DataFolder {
     func finishConversion() throws -> Bool {
         guard let encryption else { return true }
         guard try readRecord().former.isEmpty else { return false }
+        if !encryption.keys.older.isEmpty {
+            let lines = encryption.keys.older.prefix(Self.retiredCountMax).map { key in
+                Digest(array: key.secret.withBytes { [UInt8](copying: $0) }).hex + "\n"
+            }
+            try writeSecret(lines.joined(), to: Self.retiredName)
+        }
         try KeyringFile(in: path).change { keyring in
             // If the key was renewed again since the start, all files use an older key.
             if keyring.currentKeyID == encryption.keys.current.id { keyring.removeOlderKeys() }
