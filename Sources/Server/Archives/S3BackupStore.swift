@@ -17,6 +17,8 @@ final class S3BackupStore: BackupStore {
     private let isCatalogStale = Atomic(false)
 
     private static let catalog = "catalog"
+    /// A true catalog of the largest size that is read has fewer lines.
+    private static let catalogCountMax = 1_000_000
 
     init(_ bucket: S3Bucket) {
         client = S3Client(bucket)
@@ -57,7 +59,8 @@ final class S3BackupStore: BackupStore {
         var names: Set<String> = []
         try client.list(folder) { name, _ in if !name.hasSuffix("/") { names.insert(name) } }
         guard folder == BackupArchive.backups else { return names.sorted() }
-        let unlisted = (try readIfPresent(Self.catalog) ?? []).split(separator: UInt8(ascii: "\n"))
+        let unlisted = (try readIfPresent(Self.catalog) ?? [])
+            .split(separator: UInt8(ascii: "\n"), maxSplits: Self.catalogCountMax)
             .map { String(decoding: $0, as: UTF8.self) }
             .filter { Self.isManifest($0) && !names.contains($0) }
         let found = try map(unlisted) { name throws(FileError) in

@@ -3,6 +3,7 @@ internal import Coding
 internal import Crypto
 internal import Glibc
 internal import Outbound
+internal import Platform
 internal import Synchronization
 internal import World
 internal import XML
@@ -11,6 +12,8 @@ internal import XML
 ///
 /// Only the store's own `NoSuchKey` becomes `notFound`. No failure becomes an error of a disk,
 /// because the archive would take that for damage.
+///
+/// A node runs many requests at once, so a store's answers must not be able to fill its memory.
 final class S3Client: Sendable {
     /// Ties a request to the archive's lock.
     protocol Fence: Sendable {
@@ -28,6 +31,7 @@ final class S3Client: Sendable {
         var headers: [String] = []
         var body: [UInt8] = []
         var fence: (any Fence)?
+        var responseByteCountMax = 1 << 20
     }
 
     let bucket: S3Bucket
@@ -36,6 +40,11 @@ final class S3Client: Sendable {
 
     private static let attemptCountMax = 4
     private static let pageCountMax = 100_000
+    /// This has room for the largest chunk. The rare larger objects are read one at a time.
+    private static let objectByteCountMax = 17 << 20
+    private static let largeObjectLock = Mutex(())
+    /// Estimates what a caller needs to keep a listed name, beyond its bytes.
+    private static let nameOverhead = 64
     private static let listLimits = XMLLimits(
         byteCountMax: 8 << 20, depthMax: 8, nodeCountMax: 100_000)
 
@@ -50,7 +59,17 @@ final class S3Client: Sendable {
     func cancel() { isCancelled.store(true, ordering: .relaxed) }
 
     func get(_ name: String) throws(FileError) -> [UInt8] {
-        try send(Request(method: "GET", name: name), "read") { $0.status == 200 ? $0.body : nil }
+        func get(upTo limit: Int) throws(FileError) -> [UInt8] {
+            let request = Request(method: "GET", name: name, responseByteCountMax: limit)
+            return try send(request, "read") { $0.status == 200 ? $0.body : nil }
+        }
+        do throws(FileError) { return try get(upTo: Self.objectByteCountMax) } catch {
+            // Only manifests and blobs grow with the cluster, and they are in folders.
+            guard error.kind == Self.tooLarge, name.contains("/") else { throw error }
+        }
+        return try Self.largeObjectLock.withLock { _ throws(FileError) in
+            try get(upTo: SealedBackupStore.byteCountMax + 2 << 20)
+        }
     }
 
     /// Returns nil if the object isn't there. The answer has no body that says why, so nothing may
@@ -89,9 +108,25 @@ final class S3Client: Sendable {
         let prefix = "\(bucket.prefix)\(folder)/"
         var tokens: Set<String> = []
         var query = [(name: "list-type", value: "2"), (name: "prefix", value: prefix)]
+        var byteCountLeft = 64 << 20
+        if folder == BackupArchive.blobs {
+            byteCountLeft = max(byteCountLeft, (ProcessMemory().byteCountMax ?? .max) / 4)
+        }
         while tokens.count < Self.pageCountMax {
-            let page = try send(Request(method: "GET", name: folder, query: query), "list") {
+            let request = Request(
+                method: "GET", name: folder, query: query,
+                responseByteCountMax: Self.listLimits.byteCountMax)
+            let page = try send(request, "list") {
                 $0.status == 200 ? Page($0.body, prefix: prefix) : nil
+            }
+            byteCountLeft -= page.objects.reduce(page.next?.utf8.count ?? 0) {
+                $0 + $1.key.utf8.count + $1.time.utf8.count + Self.nameOverhead
+            }
+            guard byteCountLeft >= 0 else {
+                throw failure(
+                    "list", folder,
+                    "the store's listing is too large for this machine's memory; check the store, "
+                        + "or keep fewer backups")
             }
             for (key, time) in page.objects {
                 body(String(key.dropFirst(bucket.prefix.count)), time)
@@ -154,13 +189,15 @@ final class S3Client: Sendable {
                     headers: request.headers + ["x-amz-content-sha256: \(hash)"],
                     body: request.body,
                     timeLimit: bucket.timeout * (isTransfer ? 40 : 2),
-                    responseByteCountMax: isTransfer
-                        ? SealedBackupStore.byteCountMax * 2 : Self.listLimits.byteCountMax,
+                    responseByteCountMax: request.responseByteCountMax,
                     until: isStopped)
             } catch {
                 if error.kind != .unreachable { request.fence?.noteUnanswered() }
                 reason = "no answer from \(bucket.endpoint) (\(error))"
-                if [.malformed, .untrusted, .tooLarge].contains(error.kind) { break }
+                if error.kind == .tooLarge {
+                    throw failure(operation, request.name, reason, kind: Self.tooLarge)
+                }
+                if [.malformed, .untrusted].contains(error.kind) { break }
                 continue
             }
             if let value = accept(response) { return value }
@@ -207,6 +244,7 @@ final class S3Client: Sendable {
 
     /// The kind of a 403. `notPermitted` would give advice about a data folder.
     static let denied = FileError.Kind.other(code: EACCES)
+    private static let tooLarge = FileError.Kind.other(code: EMSGSIZE)
 
     func failure(
         _ operation: String, _ name: String, _ reason: String,
