@@ -316,6 +316,33 @@ def test_a_server_cannot_replace_the_vault(anna, tmp_path, attack):
         anna.vault("unlock", "/v")
 
 
+def test_a_server_cannot_choose_where_a_moved_vault_is_remembered(anna):
+    anna.user.create_folder("w")
+    anna.fails("/w/ to put it inside", "mv", "/v", "/w")
+    anna.run("mv", "/v", "/w/")
+    assert anna.run("vault", "list").decode().split()[-1] == "/w/v"
+
+
+def test_a_server_cannot_turn_a_vault_into_a_plain_mount_by_claiming_a_move(anna):
+    anna.run("vault", "lock", "/v")
+    anna.fails("is a locked vault", "mount", "m", "--remote", "/v")
+    [pairing] = anna.home.rglob("pairing.json")
+    pairing.write_text(json.dumps(json.loads(pairing.read_text()) | {"moved_remote": "/elsewhere"}))
+    # This file ends a mount that goes ahead.
+    (anna.home / "m/file").touch()
+    anna.fails("/v is a vault, but", "mount", "m", "--remote", "/v")
+
+
+def test_a_vault_stays_known_however_the_user_name_is_spelled(anna):
+    login, known = anna.home / ".config/cairn/login.json", anna.home / ".config/cairn/vaults.json"
+    known.write_text(json.dumps([vault | {"user": anna.user.name} for vault in json.loads(known.read_text())]))
+    login.write_text(json.dumps(
+        {"gateway": anna.variables["CAIRN_URL"], "token": anna.variables.pop("CAIRN_TOKEN"), "name": anna.user.name.upper()}))
+    anna.user.api("DELETE", f"files/{anna.stored('/v')['id']}")
+    anna.fails("no longer the vault", "put", "-", f"/v/{MARKER}", input=MARKER.encode())
+    assert not anna.proxy.has_seen(MARKER)
+
+
 def test_damaged_and_hostile_entries_are_reported_and_the_others_arrive(anna, tmp_path):
     files = {name: marked(2 * CHUNK + 9) for name in ("good", "flipped", "cut", "swapped", "stub")}
     anna.run("put", f"{make_tree(tmp_path / 'tree', files | {'a/loop/file': b'', 'lost/file': b''})}/.", "/v")

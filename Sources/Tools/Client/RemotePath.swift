@@ -78,7 +78,7 @@ package struct RemotePath: Equatable, Sendable {
 
     /// The last component of the path as the user wrote it. Nil for `/`, a bare ID and a bare
     /// public link.
-    var lastName: String? {
+    package var lastName: String? {
         if case .shared(_, let name) = root { names.last ?? name } else { names.last }
     }
 

@@ -90,7 +90,19 @@ struct TreeCommands {
                     return try run(request(item.id, begun.folder, begun.name), as: begun)
                 }
                 let (folder, newName) = try target(destination, mayRename: sources.count == 1)
-                let name = newName ?? item.name
+                var name = newName ?? item.name
+                // The server must not choose where a vault is remembered. It could then take files
+                // in plain at the path that the user expects.
+                if newName == nil,
+                    vaults.entries.contains(where: { $0.path.isAtOrBelow(RemotePath(source)) })
+                {
+                    guard sources.count > 1 || Self.namesFolder(destination) else {
+                        throw FileCommandError(
+                            "the destination exists; for a vault, write \(destination)/ to put it "
+                                + "inside")
+                    }
+                    name = RemotePath(source).lastName ?? name
+                }
                 let operation = request(item.id, folder.id, name)
                 let above =
                     newName == nil ? RemotePath(destination) : RemotePath(destination).parent
@@ -113,6 +125,12 @@ struct TreeCommands {
             }
         }
         operands.finish()
+    }
+
+    /// Whether a destination can't be meant as a new name.
+    private static func namesFolder(_ destination: String) -> Bool {
+        RemotePath(destination).names.isEmpty || destination.hasSuffix("/")
+            || endsInDots(destination)
     }
 
     /// The vault that a path is inside of. A vault's own folder is moved and removed like any other.
@@ -182,8 +200,7 @@ struct TreeCommands {
         _ destination: String, mayRename: Bool
     ) throws -> (folder: RemoteItem, name: String?) {
         let path = RemotePath(destination)
-        guard mayRename, let name = path.names.last, !destination.hasSuffix("/"),
-            !Self.endsInDots(destination)
+        guard mayRename, let name = path.names.last, !Self.namesFolder(destination)
         else { return (try client.resolveOrMakeFolders(at: destination), nil) }
         if let known = try client.resolveIfExists(destination) {
             guard known.isFolder else {

@@ -83,7 +83,8 @@ package struct KnownVaults: Sendable {
         guard login.link == nil else { return false }
         let other = Login(gateway: entry.server, token: "", name: nil, authority: nil)
         return (login.isSameCluster(as: entry.server) || other.isSameCluster(as: login.gateway))
-            && (entry.user == nil || login.name == nil || entry.user == login.name)
+            && (entry.user == nil || login.name == nil
+                || entry.user?.lowercased() == login.name?.lowercased())
     }
 
     private func update(_ change: (inout [Entry]) throws -> Void) throws {

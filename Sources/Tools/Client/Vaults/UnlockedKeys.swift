@@ -30,7 +30,8 @@ package struct UnlockedKeys {
 
     package func add(_ key: VaultKey) throws {
         try SmallFile.makeFolder(folder)
-        _ = try folderExists()
+        // Another user could remove a folder of theirs now, and put it back after the check.
+        guard try folderExists() else { throw TransferError(cannot: "create \(folder)") }
         try SmallFile.write(Base64.encode(key.bytes), to: path(key.fingerprint))
     }
 

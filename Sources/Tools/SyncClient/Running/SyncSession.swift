@@ -85,8 +85,21 @@ package final class SyncSession: Sendable {
     package func vaultKey() throws -> VaultKey? {
         var pairing = pairing
         let path = RemotePath(pairing.currentRemote)
-        if pairing.vault == nil, let login = try? FileCommands.login(settings) {
-            pairing.vault = try KnownVaults(login).entries.first { $0.path == path }?.fingerprint
+        if pairing.vault == nil {
+            let login =
+                (try? FileCommands.login(settings))
+                ?? Login(gateway: pairing.gateway, token: "", name: nil, authority: nil)
+            let vaults = try KnownVaults(login).entries
+            pairing.vault = vaults.first { $0.path == path }?.fingerprint
+            // A server that claims a move must not get the vault's files in plain.
+            if pairing.vault == nil,
+                vaults.contains(where: { $0.path == RemotePath(pairing.remote) })
+            {
+                throw SyncClientError(
+                    "\(pairing.remote) is a vault, but the server says that this mount's folder has "
+                        + "moved to \(path.text); mount the vault at another folder, or add "
+                        + "--remote with the new path to mount that without encryption")
+            }
         }
         guard let fingerprint = pairing.vault else { return nil }
         guard let key = try UnlockedKeys().key(withFingerprint: fingerprint) else {
