@@ -56,15 +56,14 @@ import World
         try requireConverted(host)
     }
 
-    @Test(arguments: [false, true])
-    func `zeros become holes only in a sparse file`(isSparse: Bool) throws {
+    @Test func `zeros keep their space, as a journal needs`() throws {
         let host = Host()
         let bytes = text(4096) + zeros(2 << 20) + text(10)
         try host.disk.put(bytes, in: "file")
-        try host.files(mayBePlain: true).convert("file", isSparse: isSparse)
+        try host.files(mayBePlain: true).convert("file")
         let isIntact = try host.files().content(of: "file") == bytes
         #expect(isIntact)
-        #expect((host.disk.byteCountUsed < 10_000) == isSparse)
+        #expect(host.disk.byteCountUsed > bytes.count)
     }
 
     @Test func `a conversion reports damaged files, and leaves skipped ones alone`() throws {

@@ -46,12 +46,8 @@ extension EncryptedFileSystem {
 
     /// Rewrites a file under the current key, unless it uses that key already. Nothing else may be
     /// using the file. A crash or an error leaves either the old file or the new one.
-    ///
-    /// With `isSparse`, pages of zeros become holes. Otherwise they take space, as a journal needs.
-    package func convert(_ path: String, to mode: CipherMode = .xts, isSparse: Bool = false)
-        throws(FileError)
-    {
-        if try convert(openToConvert(path), at: path, to: mode, isSparse: isSparse) == nil {
+    package func convert(_ path: String, to mode: CipherMode = .xts) throws(FileError) {
+        if try convert(openToConvert(path), at: path, to: mode) == nil {
             try syncFolder(parentFolder(of: path))
         }
     }
@@ -62,7 +58,7 @@ extension EncryptedFileSystem {
 
     /// Returns the size of the content, or nil if the file needs no conversion.
     private func convert(
-        _ file: EncryptedFile, at path: String, to mode: CipherMode, isSparse: Bool = false
+        _ file: EncryptedFile, at path: String, to mode: CipherMode
     ) throws(FileError) -> Int? {
         var source: any File = file
         var zeroTail: Int?
@@ -86,7 +82,7 @@ extension EncryptedFileSystem {
             try target.write([header.block], at: 0)
             try copy(
                 byteCount, zerosFrom: zeroTail ?? byteCount, from: source, to: target,
-                FileCipher(header, keys.current), isSparse: isSparse)
+                FileCipher(header, keys.current))
             try target.syncData()
         }
         return byteCount
@@ -94,7 +90,7 @@ extension EncryptedFileSystem {
 
     private func copy(
         _ byteCount: Int, zerosFrom end: Int, from source: any File, to target: any File,
-        _ cipher: FileCipher, isSparse: Bool
+        _ cipher: FileCipher
     ) throws(FileError) {
         let capacity = min(1 << 20, (byteCount + 1).rounded(upTo: FileCipher.pageByteCount))
         let content = AlignedBuffer(capacity: capacity)
@@ -112,22 +108,6 @@ extension EncryptedFileSystem {
             content.withBytes { cipher.encrypt($0, at: offset, into: ciphertext) }
             ciphertext.appendZeros(byteCount: rest)
             try target.write([ciphertext], at: FileHeader.byteCount + offset)
-            guard isSparse else { continue }
-            for zeros in Self.zeroPages(in: content) {
-                let start = FileHeader.byteCount + offset + zeros.lowerBound
-                try target.punchHole(start..<start + zeros.count)
-            }
         }
-    }
-
-    private static func zeroPages(in buffer: AlignedBuffer) -> [Range<Int>] {
-        let page = FileCipher.pageByteCount
-        var runs: [Range<Int>] = []
-        for start in stride(from: 0, through: buffer.byteCount - page, by: page)
-        where unsafe isZero(buffer.storage.baseAddress! + start, count: page) {
-            let first = runs.last?.upperBound == start ? runs.removeLast().lowerBound : start
-            runs.append(first..<start + page)
-        }
-        return runs
     }
 }
