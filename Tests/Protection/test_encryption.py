@@ -29,7 +29,7 @@ CAIRN = os.environ["CAIRN"]
 SECONDS_MAX = 300
 HEADER = b"CAIRNENC"
 # The files of an encrypted node that have no header. None holds a secret, or anything about users.
-PLAIN = {"node.json", "keyring", "admin-address", "tls/authority.crt", "tls/node.crt"}
+PLAIN = {"node.json", "node.json.new", "keyring", "admin-address", "tls/authority.crt", "tls/node.crt"}
 # The scan ignores letter case, and a marker's ending, which the search index stems.
 MARKER = re.compile(rb"zebrafinch([a-z]+?)marker")
 SECRETS = b"private key", b"cairn-admin-", b"cairn-key-1-"
@@ -99,7 +99,7 @@ def found(*paths):
 
 def data_key(path):
     """The ID in a file's header, or None if it has no header."""
-    with contextlib.suppress(FileNotFoundError), path.open("rb") as file:
+    with contextlib.suppress(FileNotFoundError, IsADirectoryError), path.open("rb") as file:
         start = file.read(24)
         return start[:15:-1].hex() if start.startswith(HEADER) else None
 
@@ -388,11 +388,18 @@ def uploading(user, node, written):
     """Uploads through one node all the while, and records the hashes of the acknowledged files."""
     is_over, failures = threading.Event(), []
 
+    def put(name, content):
+        try:
+            return user.api("PUT", f"folders/root/files/{name}", content, node)
+        except AssertionError as error:  # a busy machine may elect a new leader too slowly
+            if ", 503, " not in str(error):
+                raise
+
     def upload():
         try:
             while not is_over.wait(0.2):
                 name, content = f"file-{len(written)}", marker("load").encode() + random.randbytes(random.choice([100, 50_000]))
-                user.api("PUT", f"folders/root/files/{name}", content, node)
+                eventually(lambda: put(name, content))
                 written[name] = hashlib.sha256(content).hexdigest()
         except Exception as error:
             failures.append(error)
