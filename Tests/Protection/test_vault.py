@@ -421,3 +421,14 @@ def test_a_vault_stays_known_when_it_is_moved_and_opens_when_it_is_shared(anna, 
     anna.run("rm", "/above")
     assert json.loads(anna.run("vault", "list", "--json")) == {"vaults": []}
     assert not anna.proxy.has_seen(MARKER)
+
+
+def test_a_logout_locks_the_vaults(anna):
+    del anna.variables["CAIRN_TOKEN"]
+    anna.variables["CAIRN_PASSWORD"] = anna.user.password
+    anna.run("login", "--user", anna.user.name)
+    anna.run("ls", "/v")
+    anna.run("logout")
+    assert not os.listdir(anna.home / "run" / "cairn-vaults")
+    anna.run("login", "--user", anna.user.name)
+    anna.fails("locked vault", "ls", "/v")

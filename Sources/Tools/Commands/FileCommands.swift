@@ -100,7 +100,7 @@ package enum FileCommands {
     private static let accountCommands: [Command<CommandAction>] = [
         LoginCommand.command,
         Command(
-            "logout", summary: "Log out.", sections: [connection],
+            "logout", summary: "Log out, and lock your vaults.", sections: [connection],
             action: CommandAction { try logOut($0) }),
         Command(
             "whoami", summary: "Show your account and its storage use.", sections: [connection],
@@ -309,7 +309,11 @@ package enum FileCommands {
     static func logOut(_ settings: Settings) throws {
         let login = try login(settings)
         try APIClient(login).call(API.LogOut())
-        if login.name != nil { UserConfigFolder().removeLogin() }
+        if login.name != nil {
+            UserConfigFolder().removeLogin()
+            // Without a login, `cairn vault lock` could no longer remove these keys.
+            for vault in try KnownVaults(login).entries { try UnlockedKeys().remove(vault) }
+        }
         settings.sayDone("Logged out.")
     }
 }

@@ -42,7 +42,7 @@ struct VaultCommands {
             Command(
                 "unlock", summary: "Let put, get, ls, cat, mkdir, mv and rm work in a vault.",
                 discussion: "The key is kept in memory, in XDG_RUNTIME_DIR or else in /dev/shm, "
-                    + "until you lock the vault or the machine restarts. The vault is remembered, "
+                    + "until you lock the vault, log out or restart. The vault is remembered, "
                     + "and anything else at its path is then refused.",
                 arguments: [path], sections: sections,
                 action: CommandAction { try VaultCommands($0).unlock() }),
