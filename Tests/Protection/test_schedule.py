@@ -1,7 +1,9 @@
 """The cluster makes, verifies and prunes its backups by itself."""
 
+import hashlib
 import json
 import os
+import ssl
 import subprocess
 import threading
 import time
@@ -58,7 +60,10 @@ def restored_hashes(cluster, user, *options):
     made = json.loads(subprocess.check_output(
         [os.environ["CAIRN"], "admin", "backup", "restore", *map(str, options), "--data", cluster.data(1), "--json"]))
     (cluster.folder / "token").write_text(made["token"])
+    authority = ssl.PEM_cert_to_DER_cert((cluster.data(1) / "tls" / "authority.crt").read_text())
+    assert made["fingerprint"] == hashlib.sha256(authority).hexdigest()
     cluster.run("up", 1)
+    subprocess.run([os.environ["CAIRN"], "admin", "user", "list", "--data", cluster.data(1)], check=True)
     return cluster.user(user.name).hashes("root")
 
 
@@ -93,6 +98,25 @@ def test_a_scheduled_backup_restores_every_file_and_the_new_cluster_leaves_the_a
     assert len(hashes) == 2 and restored_hashes(cluster, anna, "--backups", archive) == hashes
     assert schedule(cluster)["state"] == "off"
     assert "backups of cluster" in attempt(cluster, "backup", "schedule", "set", "--backups", archive, "--new").stderr
+
+
+def test_mistakes_with_an_archive_get_advice_that_fits(start_cluster, tmp_path):
+    cluster, archive = start_cluster(), tmp_path / "archive"
+    for name in "right", "wrong":
+        subprocess.run([os.environ["CAIRN"], "key", "new", tmp_path / name], check=True)
+    options = "--backups", archive, "--key-file", tmp_path / "right"
+    assert "same device" in attempt(cluster, "backup", "schedule", "set", *options, "--new", "--data", cluster.data(1)).stderr
+    wrong = attempt(cluster, "backup", "schedule", "set", "--backups", archive, "--key-file", tmp_path / "wrong").stderr
+    assert "wrong key" in wrong and "ReadWritePaths" not in wrong
+    assert "ReadWritePaths" in attempt(cluster, "backup", "schedule", "set", "--backups", "/proc/archive", "--new").stderr
+
+    configure(cluster, interval="1s")
+    wait_for_backup(cluster)
+    wait_for_backup(cluster)
+    restore = "backup", "restore", *options, "--data", tmp_path / "restored", "--at"
+    assert "no backup goes back to" in attempt(cluster, *restore, "2001-01-01T00:00:00Z").stderr
+    late = attempt(cluster, *restore, "2100-01-01T00:00:00Z").stderr
+    assert "no backup covers" in late and late.count("Z to ") == 1, late
 
 
 def test_an_unmounted_disk_is_not_written_to_and_administrators_are_told(start_cluster, tmp_path):

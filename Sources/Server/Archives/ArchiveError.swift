@@ -18,7 +18,7 @@ package enum ArchiveError: Error, CustomStringConvertible {
         case .empty(let location):
             "there is no backup in \(location): check "
                 + (ArchiveLocation.isS3("\(location)") ? "its name" : "that its disk is mounted")
-                + ", or add --new if this is the first backup"
+                + "; for the first backup, add --new to `backup create` or `backup schedule set`"
         case .needsKey(let location):
             "the backups in \(location) are encrypted; add --key-file or --key-command"
         case .notEncrypted(let location):

@@ -10,11 +10,22 @@ extension BackupArchive {
             backup.manifest.time >= time && backup.manifest.earliest <= time
         }
         if let fit { return fit }
+        // A day has over a thousand log-only backups, whose ranges overlap.
+        var ranges: [(start: UInt64, end: UInt64)] = []
+        for manifest in backups.map(\.manifest).sorted(by: { $0.earliest < $1.earliest }) {
+            if let last = ranges.last, manifest.earliest <= last.end {
+                ranges[ranges.count - 1].end = max(last.end, manifest.time)
+            } else {
+                ranges.append((manifest.earliest, manifest.time))
+            }
+        }
         throw .notCovered(
             BackupTime.text(of: time),
-            backups.map {
-                "\(BackupTime.text(of: $0.manifest.earliest)) to "
-                    + BackupTime.text(of: $0.manifest.time)
+            ranges.map { range in
+                let (start, end) = (
+                    BackupTime.text(of: range.start), BackupTime.text(of: range.end)
+                )
+                return start == end ? start : "\(start) to \(end)"
             })
     }
 

@@ -396,7 +396,9 @@ package enum BackupError: Error, CustomStringConvertible {
         case .otherCluster(let cluster):
             "this archive holds backups of cluster \(cluster); each cluster needs a folder of its own"
         case .notCovered(let time, let ranges):
-            "no backup goes back to \(time); covered times: "
+            // These times sort as text.
+            "no backup \(ranges.allSatisfy { time < $0 } ? "goes back to" : "covers") \(time); "
+                + "these times can be restored: "
                 + (ranges.isEmpty ? "none" : ranges.joined(separator: ", "))
         }
     }

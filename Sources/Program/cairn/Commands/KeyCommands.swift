@@ -137,8 +137,8 @@ enum KeyCommand: Sendable {
         let others = try (settings[others] ?? []).map { try UnlockKeySource.file($0).read() }
         try change(settings) { keyring, key in try keyring.renew(with: [key] + others) }
         Terminal.put(
-            "The folder has a new data key. Restart the node to convert its files; `cairn admin "
-                + "status` shows the progress.\n")
+            "The folder has a new data key, but the node uses the old one until you restart it. "
+                + "`cairn admin status` then shows the progress of the conversion.\n")
     }
 
     private static func existingKeyring(in folder: String) throws -> Keyring {

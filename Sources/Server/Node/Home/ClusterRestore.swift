@@ -101,10 +101,8 @@ package struct ClusterRestore {
         let token = AccessToken(
             .admin, authority: authority.fingerprint, account: founder.administrator.account,
             secret: secret)
-        // A promotion can't be repeated after the next step, so its token must not get lost.
-        if try folder.isStandby {
-            try folder.writeSecret(token.text + "\n", to: LocalAdminAccess.tokenName)
-        }
+        // The next step completes the cluster, so its token must not get lost.
+        try folder.writeSecret(token.text + "\n", to: LocalAdminAccess.tokenName)
         try folder.write(record)
         return Result(
             cluster: cluster, node: founder.number, administrator: founder.administrator.name,

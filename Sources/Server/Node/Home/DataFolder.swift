@@ -84,6 +84,9 @@ package struct DataFolder: Sendable {
             case .inUse(let path, let names):
                 "\(path) is not empty (\(names.prefix(3).joined(separator: ", "))) and is not "
                     + "a node's data folder; choose an empty folder"
+                    + (names.contains("replicas")
+                        ? ". If a restore was interrupted here, empty the folder and try again"
+                        : "")
             case .noNode(let path):
                 "\(path) belongs to no cluster yet; if a disk belongs there, mount it. "
                     + "`cairn init --data \(path)` creates a cluster, and "
@@ -91,8 +94,8 @@ package struct DataFolder: Sendable {
                     + "whose folder is lost can't return under its old ID: join it as a new node, "
                     + "then run `cairn admin node remove NODE --dead` for the old one"
             case .halfMade(let path):
-                "\(path) has no node.json. If creating or joining a cluster was interrupted, "
-                    + "delete the folder and try again"
+                "\(path) has no node.json. If creating, restoring or joining a cluster was "
+                    + "interrupted, delete the folder and try again"
             case .damaged(let path):
                 "\(path) can't be parsed; restore it, or join this node to the cluster again "
                     + "with an empty folder"

@@ -18,8 +18,9 @@ struct ArchiveKeyCommands {
                 action: .backupKeyList),
             Command(
                 "add", summary: "Let another key unlock an archive, up to four.",
-                discussion: "To rotate a key, add the new one and remove the old one. No backup is "
-                    + "rewritten.",
+                discussion:
+                    "To rotate a key, add the new one, give it to `cairn admin backup schedule "
+                    + "set` and to each standby, and remove the old one. No backup is rewritten.",
                 examples: [
                     Example(
                         "cairn admin backup key add --backups /mnt/backups --key-file old.key "
@@ -63,6 +64,13 @@ struct ArchiveKeyCommands {
         }
         try storage.write(keyring)
         show(keyring, marking: key)
+        guard !settings[Terminal.json] else { return }
+        Terminal.say(
+            job == .backupKeyAdd
+                ? "Added the key. Before you remove the old one, give the new one to `cairn admin "
+                    + "backup schedule set` and to each standby.\n"
+                : "Removed the key. Scheduled backups and standbys that still use it fail, until "
+                    + "you give them another one.\n")
     }
 
     private func keyring(of storage: ArchiveStorage) throws -> Keyring {

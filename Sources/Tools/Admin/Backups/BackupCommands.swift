@@ -475,28 +475,34 @@ struct BackupCommands {
         let made = try await nodeFolders.restore(
             archive, backup.manifest, at: moment, to: path, naming: settings[InitFlags.name],
             key: key)
+        let fingerprint = Digest(array: made.token.authority).hex
         say(
             """
             Cluster \(made.cluster) was restored from backup \(backup.name), as of \
             \(BackupTime.text(of: moment)), with one node\(made.lost.isEmpty ? "" : ", but files are lost").
 
-            The token of administrator \(made.administrator), which is shown only this once:
-
-                \(made.token.text)
-
-            All earlier tokens are invalid: other administrators need new ones \
-            (`cairn admin user token NAME`), and so do nodes that join \
-            (`cairn token create`).
-
             Next steps:
 
+            1. Start the node:
+
                 cairn server --data \(path)\(key == nil ? "" : " --key-file FILE")
+
+            2. Have everyone log in again. Passwords still work, but tokens and access keys don't.
+               The new CA's fingerprint is:
+
+                \(fingerprint)
+
+            3. Schedule backups to a new archive, and add nodes (`cairn admin node add`).
+
+            Admin commands on this machine need only --data \(path). Elsewhere, they need the token
+            of \(made.administrator). Other administrators get theirs from `cairn admin user token NAME`.
+
                 export CAIRN_ADMIN_TOKEN=\(made.token.text)
-                cairn admin status
             """,
             object([
                 ("cluster", .string(made.cluster)), ("node", number(made.node)),
                 ("backup", .string(backup.name)), ("at", .string(BackupTime.name(of: moment))),
+                ("fingerprint", .string(fingerprint)),
                 ("administrator", .string(made.administrator)), ("token", .string(made.token.text)),
                 ("chunks_missing", number(made.lost.chunkCount)), ("files_lost", made.lost.json),
             ]))

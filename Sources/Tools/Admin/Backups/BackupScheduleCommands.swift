@@ -3,6 +3,7 @@ internal import Backup
 internal import Cluster
 internal import CommandLine
 internal import Encryption
+internal import Glibc
 internal import JSON
 internal import NativeClient
 internal import Platform
@@ -116,6 +117,25 @@ struct BackupScheduleCommands {
         try await admin.cluster.control(
             Self.command(.set(SetBackupDestination(destination: tested))))
         try await show()
+        if try await admin.cluster.backupSchedule().row.history.backupError != nil {
+            Terminal.say(
+                "The archive has passed its test, so that failure may be over. `cairn admin backup "
+                    + "schedule run` tries a backup now.\n")
+        }
+        if destination.endpoint == nil, isOnDeviceOfData(destination.location) {
+            Terminal.say(
+                "\(settings.command): warning: the archive is on the same device as the node's "
+                    + "data, so one disk failure destroys both\n")
+        }
+    }
+
+    /// Returns false unless the command runs with `--data` on the machine that has the folder.
+    private func isOnDeviceOfData(_ folder: String) -> Bool {
+        var (archive, data) = (stat(), stat())
+        guard let path = settings[ClusterConnectionFlags.data], unsafe stat(path, &data) == 0,
+            unsafe stat(folder, &archive) == 0
+        else { return false }
+        return archive.st_dev == data.st_dev
     }
 
     /// The nodes that could make the backups.
@@ -145,10 +165,11 @@ struct BackupScheduleCommands {
                 guard case .done(let done) = answer else { throw ClientError.malformed(address) }
                 return try BackupDestination(decoding: done.answer)
             } catch ClientError.refused(let failure) {
-                let isFolder = test.destination.endpoint == nil
+                let isFileError =
+                    test.destination.endpoint == nil && failure.message.contains("cannot ")
                 throw AdminCommands.Refused(
                     description: "node \(node.node) can't use the archive: \(failure.message)"
-                        + (isFolder
+                        + (isFileError
                             ? "\nThe node's user must be able to write there. Under systemd, add the "
                                 + "folder to the unit's ReadWritePaths." : ""))
             }
