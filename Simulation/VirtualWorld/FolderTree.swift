@@ -40,6 +40,19 @@ struct FolderTree {
         }
     }
 
+    /// The files, and after them the removed ones with unsynced writes, which a crash may bring back.
+    var contents: [FileContent] {
+        var contents = files.map(\.content)
+        let added = pending.compactMap {
+            if case .add(_, let node) = $0.change { node } else { nil }
+        }
+        for case .file(let content) in durable.keys.sorted().compactMap({ durable[$0] }) + added
+        where content.isDirty && !contents.contains(where: { $0 === content }) {
+            contents.append(content)
+        }
+        return contents
+    }
+
     static func folder(of path: String) -> String {
         guard let slash = path.lastIndex(of: "/") else { return root }
         return String(path[..<slash])

@@ -47,7 +47,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
             default: Int.random(in: 0..<count, using: &random)
             }
         }
-        for (_, content) in tree.files { content.losePower(at: time, keeps: choose) }
+        for content in tree.contents { content.losePower(at: time, keeps: choose) }
         tree.losePower(at: time, keeps: choose)
         rot()
     }
@@ -56,7 +56,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
     /// one's writes, synced or not.
     func loseProcess() {
         let time = simulator.now
-        for (_, content) in tree.files {
+        for content in tree.contents {
             content.loseProcess(at: time) { Bool.random(using: &random) }
         }
         tree.loseProcess(at: time)

@@ -99,8 +99,19 @@ import World
         host.run { try host.expectAllChunks(in: $0) }
     }
 
-    /// These runs stop before the volumes are removed. A virtual disk doesn't undo the writes after
-    /// a power cut in a file that the same job goes on to remove.
+    @Test(arguments: 0..<20 as Range<UInt64>)
+    func `a power cut up to the removal of the volumes loses no chunk`(seed: UInt64) {
+        let host = Host(seed: seed)
+        host.machine.disk.settings.crashProbability = 0.05
+        for _ in 0..<4 {
+            host.device = InMemoryDisk()
+            host.run { try host.expectFinished($0) }
+        }
+        host.machine.disk.settings.crashProbability = 0
+        host.device = InMemoryDisk()
+        host.run { try host.expectFinished($0) }
+    }
+
     @Test(arguments: 0..<40 as Range<UInt64>)
     func `a power cut within a move loses no chunk, even if the index is lost`(seed: UInt64) {
         let host = Host(seed: seed)
