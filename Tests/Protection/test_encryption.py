@@ -350,6 +350,35 @@ def test_an_older_data_key_stays_while_a_disk_or_a_damaged_chunk_may_need_it(sta
     check_disk(data, key)
 
 
+def test_an_older_data_key_stays_while_volumes_are_missing(start_cluster, tmp_path):
+    key = new_key(tmp_path / "key")
+    cluster = start_cluster(LOCAL_KEY_FILE=key)
+    data, anna, content = cluster.data(1), cluster.user("anna"), random.randbytes(100_000)
+    file = anna.put("root", "a", content, "application/octet-stream")
+    cluster.run("restart", 1)
+    server, volumes = Server(cluster, 1), data / "chunks/volumes"
+
+    def renew_without_volumes():
+        cairn("key", "renew", "--data", data, "--key-file", key)
+        [name] = os.listdir(volumes)
+        volumes.rename(tmp_path / "unmounted")
+        with server.running("--key-file", key):
+            eventually(lambda: server.has_logged("volumes are missing") or not keys_of(data, key)["older_data_keys"])
+            assert keys_of(data, key)["older_data_keys"]
+        return name
+
+    renew_without_volumes()
+    (tmp_path / "unmounted").rename(volumes)
+    with server.running("--key-file", key):
+        eventually(lambda: server.has_logged('"ready"') and states(cluster) == ["encrypted"])
+        assert anna.api("GET", f"files/{file}/download") == content
+
+    # An empty file says that the volume is lost.
+    (volumes / renew_without_volumes()).touch()
+    with server.running("--key-file", key):
+        eventually(lambda: not keys_of(data, key)["older_data_keys"])
+
+
 def test_a_disk_that_is_away_during_a_conversion_stays_readable(start_cluster, tmp_path):
     key = new_key(tmp_path / "key")
     cluster = start_cluster(LOCAL_KEY_FILE=key)

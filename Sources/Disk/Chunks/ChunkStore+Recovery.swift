@@ -67,6 +67,7 @@ extension ChunkStore {
             return true
         }
         try index.drop(dropped, incompleteVolumes: incomplete)
+        missingVolumes = incomplete.keys.filter { byteCounts[$0] == nil }.sorted().map(Volume.name)
     }
 
     /// Scans a volume, and verifies each record's checksum. Blocks that start no valid record are

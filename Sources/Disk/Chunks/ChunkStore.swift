@@ -64,6 +64,8 @@ package final class ChunkStore {
     var current: Volume?
     var sliced: SlicedWrite?
     var retirement: Retirement?
+    /// The volume files that had chunks, and were absent when the store was opened.
+    package internal(set) var missingVolumes: [String] = []
     var volumeNext: UInt32 = 1
     /// The locations in volume files where holes were punched since the last checkpoint.
     private var punched: Set<ChunkLocation> = []

@@ -9,6 +9,17 @@ extension NodeServer {
     ) -> Task<Void, Never>? {
         guard folder.encryption?.isConverting == true else { return nil }
         return Task { @concurrent in
+            // Without their key, volumes that only aren't mounted would be lost for good.
+            let missing = await storage.disk.missingVolumes
+            guard missing.isEmpty else {
+                return logger.warning(
+                    "the conversion can't finish, because volumes are missing; mount their disk, "
+                        + "or if they are lost, create empty files with their names; then restart",
+                    [
+                        "folder": .text("\(folder.path)/\(DataFolder.volumes)"),
+                        "volumes": .text(missing.joined(separator: " ")),
+                    ])
+            }
             while !Task.isCancelled {
                 var pause = Duration.milliseconds(500)
                 do {

@@ -97,6 +97,7 @@ actor AsyncChunkWriter {
     // MARK: Retiring volumes
 
     var byteCountToRetire: Int? { store?.byteCountToRetire }
+    var missingVolumes: [String] { store?.missingVolumes ?? [] }
 
     func continueRetirement() throws(ChunkError) -> ChunkStore.RetirementStep {
         try store?.continueRetirement(at: time) ?? .finished

@@ -372,6 +372,11 @@ package actor StorageNode {
         get async { await disk.byteCountToRetire }
     }
 
+    /// The volume files that had chunks, and were absent at the start.
+    package var missingVolumes: [String] {
+        get async { await disk.missingVolumes }
+    }
+
     func continueRetirement() async throws(StorageError) -> ChunkStore.RetirementStep {
         let step: ChunkStore.RetirementStep
         do throws(ChunkError) { step = try await disk.continueRetirement() } catch {
