@@ -279,8 +279,11 @@ struct BackupCommands {
     private func plan(_ cluster: ClusterConnection, key: UnlockKey?) async throws {
         var archive: BackupArchive?
         do throws(ArchiveError) { archive = try storage.open(key: key) } catch {
-            guard case .empty = error, settings[Self.new], !settings[Self.logOnly] else {
-                throw error
+            guard settings[Self.new], !settings[Self.logOnly] else { throw error }
+            switch error {
+            case .empty: break
+            case .store(let error) where error.kind == .notFound: break
+            default: throw error
             }
         }
         if let archive { try requireExpected(archive) }
