@@ -9,7 +9,7 @@ extension NodeServer {
     ) -> Task<Void, Never>? {
         guard folder.encryption?.isConverting == true else { return nil }
         return Task { @concurrent in
-            // Without their key, volumes that only aren't mounted would be lost for good.
+            // Volumes that only aren't mounted are still plain, or use an older key.
             let missing = await storage.disk.missingVolumes
             guard missing.isEmpty else {
                 return logger.warning(
