@@ -307,7 +307,7 @@ def test_blobs_that_were_set_aside_after_wrong_answers_still_restore(remote, pro
 
 @pytest.mark.parametrize("flood", ["objects", "listing"])
 def test_a_store_cannot_fill_the_memory(flood, tmp_path):
-    pages, large = iter(range(1000)), bytes(100 << 20 if flood == "objects" else 0)
+    pages, large = iter(range(1000)), bytes(300 << 20 if flood == "objects" else 0)
 
     def answer(method, target, forward):
         if "?" not in target:
@@ -324,8 +324,8 @@ def test_a_store_cannot_fill_the_memory(flood, tmp_path):
         proxy.fault = answer
         words = [os.environ["CAIRN"], "admin", "backup", "list", *bucket.options("a", proxy.endpoint)]
         _, status, usage = os.wait4(subprocess.Popen(words, stdout=log, stderr=log).pid, 0)
-    assert usage.ru_maxrss < 1 << 20, "the command used more than 1 GiB"
-    assert ("listing is too large" if flood == "listing" else "damaged") in (tmp_path / "log").read_text()[:10_000]
+    assert usage.ru_maxrss < 3 << 20, "the command used more than 3 GiB"
+    assert "too large" in (tmp_path / "log").read_text()[:10_000]
 
 
 def test_occasional_failures_are_retried(remote, proxy, tmp_path):

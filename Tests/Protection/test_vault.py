@@ -7,6 +7,7 @@ import io
 import json
 import os
 import subprocess
+import sys
 import threading
 import time
 import unicodedata
@@ -14,8 +15,11 @@ import urllib.parse
 
 import pytest
 from conftest import Cluster
-from local_cluster import TLS
+from local_cluster import ROOT, TLS
 from pycryptomator.cryptomator import Vault, aes_siv_encrypt, init_vault
+
+sys.path.append(f"{ROOT}/Tests/Sync")
+from computers import needs_fuse
 
 MARKER = "zebrafinch"
 PASSPHRASE = f"five random {MARKER} words here"
@@ -323,13 +327,12 @@ def test_a_server_cannot_choose_where_a_moved_vault_is_remembered(anna):
     assert anna.run("vault", "list").decode().split()[-1] == "/w/v"
 
 
+@needs_fuse
 def test_a_server_cannot_turn_a_vault_into_a_plain_mount_by_claiming_a_move(anna):
     anna.run("vault", "lock", "/v")
     anna.fails("is a locked vault", "mount", "m", "--remote", "/v")
     [pairing] = anna.home.rglob("pairing.json")
     pairing.write_text(json.dumps(json.loads(pairing.read_text()) | {"moved_remote": "/elsewhere"}))
-    # This file ends a mount that goes ahead.
-    (anna.home / "m/file").touch()
     anna.fails("/v is a vault, but", "mount", "m", "--remote", "/v")
 
 
