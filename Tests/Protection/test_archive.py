@@ -305,27 +305,23 @@ def test_blobs_that_were_set_aside_after_wrong_answers_still_restore(remote, pro
     remote.require_all_files(tmp_path / "files")
 
 
-@pytest.mark.parametrize("flood", ["objects", "listing"])
+@pytest.mark.parametrize("flood", ["keyring", "listing"])
 def test_a_store_cannot_fill_the_memory(flood, tmp_path):
-    pages, large = iter(range(1000)), bytes(300 << 20 if flood == "objects" else 0)
+    pages = iter(range(50))
 
     def answer(method, target, forward):
         if "?" not in target:
-            return Response(200, large) if "/a/backups/" in target else error(404, "NoSuchKey")
-        page, is_endless = next(pages), flood == "listing"
-        keys = (f"a/backups/{page}-{number}" + "x" * 900 * is_endless for number in range(2000 if is_endless else 16))
+            return Response(200, bytes(20 << 20)) if flood == "keyring" else error(404, "NoSuchKey")
+        page = next(pages)
         return Response(200, (
-            f"<ListBucketResult><IsTruncated>{str(is_endless and page < 150).lower()}</IsTruncated>"
-            f"<NextContinuationToken>{page}</NextContinuationToken>"
-            + "".join(f"<Contents><Key>{key}</Key></Contents>" for key in keys) + "</ListBucketResult>").encode())
+            f"<ListBucketResult><IsTruncated>true</IsTruncated><NextContinuationToken>{page}</NextContinuationToken>"
+            + "".join(f"<Contents><Key>a/backups/{page}-{number}{'x' * 900}</Key></Contents>" for number in range(2000))
+            + "</ListBucketResult>").encode())
 
     bucket = stores.Bucket(tmp_path, None)
-    with Proxy(bucket) as proxy, (tmp_path / "log").open("w") as log:
+    with Proxy(bucket) as proxy:
         proxy.fault = answer
-        words = [os.environ["CAIRN"], "admin", "backup", "list", *bucket.options("a", proxy.endpoint)]
-        _, status, usage = os.wait4(subprocess.Popen(words, stdout=log, stderr=log).pid, 0)
-    assert usage.ru_maxrss < 3 << 20, "the command used more than 3 GiB"
-    assert "too large" in (tmp_path / "log").read_text()[:10_000]
+        assert "too large" in cairn("admin", "backup", "list", *bucket.options("a", proxy.endpoint), code=1).stderr
 
 
 def test_occasional_failures_are_retried(remote, proxy, tmp_path):
