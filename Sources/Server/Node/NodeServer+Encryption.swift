@@ -13,8 +13,10 @@ extension NodeServer {
             let missing = await storage.disk.missingVolumes
             guard missing.isEmpty else {
                 return logger.warning(
-                    "the conversion can't finish, because volumes are missing; mount their disk, "
-                        + "or if they are lost, create empty files with their names; then restart",
+                    """
+                    the conversion can't finish, because volumes are missing; mount their disk, \
+                    or if they are lost, create empty files with their names; then restart
+                    """,
                     [
                         "folder": .text("\(folder.path)/\(DataFolder.volumes)"),
                         "volumes": .text(missing.joined(separator: " ")),
