@@ -26,7 +26,24 @@ import Testing
             ChunkContents(chunks: [answers.withLock { $0.count > 1 ? $0.removeFirst() : $0[0] }])
         }
 
-        func isInFile(_ chunk: Digest) -> Bool { isInFile }
+        func areInFiles(_ chunks: [Digest]) -> [Bool] { chunks.map { _ in isInFile } }
+        func pause() {}
+    }
+
+    /// Has no chunk, and no file. Like a shard's read budget, a batch ends with a false positive.
+    private final class EmptySource: ChunkSource {
+        let queryCount = Atomic(0)
+
+        func contents(of read: ClientReadChunks, turn: Int) -> ChunkContents {
+            ChunkContents(
+                chunks: Array(repeating: ChunkBackupTests.none, count: read.chunks.count / 32))
+        }
+
+        func areInFiles(_ chunks: [Digest]) -> [Bool] {
+            queryCount.add(1, ordering: .relaxed)
+            return chunks.map { chunks.count > 1 && $0 == chunks.last }
+        }
+
         func pause() {}
     }
 
@@ -61,5 +78,20 @@ import Testing
 
     @Test func `an upload that finishes during the backup isn't reported as a loss`() async throws {
         #expect(try await fate(Self.none, Self.whole, isInFile: true) == .copied)
+    }
+
+    @Test func `chunks that were announced and never sent are checked in batches`() async throws {
+        let fixture = BackupArchiveTests.BackupFixture()
+        var manifest = try fixture.archive.manifest(fixture.make(10, log: []))
+        let ids = (0..<2_000).map { n in
+            Digest(bytes: .init { UInt8(truncatingIfNeeded: n >> ($0 * 8)) })
+        }
+        let list = try fixture.archive.put(ids.flatMap(\.array))
+        manifest.groups[0].chunks = [BackupBlob(sum: FixedBytes { list[$0] }, byteCount: 64_000)]
+        let source = EmptySource()
+        let copied = try await ChunkBackup(from: source, to: fixture.archive, isVerified: true)
+            .copy(for: &manifest)
+        let queryCount = source.queryCount.load(ordering: .relaxed)
+        #expect(copied.absent == ids.sorted() && copied.lost.isEmpty && queryCount == 4)
     }
 }

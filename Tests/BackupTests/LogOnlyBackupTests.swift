@@ -17,7 +17,7 @@ import Testing
             ])
         }
 
-        func isInFile(_ chunk: Digest) -> Bool { false }
+        func areInFiles(_ chunks: [Digest]) -> [Bool] { chunks.map { _ in false } }
         func pause() {}
     }
 

@@ -25,7 +25,7 @@ import Testing
         let dead = JobsQuery(question: .dead(DeadJobsQuery(drive: 1, kind: .text)))
         let stat = DriveQuery(
             drive: 1, actor: Actor(user: 1), time: 0, question: .stat(StatQuery()))
-        #expect(NativeConnection.listsJobs(encoded(ShardQuery(question: .jobs(dead)))))
-        #expect(!NativeConnection.listsJobs(encoded(ShardQuery(question: .drive(stat)))))
+        #expect(NativeConnection.isForAdministrators(encoded(ShardQuery(question: .jobs(dead)))))
+        #expect(!NativeConnection.isForAdministrators(encoded(ShardQuery(question: .drive(stat)))))
     }
 }

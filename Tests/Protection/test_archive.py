@@ -412,6 +412,16 @@ def test_credentials_that_only_read_can_restore(remote, proxy, tmp_path):
     assert "403 AccessDenied" in remote.fails("create")
 
 
+def test_chunks_that_were_announced_and_never_sent_fail_no_backup(site, tmp_path):
+    hashes = [random.randbytes(32).hex() for _ in range(1000)]
+    upload = {"name": "unsent", "size": len(hashes), "chunk_hashes": hashes, "chunk_sizes": [1] * len(hashes)}
+    upload = site.anna.api("POST", "files/upload/init", upload)["upload_id"]
+    archive = Archive(site, ["--backups", tmp_path / "backups"])
+    archive.run("create", "--new")
+    site.anna.api("DELETE", f"uploads/{upload}")
+    archive.require_all_files(tmp_path / "files")
+
+
 def test_requests_to_a_distant_store_overlap_and_a_log_only_backup_lists_no_blobs(remote, proxy):
     remote.site.save(*[20_000] * 32)
     running, counts = [], []

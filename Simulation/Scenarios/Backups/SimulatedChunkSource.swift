@@ -22,10 +22,10 @@ struct SimulatedChunkSource: ChunkSource {
         throw NoAnswer()
     }
 
-    func isInFile(_ chunk: Digest) async -> Bool {
+    func areInFiles(_ chunks: [Digest]) async -> [Bool] {
         await withCheckedContinuation { continuation in
-            files.areReferenced([chunk], isOfFiles: true) {
-                continuation.resume(returning: $0 != [false])
+            files.areReferenced(chunks, isOfFiles: true) {
+                continuation.resume(returning: $0 ?? chunks.map { _ in true })
             }
         }
     }

@@ -6,8 +6,8 @@ package protocol ChunkSource: Sendable {
     /// Reads as many of the requested chunks as fit into one answer. Each `turn` starts with a
     /// different node.
     func contents(of read: ClientReadChunks, turn: Int) async throws -> ChunkContents
-    /// Whether a finished file refers to the chunk now. True if that isn't known.
-    func isInFile(_ chunk: Digest) async throws -> Bool
+    /// Whether a finished file refers to each chunk now. True if that isn't known.
+    func areInFiles(_ chunks: [Digest]) async throws -> [Bool]
     /// Waits before another attempt.
     func pause() async throws
 }
@@ -42,6 +42,7 @@ package struct ChunkBackup: Sendable {
 
     private static let batchCount = 64
     private static let batchCountAtOnce = 4
+    private static let checkedCountMax = 1_024
     private static let attemptCountMax = 4
 
     package init(from source: any ChunkSource, to archive: BackupArchive, isVerified: Bool) {
@@ -68,14 +69,10 @@ package struct ChunkBackup: Sendable {
                 unread += attempt.unread
                 progress(copied.count, count)
             }
-            for chunk in absent {
-                // The chunk's upload may have finished since the chunk was requested.
-                if try await source.isInFile(chunk) {
-                    unread.append(chunk)
-                } else {
-                    copied.absent.append(chunk)
-                }
-            }
+            // A chunk's upload may have finished since the chunk was requested.
+            let saved = try await inFiles(among: absent)
+            unread += saved
+            copied.absent += absent.filter { !saved.contains($0) }
             wanted = unread.sorted()
         }
         copied.lost = wanted
@@ -83,6 +80,19 @@ package struct ChunkBackup: Sendable {
         try archive.note(absent: copied.absent, in: &manifest)
         if copied.lost.isEmpty { try archive.noteComplete(manifest) }
         return copied
+    }
+
+    /// Users can announce many chunks without sending them, so this asks in batches.
+    private func inFiles(among chunks: [Digest]) async throws -> Set<Digest> {
+        var found: Set<Digest> = []
+        for start in stride(from: 0, to: chunks.count, by: Self.checkedCountMax) {
+            let batch = Array(chunks[start...].prefix(Self.checkedCountMax))
+            for (chunk, isInFile) in zip(batch, try await source.areInFiles(batch)) where isInFile {
+                // A batch may exhaust a shard's read budget, and then every reference counts.
+                if try await source.areInFiles([chunk]) != [false] { found.insert(chunk) }
+            }
+        }
+        return found
     }
 
     private func copy(_ chunks: [Digest], _ turn: Int, whenDone: (Attempt) -> Void) async throws {

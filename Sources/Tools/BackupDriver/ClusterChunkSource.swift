@@ -1,4 +1,5 @@
 internal import Backup
+internal import Cluster
 internal import Crypto
 internal import NativeClient
 internal import Schema
@@ -26,12 +27,27 @@ struct ClusterChunkSource: ChunkSource {
         throw failure
     }
 
-    func isInFile(_ chunk: Digest) async throws -> Bool {
-        let question = ClientLocate(chunk: FixedBytes(bytes: chunk.bytes))
-        guard case .located(let found) = try await cluster.client.ask(.locate(question)) else {
-            return true
+    func areInFiles(_ chunks: [Digest]) async throws -> [Bool] {
+        var check = ChunkReferenceCheck(chunks: chunks.map(\.array), isOfFiles: true)
+        let query = try ShardQuery(question: .references(check.query)).encoded()
+        var inputs = [ChunkReferenceCheck.Input.begin]
+        while !inputs.isEmpty {
+            var effects = ChunkReferenceCheck.Effects()
+            check.step(inputs.removeFirst(), into: &effects)
+            if case .areReferenced(let answer) = effects.outcome { return answer }
+            guard effects.outcome == nil else { break }
+            if let table = effects.table,
+                case .slots(let slots) = try await cluster.ask(.slots(table))
+            {
+                inputs.append(.table(slots))
+            }
+            for shard in effects.shards {
+                let answer = try ShardQueryAnswer(decoding: await cluster.client.read(shard, query))
+                guard case .references(let found) = answer.answer else { continue }
+                inputs.append(.references(shard: shard, found))
+            }
         }
-        return found.isInFile != false
+        return chunks.map { _ in true }
     }
 
     func pause() async throws { try await Task.sleep(for: .seconds(1)) }

@@ -274,7 +274,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 command.operation = try allowed.encoded()
                 return .success(.command(command))
             case .read(let read) where !isOpen(read.group):
-                return Self.listsJobs(read.query) ? .success(body) : .failure(refusal)
+                return Self.isForAdministrators(read.query) ? .success(body) : .failure(refusal)
             case .command(var command):
                 if command.group == StateMachineFactory.control {
                     var asked = try ControlCommand(decoding: command.operation)
@@ -320,8 +320,12 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
         return DriveCommand(body: .job(job))
     }
 
-    static func listsJobs(_ query: [UInt8]) -> Bool {
-        if case .jobs? = (try? ShardQuery(decoding: query))?.question { true } else { false }
+    /// Whether a shard's query only lists jobs, or asks which of some chunks are in use.
+    static func isForAdministrators(_ query: [UInt8]) -> Bool {
+        switch (try? ShardQuery(decoding: query))?.question {
+        case .jobs, .references: true
+        default: false
+        }
     }
 
     private func handleUnauthenticated(_ request: ClientRequest) {
