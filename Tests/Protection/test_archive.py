@@ -129,6 +129,9 @@ def test_an_encrypted_backup_goes_to_another_cluster_and_comes_back(site, start_
     archive.require_all_files(tmp_path / "files")
     objects = bucket.objects("site/")
     assert sum(map(len, objects.values())) > 5_000_000 and not reveals(objects, site)
+    # The nonce is always zero, so two objects with one salt would reveal each other's content.
+    salts = [content[1:33] for key, content in objects.items() if "/blobs/" in key]
+    assert len(set(salts)) == len(salts) > 1
 
 
 @pytest.mark.parametrize("is_encrypted", [False, True], ids=["plain", "encrypted"])
@@ -403,6 +406,31 @@ def test_a_frozen_writer_loses_the_lock_and_publishes_nothing(remote, proxy):
             backup.send_signal(signal.SIGCONT)
         assert "another writer may have the lock" in backup.stderr.read()
     assert backup.returncode == 1 and not remote.keys("backups")
+
+
+def test_a_frozen_pruning_loses_the_lock_and_spares_the_blobs_of_a_later_backup(remote, proxy, tmp_path):
+    first, = remote.names()
+    is_held, may_continue = threading.Event(), threading.Event()
+
+    def fault(verb, target, forward):
+        # By now, the sweep has decided which blobs are needed.
+        if is_listing(target, "blobs") and not is_held.is_set():
+            is_held.set()
+            may_continue.wait(300)
+        return forward()
+
+    proxy.fault = fault
+    with start(remote, "remove", first, "--store-timeout", "5s") as pruning:
+        try:
+            assert is_held.wait(300)
+            pruning.send_signal(signal.SIGSTOP)
+            remote.run("create", "--new")
+        finally:
+            may_continue.set()
+            pruning.send_signal(signal.SIGCONT)
+        reason = pruning.stderr.read()
+    remote.require_all_files(tmp_path / "files")
+    assert pruning.returncode == 1 and "another writer may have the lock" in reason
 
 
 def test_credentials_that_only_read_can_restore(remote, proxy, tmp_path):

@@ -1,6 +1,7 @@
 """Encryption at rest: what the disks reveal, the keys, and the conversion of a cluster that serves."""
 
 import contextlib
+import fcntl
 import hashlib
 import json
 import os
@@ -169,6 +170,10 @@ def store_markers(cluster, home, is_short=False):
     file = anna.put(folder, word("name") + ".txt", content("small"))
     anna.put(folder, "large.bin", content("large", 100_000), "application/octet-stream")
     eventually(lambda: any("score" in hit for hit in anna.api("GET", f"search?q={marker('small')}")["results"]))
+    if HAS_RENDERERS:
+        # A document that is being viewed stays unencrypted for a while, which it may only do in memory.
+        viewed = anna.put(folder, "viewed.pdf", pdf("This page has enough words to be no scan."), "application/pdf")
+        anna.api("GET", f"files/{viewed}/pages/1")
     if is_short:
         return features
 
@@ -377,6 +382,31 @@ def test_an_older_data_key_stays_while_volumes_are_missing(start_cluster, tmp_pa
     (volumes / renew_without_volumes()).touch()
     with server.running("--key-file", key):
         eventually(lambda: not keys_of(data, key)["older_data_keys"])
+
+
+@pytest.mark.smoke
+def test_a_key_that_is_renewed_during_a_conversion_leaves_every_file_readable(start_cluster, tmp_path):
+    key = new_key(tmp_path / "key")
+    cluster = start_cluster(LOCAL_KEY_FILE=key)
+    data, anna, content = cluster.data(1), cluster.user("anna"), random.randbytes(100_000)
+    file = anna.put("root", "a", content, "application/octet-stream")
+    server, keyring, keyrings = Server(cluster, 1), data / "keyring", []
+    for _ in range(2):
+        cairn("key", "renew", "--data", data, "--key-file", key)
+        keyrings.append(keyring.read_bytes())
+    keyring.write_bytes(keyrings[0])
+
+    # This acts as the second `cairn key renew`, whose lock keeps the conversion from ending too soon.
+    lock = os.open(data, os.O_RDONLY)
+    fcntl.flock(lock, fcntl.LOCK_EX)
+    with server.running("--key-file", key):
+        eventually(lambda: server.has_logged("converting files"))
+        keyring.write_bytes(keyrings[1])
+        os.close(lock)
+        eventually(lambda: server.has_logged("all files use the current data key"))
+    with server.running("--key-file", key):
+        eventually(lambda: server.has_logged('"ready"') and server.has_logged("all files use the current data key"))
+        assert anna.api("GET", f"files/{file}/download") == content
 
 
 def test_a_disk_that_is_away_during_a_conversion_stays_readable(start_cluster, tmp_path):

@@ -151,6 +151,46 @@ def test_a_promoted_standby_has_the_files_of_the_last_backup(primary, standby, a
     assert standby.serve().hashes("root") == files
 
 
+@pytest.mark.smoke
+def test_a_standby_tests_its_copy_encrypted_never_goes_back_and_fences_guests_too(primary, standby, tmp_path):
+    user = Account(tmp_path / "home", **primary.variables)
+    folder = user.create_folder("drop")
+    link = user.api("POST", "shares/public", {"resource_id": folder, "permission": "write"})
+    call([CAIRN, "key", "new", tmp_path / "key"])
+    standby.options = ["--node-key-file", tmp_path / "key"]
+    standby.back_up()
+    standby.back_up("--log-only")
+
+    # A test restore removes its files, so they can only be seen while it runs.
+    starts = set()
+
+    def has_seen_a_store():
+        with contextlib.suppress(FileNotFoundError):
+            for path in standby.data(1).glob("standby-test/state/*"):
+                with path.open("rb") as file:
+                    starts.add(file.read(8))
+        return starts - {b""}
+
+    standby.follow("--test-interval", "1s")
+    wait_until(has_seen_a_store)
+    standby.kill()
+    assert starts - {b""} == {b"CAIRNENC"}
+
+    copied, newest = standby.status()["backup"], max(standby.archive.glob("backups/*"))
+    aside = newest.rename(tmp_path / "newest")
+    assert "keeps it until a newer one" in standby.call("follow", "--once", code=1)
+    assert standby.status()["backup"] == copied
+    aside.rename(newest)
+
+    standby.call("promote", "--yes")
+    with pytest.raises(AssertionError, match="this cluster is fenced"):
+        standby.back_up("--log-only")
+    guest = {"Cairn-Link": link["share_link"].split("/")[-1].split("#")[-1]}
+    for headers in guest, {"Authorization": f"Bearer {user.token}"}:
+        reply = user.request("PUT", f"/api/v1/folders/{folder}/files/late", "x", headers, signs_in=False)
+        assert reply.status == 503 and b"read-only" in reply.body, reply
+
+
 def runbook_commands(heading, standby):
     """The `cairn standby` commands below a heading of the operators' guide, with this standby's paths."""
     section = Path(ROOT, "cluster/README.md").read_text().split(f"\n### {heading}\n")[1].split("\n#")[0]

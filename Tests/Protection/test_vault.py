@@ -300,7 +300,7 @@ def test_a_locked_vault_receives_nothing_on_any_machine(anna, tmp_path):
     assert files_of(Vault(str(stranger.home / "ciphertext"), PASSPHRASE)) == {"file": b"secret"}
 
 
-@pytest.mark.parametrize("attack", ["gone", "plain", "swapped", "withheld"])
+@pytest.mark.parametrize("attack", ["gone", "plain", "swapped", pytest.param("withheld", marks=pytest.mark.smoke)])
 def test_a_server_cannot_replace_the_vault(anna, tmp_path, attack):
     if attack == "withheld":
         anna.proxy.refuses = lambda method, path: "/download" in path and 404
