@@ -45,7 +45,7 @@ final class VirtualFiles: @unchecked Sendable {
         small.journal.segmentByteCount = 8 << 20
         let setup = small
         let (device, notifier) = (InMemoryDisk(), DriveChangeNotifier())
-        machine.boot { [self] process in
+        machine.boot { [unowned self] process in
             let world = process.world(on: network)
             _ = try? Node.start(
                 setup, openStore: { MemoryStore(on: device) },
@@ -64,6 +64,9 @@ final class VirtualFiles: @unchecked Sendable {
                 group: 1, encoded(DriveCommand(body: .openSlots(open))), until: deadline)
         }
     }
+
+    /// Without this, each test would keep its disk in memory until the process ends.
+    deinit { simulator.end() }
 
     private func start(
         on host: ReplicaHost, _ notifier: DriveChangeNotifier, _ process: Process, _ world: World
