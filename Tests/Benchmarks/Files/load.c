@@ -261,6 +261,7 @@ int main(int count, char **words) {
     poller = epoll_create1(0);
     // Idle connections wait in a ring, so that each port gets its turn.
     size_t size = (clients + ports - 1) / ports * ports;
+    if (size > limit) size = limit;  // Servers close a connection that never sends a request.
     Connection **idle = malloc(size * sizeof *idle);
     for (size_t i = 0; i < size; i++) {
         idle[i] = calloc(1, sizeof(Connection));
