@@ -106,6 +106,7 @@ extension SimulatedOperator {
         count("quorum lost")
         for node in loss.lost { cluster.lose(node) }
         loss.missing = cluster.groups.count
+        recoveredGroups.formUnion(cluster.groupNumbers)
         for group in cluster.groupNumbers {
             cluster.serve(group, from: loss.left)
             begin("recover group \(group)")

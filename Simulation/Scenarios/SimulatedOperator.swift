@@ -16,6 +16,8 @@ final class SimulatedOperator: @unchecked Sendable {
     /// How often each kind of operation was done.
     private(set) var counts: [String: Int] = [:]
     private var groupNext: UInt64 = 100
+    /// The groups that were recovered after the loss of their quorum.
+    var recoveredGroups: Set<UInt64> = []
     /// Groups whose members are being changed.
     private var busy: Set<UInt64> = []
 
@@ -144,6 +146,8 @@ final class SimulatedOperator: @unchecked Sendable {
     private func look(at goal: MembershipGoal, in host: isolated ReplicaHost, _ process: Process) {
         guard let status = host.status(of: goal.group), status.role == .leader, status.isSettled
         else { return }
+        // Lost nodes that return may elect a leader of the history that was given up.
+        guard status.membership.epoch > 0 || !recoveredGroups.contains(goal.group) else { return }
         let voters = NodeSet(goal.wanted.map(\.id))
         guard status.membership.configuration.incoming.voters != voters else {
             // The observed membership counts only if the node's process was still alive at that
