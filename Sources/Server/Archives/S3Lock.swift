@@ -6,8 +6,8 @@ internal import World
 /// Keeps other writers out of an archive in a bucket, as restic's locks do. It needs no conditional
 /// requests, which some stores ignore.
 ///
-/// 1. A writer puts `locks/SECONDS-RANDOM`, and then lists the locks. It holds the lock if it sees
-///    its own and no other live one. Of two writers, at least one sees the other.
+/// 1. A writer puts `locks/SECONDS-RANDOM`, and then lists the locks. The writer has the lock if
+///    the only live lock is its own. Of two writers, at least one sees the other.
 /// 2. A lock is live for SECONDS after its last write, by the store's clock. Its holder writes it
 ///    again eight times in that period.
 /// 3. The holder stops changing the archive when half of the period has passed since its last

@@ -140,7 +140,7 @@ final class EncryptedFile: File, @unchecked Sendable {
         case .damaged where byteCount > 0:
             try stored.truncate(byteCount: Self.storedByteCount(byteCount, .xts))
         case .encrypted, .plain, .damaged:
-            // The old content must be gone for good before the file gets another header.
+            // The old content must be durably gone before the file gets another header.
             try stored.truncate(byteCount: 0)
             known = nil
             try stored.syncData()

@@ -76,7 +76,7 @@ extension Keyring {
             })
     }
 
-    /// Forgets the older data keys. Any file that still uses one becomes unreadable for good.
+    /// Forgets the older data keys. This keyring then can't open files that use them.
     package mutating func removeOlderKeys() {
         guard !older.isEmpty else { return }
         older = []
