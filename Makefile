@@ -17,6 +17,8 @@ MORE_CLIENT_PACKAGES = cadaver davfs2 owncloud-client-cmd restic s3cmd
 # The tests start a clamd of their own, so you can disable the services that Debian starts with it.
 SEARCH_PACKAGES = bubblewrap clamav-daemon libvips-tools poppler-utils python3-venv tesseract-ocr
 MORE_SEARCH_PACKAGES = forensics-samples-files libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-writer-nogui
+# The tests of teams, rewind, single sign-on and exports need these.
+TEAMS_PACKAGES = python3-venv
 # The examples in the documents use these.
 DOCS_PACKAGES = curl jq python3
 # The benchmark of syncing compares Cairn with these.
@@ -39,7 +41,7 @@ TESTED_FLAGS = $(SWIFT_FLAGS) --traits Tests -c release --scratch-path .build/te
 	-Xswiftc -no-emit-module-separately-wmo
 
 .PHONY: help deps build cairn test test-slow test-module sim-check fuzz kill sim sim-coverage mutants chaos trial bench up down deb deb-test \
-	mutants-drawn mutants-known web-deps web-test sync-test clients-test search-test protection-test screenshots deployment-check schema schema-check format lint
+	mutants-drawn mutants-known web-deps web-test sync-test clients-test search-test protection-test teams-test screenshots deployment-check schema schema-check format lint
 
 help: ## List the commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -68,12 +70,13 @@ test: deps ## Build everything, check the generated code, run the tests, try the
 	@Tests/timed 'Swift tests and simulator' Tests/run $(TESTED) --skip '$(SLOW_SUITES)'
 	@Tests/timed 'mutation tool' Tests/Mutants/run
 	@Tests/timed 'installation of test tools' cluster/deps $(SWIFT_VERSION_MIN) \
-	    $(BROWSER_PACKAGES) $(SYNC_PACKAGES) $(CLIENT_PACKAGES) $(SEARCH_PACKAGES) $(DOCS_PACKAGES)
+	    $(BROWSER_PACKAGES) $(SYNC_PACKAGES) $(CLIENT_PACKAGES) $(SEARCH_PACKAGES) $(TEAMS_PACKAGES) $(DOCS_PACKAGES)
 	@CAIRN=$(TESTED)/cairn Tests/timed 'web page' Tests/Web/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'sync and mount' Tests/Sync/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'WebDAV and S3' Tests/Clients/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'search' Tests/Search/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'encryption and backups' Tests/Protection/run -m smoke
+	@CAIRN=$(TESTED)/cairn Tests/timed 'teams' Tests/Teams/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'documents' Tests/Docs/run
 	@echo && cat .build/phase-times
 
@@ -110,6 +113,10 @@ search-test: cairn ## Run all tests of search, extraction and jobs with real nod
 protection-test: cairn ## Run all tests of encryption, backups, the standby and vaults (WORDS="-k vault" picks some)
 	@cluster/deps $(SWIFT_VERSION_MIN) $(SYNC_PACKAGES) $(SEARCH_PACKAGES)
 	@Tests/Protection/run $(WORDS)
+
+teams-test: cairn ## Run all tests of teams, rewind, single sign-on, holds and exports (WORDS="-k scim" picks some)
+	@cluster/deps $(SWIFT_VERSION_MIN) $(CLIENT_PACKAGES) $(TEAMS_PACKAGES)
+	@Tests/Teams/run $(WORDS)
 
 screenshots: cairn web-deps ## Take the screenshots in docs/images again
 	@Tests/Web/run screenshots.py

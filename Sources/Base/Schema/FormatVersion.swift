@@ -2,4 +2,6 @@
 package enum FormatVersion {
     /// Background jobs, and the features that need them, such as search by content.
     package static let jobs: UInt32 = 5
+    /// Team drives, and the other features for organisations, such as rewind and single sign-on.
+    package static let teams: UInt32 = 6
 }
