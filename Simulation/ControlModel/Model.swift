@@ -175,6 +175,7 @@ package struct Model {
         case .restoreCluster: throw Refusal(.forbidden)  // never sent here
         case .recordReview, .changeBackupSchedule: throw Refusal(.malformed)  // never sent here
         case .createClusterKey(let command): create(command)
+        case .changeAlerts, .containAccount, .provision: throw Refusal(.malformed)  // never sent here
         case .raiseVersion(let command): try raise(command)
         case .putSetting(let command): try put(command)
         case .resetSetting(let command): try reset(command)

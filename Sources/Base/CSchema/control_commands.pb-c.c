@@ -355,7 +355,7 @@ void   cairn__control_error__init
   static const Cairn__ControlError init_value = CAIRN__CONTROL_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[57] =
+static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[60] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1041,25 +1041,62 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    620,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, change_alerts),
+    &cairn__change_alerts__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    621,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, contain_account),
+    &cairn__contain_account__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    622,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, provision),
+    &cairn__provision__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_command__number_ranges[5 + 1] =
+static const ProtobufCIntRange cairn__control_command__number_ranges[6 + 1] =
 {
   { 1, 0 },
   { 60, 50 },
   { 70, 52 },
   { 100, 53 },
   { 110, 56 },
-  { 0, 57 }
+  { 620, 57 },
+  { 0, 60 }
 };
 const ProtobufCMessageDescriptor cairn__control_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlCommand),
-  57,
+  60,
   cairn__control_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  5,  cairn__control_command__number_ranges,
+  6,  cairn__control_command__number_ranges,
   (ProtobufCMessageInit) cairn__control_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4317,7 +4354,7 @@ const ProtobufCMessageDescriptor cairn__control_error__descriptor =
   (ProtobufCMessageInit) cairn__control_error__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[87] =
+static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[89] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4406,18 +4443,20 @@ static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number
   { NULL, NULL, 85 }, /* CODE_SIZE */
   { NULL, NULL, 100 }, /* CODE_SIZE */
   { NULL, NULL, 110 }, /* CODE_SIZE */
+  { NULL, NULL, 620 }, /* CODE_SIZE */
+  { NULL, NULL, 621 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__control_error_code__value_ranges[] = {
-{1, 0},{100, 85},{110, 86},{0, 87}
+{1, 0},{100, 85},{110, 86},{620, 87},{0, 89}
 };
 const ProtobufCEnumDescriptor cairn__control_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  87,
+  89,
   cairn__control_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  3,
+  4,
   cairn__control_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

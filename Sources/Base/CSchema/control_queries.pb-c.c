@@ -343,7 +343,7 @@ void   cairn__control_due_answer__init
   static const Cairn__ControlDueAnswer init_value = CAIRN__CONTROL_DUE_ANSWER__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[25] =
+static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[27] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -645,28 +645,53 @@ static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[25
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    620,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQuery, question_case),
+    offsetof(Cairn__ControlQuery, alerts),
+    &cairn__alerts_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    621,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQuery, question_case),
+    offsetof(Cairn__ControlQuery, provisioned),
+    &cairn__provisioned_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_query__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__control_query__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 30, 22 },
   { 100, 23 },
   { 110, 24 },
-  { 0, 25 }
+  { 620, 25 },
+  { 0, 27 }
 };
 const ProtobufCMessageDescriptor cairn__control_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQuery),
-  25,
+  27,
   cairn__control_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__control_query__number_ranges,
+  5,  cairn__control_query__number_ranges,
   (ProtobufCMessageInit) cairn__control_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[22] =
+static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[24] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -932,24 +957,49 @@ static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descrip
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    620,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQueryAnswer, answer_case),
+    offsetof(Cairn__ControlQueryAnswer, alerts),
+    &cairn__alerts_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    621,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQueryAnswer, answer_case),
+    offsetof(Cairn__ControlQueryAnswer, provisioned),
+    &cairn__provisioned_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_query_answer__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__control_query_answer__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 30, 19 },
   { 100, 20 },
   { 110, 21 },
-  { 0, 22 }
+  { 620, 22 },
+  { 0, 24 }
 };
 const ProtobufCMessageDescriptor cairn__control_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQueryAnswer),
-  22,
+  24,
   cairn__control_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__control_query_answer__number_ranges,
+  5,  cairn__control_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__control_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

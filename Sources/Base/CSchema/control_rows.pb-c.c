@@ -1698,7 +1698,7 @@ const ProtobufCMessageDescriptor cairn__placement_change_row__descriptor =
   (ProtobufCMessageInit) cairn__placement_change_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[9] =
+static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1808,21 +1808,34 @@ static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[9] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    620,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AccountRow, containment),
+    &cairn__containment__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__account_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__account_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 620, 9 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__account_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__AccountRow),
-  9,
+  10,
   cairn__account_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__account_row__number_ranges,
+  2,  cairn__account_row__number_ranges,
   (ProtobufCMessageInit) cairn__account_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2784,7 +2797,7 @@ const ProtobufCEnumDescriptor cairn__account_token_kind__descriptor =
   cairn__account_token_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[47] =
+static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[50] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -2833,18 +2846,21 @@ static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[47] =
   { NULL, NULL, 61 }, /* CODE_SIZE */
   { NULL, NULL, 110 }, /* CODE_SIZE */
   { NULL, NULL, 111 }, /* CODE_SIZE */
+  { NULL, NULL, 620 }, /* CODE_SIZE */
+  { NULL, NULL, 621 }, /* CODE_SIZE */
+  { NULL, NULL, 622 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__audit_kind__value_ranges[] = {
-{1, 0},{60, 43},{110, 45},{0, 47}
+{1, 0},{60, 43},{110, 45},{620, 47},{0, 50}
 };
 const ProtobufCEnumDescriptor cairn__audit_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  47,
+  50,
   cairn__audit_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  3,
+  4,
   cairn__audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

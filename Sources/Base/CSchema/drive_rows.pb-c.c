@@ -277,7 +277,7 @@ void   cairn__notice_row__init
   static const Cairn__NoticeRow init_value = CAIRN__NOTICE_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[37] =
+static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[38] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -723,8 +723,20 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[37] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    620,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveRow, n_alert_tallies),
+    offsetof(Cairn__DriveRow, alert_tallies),
+    &cairn__alert_tally__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_row__number_ranges[10 + 1] =
+static const ProtobufCIntRange cairn__drive_row__number_ranges[11 + 1] =
 {
   { 1, 0 },
   { 20, 14 },
@@ -736,17 +748,18 @@ static const ProtobufCIntRange cairn__drive_row__number_ranges[10 + 1] =
   { 310, 33 },
   { 400, 35 },
   { 410, 36 },
-  { 0, 37 }
+  { 620, 37 },
+  { 0, 38 }
 };
 const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRow),
-  37,
+  38,
   cairn__drive_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  10,  cairn__drive_row__number_ranges,
+  11,  cairn__drive_row__number_ranges,
   (ProtobufCMessageInit) cairn__drive_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4599,7 +4612,7 @@ const ProtobufCMessageDescriptor cairn__muted_notices__descriptor =
   (ProtobufCMessageInit) cairn__muted_notices__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__notice_row__field_descriptors[10] =
+static const ProtobufCFieldDescriptor cairn__notice_row__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4721,26 +4734,39 @@ static const ProtobufCFieldDescriptor cairn__notice_row__field_descriptors[10] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    620,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__NoticeRow, alert),
+    &cairn__alert__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__notice_row__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__notice_row__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 65, 7 },
-  { 0, 10 }
+  { 620, 10 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__notice_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__NoticeRow),
-  10,
+  11,
   cairn__notice_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__notice_row__number_ranges,
+  3,  cairn__notice_row__number_ranges,
   (ProtobufCMessageInit) cairn__notice_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue cairn__job_kind__enum_values_by_number[9] =
+static const ProtobufCEnumValue cairn__job_kind__enum_values_by_number[10] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4751,18 +4777,19 @@ static const ProtobufCEnumValue cairn__job_kind__enum_values_by_number[9] =
   { NULL, NULL, 7 }, /* CODE_SIZE */
   { NULL, NULL, 8 }, /* CODE_SIZE */
   { NULL, NULL, 9 }, /* CODE_SIZE */
+  { NULL, NULL, 120 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__job_kind__value_ranges[] = {
-{1, 0},{0, 9}
+{1, 0},{120, 9},{0, 10}
 };
 const ProtobufCEnumDescriptor cairn__job_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  9,
+  10,
   cairn__job_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  1,
+  2,
   cairn__job_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
@@ -4968,7 +4995,7 @@ const ProtobufCEnumDescriptor cairn__notice_kind__descriptor =
   cairn__notice_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__security_event__enum_values_by_number[6] =
+static const ProtobufCEnumValue cairn__security_event__enum_values_by_number[7] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4976,18 +5003,19 @@ static const ProtobufCEnumValue cairn__security_event__enum_values_by_number[6] 
   { NULL, NULL, 4 }, /* CODE_SIZE */
   { NULL, NULL, 5 }, /* CODE_SIZE */
   { NULL, NULL, 110 }, /* CODE_SIZE */
+  { NULL, NULL, 620 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__security_event__value_ranges[] = {
-{1, 0},{110, 5},{0, 6}
+{1, 0},{110, 5},{620, 6},{0, 7}
 };
 const ProtobufCEnumDescriptor cairn__security_event__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  6,
+  7,
   cairn__security_event__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  2,
+  3,
   cairn__security_event__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -157,6 +157,9 @@ extension Transaction {
         case .setAccountStatus(let command): try setAccountStatus(command)
         case .changeAccount(let command): try changeAccount(command)
         case .recordReview(let command): try recordReview(command)
+        case .changeAlerts(let command): try changeAlerts(command)
+        case .containAccount(let command): try containAccount(command)
+        case .provision(let command): try provision(command)
         case .forgetAccount(let command): try forgetAccount(command)
         case .setPassword(let command): try setPassword(command)
         case .setSecondFactor(let command): try setSecondFactor(command)
@@ -211,6 +214,8 @@ extension Transaction {
         case .domains(let query): .domains(try domains(query))
         case .settings: .settings(try settings())
         case .audit(let query): .audit(try audit(query))
+        case .alerts(let query): .alerts(try alerts(query))
+        case .provisioned(let query): .provisioned(try provisioned(query))
         case .due: .due(ControlDueAnswer(due: try due()))
         case .request(let query):
             .request(ControlRequestAnswer(answer: try answer(to: query.request)))

@@ -74,6 +74,7 @@ extension ControlError: ServiceErrorConvertible {
             .tooManyMemberships, .tooManyDomains, .groupFull:
             .forbidden
         case .requestReused: .keyReused
+        case .accountContained, .administratorProtected: .forbidden
         case .noCluster: .unavailable
         default: .invalid
         }

@@ -71,6 +71,8 @@ package enum ControlErrorCode: UInt32, CaseIterable, Sendable {
     case accountNotActive = 65
     case accountLocked = 66
     case lastAdministrator = 67
+    case accountContained = 620
+    case administratorProtected = 621
     case tooManyAccounts = 68
     case displayNameMalformed = 69
     case emailMalformed = 70
@@ -144,6 +146,9 @@ package enum ControlCommandBody: Equatable, Sendable {
     case revokeAccountToken(RevokeAccountToken)
     case changeAccount(ChangeAccount)
     case recordReview(RecordReview)
+    case changeAlerts(ChangeAlerts)
+    case containAccount(ContainAccount)
+    case provision(Provision)
     case setPushSubscription(SetPushSubscription)
     case createClusterKey(CreateClusterKey)
     case changeBackupSchedule(ChangeBackupSchedule)
@@ -291,6 +296,12 @@ package struct ControlCommand: Message {
             body = unsafe try .changeAccount(ChangeAccount(Native(c.pointee.change_account)))
         case 61:
             body = unsafe try .recordReview(RecordReview(Native(c.pointee.record_review)))
+        case 620:
+            body = unsafe try .changeAlerts(ChangeAlerts(Native(c.pointee.change_alerts)))
+        case 621:
+            body = unsafe try .containAccount(ContainAccount(Native(c.pointee.contain_account)))
+        case 622:
+            body = unsafe try .provision(Provision(Native(c.pointee.provision)))
         case 70:
             body = unsafe try .setPushSubscription(
                 SetPushSubscription(Native(c.pointee.set_push_subscription)))
@@ -494,6 +505,17 @@ package struct ControlCommand: Message {
             unsafe c.pointee.body_case = .init(rawValue: 61)
             unsafe c.pointee.record_review = try value.fill(arena).bound(
                 to: Cairn__RecordReview.self)
+        case .changeAlerts(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 620)
+            unsafe c.pointee.change_alerts = try value.fill(arena).bound(
+                to: Cairn__ChangeAlerts.self)
+        case .containAccount(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 621)
+            unsafe c.pointee.contain_account = try value.fill(arena).bound(
+                to: Cairn__ContainAccount.self)
+        case .provision(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 622)
+            unsafe c.pointee.provision = try value.fill(arena).bound(to: Cairn__Provision.self)
         case .setPushSubscription(let value):
             unsafe c.pointee.body_case = .init(rawValue: 70)
             unsafe c.pointee.set_push_subscription = try value.fill(arena).bound(

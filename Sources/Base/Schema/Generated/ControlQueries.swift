@@ -22,6 +22,8 @@ package enum ControlQueryQuestion: Equatable, Sendable {
     case domains(DomainsQuery)
     case settings(SettingsQuery)
     case audit(AuditQuery)
+    case alerts(AlertsQuery)
+    case provisioned(ProvisionedQuery)
     case due(ControlDueQuery)
     case trial(TrialQuery)
     case accountTokens(AccountTokensQuery)
@@ -84,6 +86,10 @@ package struct ControlQuery: Message {
             question = unsafe try .settings(SettingsQuery(Native(c.pointee.settings)))
         case 19:
             question = unsafe try .audit(AuditQuery(Native(c.pointee.audit)))
+        case 620:
+            question = unsafe try .alerts(AlertsQuery(Native(c.pointee.alerts)))
+        case 621:
+            question = unsafe try .provisioned(ProvisionedQuery(Native(c.pointee.provisioned)))
         case 20:
             question = unsafe try .due(ControlDueQuery(Native(c.pointee.due)))
         case 21:
@@ -161,6 +167,13 @@ package struct ControlQuery: Message {
         case .audit(let value):
             unsafe c.pointee.question_case = .init(rawValue: 19)
             unsafe c.pointee.audit = try value.fill(arena).bound(to: Cairn__AuditQuery.self)
+        case .alerts(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 620)
+            unsafe c.pointee.alerts = try value.fill(arena).bound(to: Cairn__AlertsQuery.self)
+        case .provisioned(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 621)
+            unsafe c.pointee.provisioned = try value.fill(arena).bound(
+                to: Cairn__ProvisionedQuery.self)
         case .due(let value):
             unsafe c.pointee.question_case = .init(rawValue: 20)
             unsafe c.pointee.due = try value.fill(arena).bound(to: Cairn__ControlDueQuery.self)
@@ -205,6 +218,8 @@ package enum ControlQueryAnswerAnswer: Equatable, Sendable {
     case domains(DomainsAnswer)
     case settings(SettingsAnswer)
     case audit(AuditAnswer)
+    case alerts(AlertsAnswer)
+    case provisioned(ProvisionedAnswer)
     case due(ControlDueAnswer)
     case trial(ControlAnswer)
     case accountTokens(AccountTokensAnswer)
@@ -257,6 +272,10 @@ package struct ControlQueryAnswer: Message {
             answer = unsafe try .settings(SettingsAnswer(Native(c.pointee.settings)))
         case 16:
             answer = unsafe try .audit(AuditAnswer(Native(c.pointee.audit)))
+        case 620:
+            answer = unsafe try .alerts(AlertsAnswer(Native(c.pointee.alerts)))
+        case 621:
+            answer = unsafe try .provisioned(ProvisionedAnswer(Native(c.pointee.provisioned)))
         case 17:
             answer = unsafe try .due(ControlDueAnswer(Native(c.pointee.due)))
         case 18:
@@ -328,6 +347,13 @@ package struct ControlQueryAnswer: Message {
         case .audit(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 16)
             unsafe c.pointee.audit = try value.fill(arena).bound(to: Cairn__AuditAnswer.self)
+        case .alerts(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 620)
+            unsafe c.pointee.alerts = try value.fill(arena).bound(to: Cairn__AlertsAnswer.self)
+        case .provisioned(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 621)
+            unsafe c.pointee.provisioned = try value.fill(arena).bound(
+                to: Cairn__ProvisionedAnswer.self)
         case .due(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 17)
             unsafe c.pointee.due = try value.fill(arena).bound(to: Cairn__ControlDueAnswer.self)

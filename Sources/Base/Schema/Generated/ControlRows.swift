@@ -115,6 +115,9 @@ package enum AuditKind: UInt32, CaseIterable, Sendable {
     case accountTokenRevoked = 43
     case quarantineReleased = 60
     case quarantineDeleted = 61
+    case accountContained = 620
+    case scimTokenCreated = 621
+    case scimTokenRevoked = 622
     case backupsScheduled = 110
     case backupsOff = 111
 }
@@ -985,13 +988,15 @@ package struct AccountRow: Message {
     /// The quota of the account's drive, in bytes. If absent, the cluster's default applies.
     package var byteCountMax: UInt64?
     package var hasSecondFactor: Bool
+    /// Set if the account has ever been contained.
+    package var containment: Containment?
     package var created: UInt64
     package var revision: UInt64
 
     package init(
         name: String, displayName: String, email: String? = nil, status: AccountStatus,
-        isAdministrator: Bool, byteCountMax: UInt64? = nil, hasSecondFactor: Bool, created: UInt64,
-        revision: UInt64
+        isAdministrator: Bool, byteCountMax: UInt64? = nil, hasSecondFactor: Bool,
+        containment: Containment? = nil, created: UInt64, revision: UInt64
     ) {
         self.name = name
         self.displayName = displayName
@@ -1000,6 +1005,7 @@ package struct AccountRow: Message {
         self.isAdministrator = isAdministrator
         self.byteCountMax = byteCountMax
         self.hasSecondFactor = hasSecondFactor
+        self.containment = containment
         self.created = created
         self.revision = revision
     }
@@ -1018,6 +1024,9 @@ package struct AccountRow: Message {
         isAdministrator = unsafe c.pointee.is_administrator != 0
         byteCountMax = unsafe c.pointee.has_byte_count_max != 0 ? c.pointee.byte_count_max : nil
         hasSecondFactor = unsafe c.pointee.has_second_factor != 0
+        containment =
+            unsafe try c.pointee.containment != nil
+            ? Containment(Native(c.pointee.containment)) : nil
         created = unsafe c.pointee.created
         revision = unsafe c.pointee.revision
     }
@@ -1037,6 +1046,10 @@ package struct AccountRow: Message {
             unsafe c.pointee.byte_count_max = byteCountMax
         }
         unsafe c.pointee.has_second_factor = hasSecondFactor ? 1 : 0
+        if let containment {
+            unsafe c.pointee.containment = try containment.fill(arena).bound(
+                to: Cairn__Containment.self)
+        }
         unsafe c.pointee.created = created
         unsafe c.pointee.revision = revision
         return unsafe Native(c)

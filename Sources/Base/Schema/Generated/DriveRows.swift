@@ -14,6 +14,7 @@ package enum JobKind: UInt32, CaseIterable, Sendable {
     case embed = 7
     case ocr = 8
     case maintenance = 9
+    case alert = 120
 }
 
 package enum ItemKind: UInt32, CaseIterable, Sendable {
@@ -129,6 +130,8 @@ package enum SecurityEvent: UInt32, CaseIterable, Sendable {
     case tokenCreated = 5
     /// The owner is an administrator, and scheduled backups are overdue or failing.
     case backupsOverdue = 110
+    /// The notification has a security alert, from format version 6 on.
+    case alert = 620
 }
 
 /// A drive as a whole.
@@ -178,6 +181,8 @@ package struct DriveRow: Message {
     /// The last notification that a digest mail has covered, and the time of the last such mail.
     package var noticeMailed: UInt64?
     package var digestTime: UInt64?
+    /// Recent security alerts, and events that may lead to one. At most 16 items.
+    package var alertTallies: [AlertTally]
     /// The sequences of the next and the oldest audit row about downloads through share links.
     package var downloadNext: UInt64?
     package var downloadFirst: UInt64?
@@ -212,11 +217,11 @@ package struct DriveRow: Message {
         deliveryCount: UInt64? = nil, sharedCount: UInt64? = nil, auditNext: UInt64? = nil,
         auditFirst: UInt64? = nil, noticeNext: UInt64? = nil, noticeFirst: UInt64? = nil,
         noticeSeen: UInt64? = nil, mutedNotices: MutedNotices? = nil, noticeMailed: UInt64? = nil,
-        digestTime: UInt64? = nil, downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil,
-        requestCount: UInt64? = nil, changeRaised: UInt64? = nil, deleted: UInt64? = nil,
-        fees: UInt64? = nil, infectedCount: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
-        abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil,
-        trimmedTime: UInt64? = nil, jobQueues: [JobQueue] = []
+        digestTime: UInt64? = nil, alertTallies: [AlertTally] = [], downloadNext: UInt64? = nil,
+        downloadFirst: UInt64? = nil, requestCount: UInt64? = nil, changeRaised: UInt64? = nil,
+        deleted: UInt64? = nil, fees: UInt64? = nil, infectedCount: UInt64? = nil,
+        abandonedByOwner: AbandonedBytes? = nil, abandonedByOthers: AbandonedBytes? = nil,
+        uploadCheck: [UInt8]? = nil, trimmedTime: UInt64? = nil, jobQueues: [JobQueue] = []
     ) {
         self.owner = owner
         self.created = created
@@ -243,6 +248,7 @@ package struct DriveRow: Message {
         self.mutedNotices = mutedNotices
         self.noticeMailed = noticeMailed
         self.digestTime = digestTime
+        self.alertTallies = alertTallies
         self.downloadNext = downloadNext
         self.downloadFirst = downloadFirst
         self.requestCount = requestCount
@@ -288,6 +294,10 @@ package struct DriveRow: Message {
             ? MutedNotices(Native(c.pointee.muted_notices)) : nil
         noticeMailed = unsafe c.pointee.has_notice_mailed != 0 ? c.pointee.notice_mailed : nil
         digestTime = unsafe c.pointee.has_digest_time != 0 ? c.pointee.digest_time : nil
+        alertTallies = unsafe try readList(
+            c.pointee.alert_tallies, count: c.pointee.n_alert_tallies, max: 16,
+            "DriveRow.alert_tallies"
+        ) { item throws(SchemaError) in unsafe try AlertTally(Native(item)) }
         downloadNext = unsafe c.pointee.has_download_next != 0 ? c.pointee.download_next : nil
         downloadFirst = unsafe c.pointee.has_download_first != 0 ? c.pointee.download_first : nil
         requestCount = unsafe c.pointee.has_request_count != 0 ? c.pointee.request_count : nil
@@ -381,6 +391,11 @@ package struct DriveRow: Message {
         if let digestTime {
             unsafe c.pointee.has_digest_time = 1
             unsafe c.pointee.digest_time = digestTime
+        }
+        unsafe (c.pointee.alert_tallies, c.pointee.n_alert_tallies) = try arena.list(
+            alertTallies, max: 16, "DriveRow.alert_tallies"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__AlertTally.self)
         }
         if let downloadNext {
             unsafe c.pointee.has_download_next = 1
@@ -2957,11 +2972,13 @@ package struct NoticeRow: Message {
     package var detail: String?
     /// The notification has got a mail of its own, so digests leave it out.
     package var hasOwnMail: Bool?
+    package var alert: Alert?
 
     package init(
         kind: NoticeKind, time: UInt64, user: UInt64? = nil, drive: UInt64? = nil,
         item: UInt64? = nil, name: String? = nil, comment: UInt64? = nil,
-        event: SecurityEvent? = nil, detail: String? = nil, hasOwnMail: Bool? = nil
+        event: SecurityEvent? = nil, detail: String? = nil, hasOwnMail: Bool? = nil,
+        alert: Alert? = nil
     ) {
         self.kind = kind
         self.time = time
@@ -2973,6 +2990,7 @@ package struct NoticeRow: Message {
         self.event = event
         self.detail = detail
         self.hasOwnMail = hasOwnMail
+        self.alert = alert
     }
 
     package static let layout = unsafe Layout(cairn__notice_row__init)
@@ -2995,6 +3013,7 @@ package struct NoticeRow: Message {
             unsafe try c.pointee.detail != nil
             ? readText(c.pointee.detail, max: 255, "NoticeRow.detail") : nil
         hasOwnMail = unsafe c.pointee.has_has_own_mail != 0 ? c.pointee.has_own_mail != 0 : nil
+        alert = unsafe try c.pointee.alert != nil ? Alert(Native(c.pointee.alert)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -3030,6 +3049,9 @@ package struct NoticeRow: Message {
         if let hasOwnMail {
             unsafe c.pointee.has_has_own_mail = 1
             unsafe c.pointee.has_own_mail = hasOwnMail ? 1 : 0
+        }
+        if let alert {
+            unsafe c.pointee.alert = try alert.fill(arena).bound(to: Cairn__Alert.self)
         }
         return unsafe Native(c)
     }

@@ -71,6 +71,7 @@ extension Transaction {
         guard before.status != .deleted else { throw refusal(.accountDeleted, set.account) }
         var account = before
         account.status = set.status
+        if set.status == .active { account.containment?.end(at: time) }
         if set.status != .active { try removeTokens(of: set.account) { $0.kind != .administrator } }
         if set.status == .deleted { try erase(&account, set.account) }
         try replace(before, with: account, set.account)
@@ -85,6 +86,7 @@ extension Transaction {
         account.hasSecondFactor = false
         remove(ControlKeys.credentials(number))
         remove(ControlKeys.login(number))
+        try replaceProvisioned(.user, number, with: nil)
         try removeTokens(of: number) { _ in true }
         for group in try groups(of: number) { try removeMember(number, of: group) }
     }
@@ -132,6 +134,10 @@ extension Transaction {
     func replace(
         _ before: AccountRow?, with account: AccountRow, _ number: UInt64
     ) throws(Failure) {
+        if account.isAdministrator, before?.isAdministrator != true, cluster.administratorCount > 0
+        {
+            try raise(Alert(kind: .newAdministrator, time: time, account: number))
+        }
         let wasActing = before?.isActingAdministrator ?? false
         if account.isActingAdministrator, !wasActing { cluster.administratorCount += 1 }
         if wasActing, !account.isActingAdministrator {

@@ -45,6 +45,7 @@ extension Transaction {
         }
         replace(index(of: group, remove.group), with: [])
         self.remove(ControlKeys.group(remove.group))
+        try replaceProvisioned(.group, remove.group, with: nil)
         cluster.groupCount -= 1
         return try record(.groupRemoved, remove.group, name: group.name)
     }

@@ -62,7 +62,12 @@ extension Transaction {
                 try count(attempt.hasSucceeded, in: &login)
             }
         try put(login, of: attempt.account)
+        try detectSpraying(attempt)
         guard let until else { return ControlAnswer(number: attempt.account) }
+        try raise(
+            Alert(
+                kind: .accountLocked, time: time, account: attempt.account, address: attempt.network
+            ))
         var answer = try record(.accountLocked, attempt.account, name: account.name, value: until)
         answer.lockedUntil = until
         return answer

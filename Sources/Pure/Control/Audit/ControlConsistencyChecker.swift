@@ -10,7 +10,7 @@ package final class ControlConsistencyChecker {
     private static let indexes: [ControlKeys.Table] = [
         .nodeName, .nodeKey, .certificate, .tokenHash, .tokenExpiry, .moving, .accountName,
         .accountEmail, .accountDomain, .groupName, .membership, .accountTokenHash,
-        .accountTokenExpiry, .answered, .selfService,
+        .accountTokenExpiry, .answered, .selfService, .provisionedName,
     ]
 
     package private(set) var problems: [String] = []
@@ -44,6 +44,8 @@ package final class ControlConsistencyChecker {
         try auditAccounts()
         try auditGroups()
         try auditTrail()
+        try auditAlerts()
+        try auditProvisioned()
         try forEach(.request) { (key, row: ControlRequestRow) throws(Failure) in
             try expect([Pair(key: ControlKeys.answered(row.time, key), value: [])])
         }

@@ -71,6 +71,8 @@ extension ControlErrorCode {
         case .accountNotActive: "account_not_active"
         case .accountLocked: "account_locked"
         case .lastAdministrator: "last_administrator"
+        case .accountContained: "account_contained"
+        case .administratorProtected: "administrator_protected"
         case .tooManyAccounts: "too_many_accounts"
         case .displayNameMalformed: "display_name_malformed"
         case .emailMalformed: "email_malformed"
@@ -252,6 +254,11 @@ extension ControlError: CustomStringConvertible {
         case .readLimit: "the request would read more than \(limit) rows; ask for less at once"
         case .tooManyDomains: "there are \(limit) domains, the most allowed; remove some"
         case .noAccountToken: "this token has expired or was revoked; log in again"
+        case .accountContained:
+            "\(account) is contained; release it with `cairn admin user contain --undo`"
+        case .administratorProtected:
+            "\(account) is an administrator, which provisioning can't take over; change it with "
+                + "`cairn admin user set`"
         case .tooManyAccountTokens:
             "\(account) has \(limit) tokens, the most allowed; revoke some"
         case .requestReused:

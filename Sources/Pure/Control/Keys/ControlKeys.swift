@@ -41,6 +41,11 @@ internal import Schema
 ///    42  cluster key                          → ClusterKeyRow
 ///    43  self-service     | audit sequence    → nothing
 ///   110  backup schedule                      → BackupScheduleRow
+///   120  alert            | kind (1) | sequence → AlertRow
+///   121  alert log                            → AlertLogRow
+///   122  suspect networks                     → SuspectNetworksRow
+///   123  provisioned      | kind (1) | number → ProvisionedRow; kind 0 has the token's SHA-256
+///   124  provisioned name | kind (1) | 0 and folded name, or 1 and external id → number
 enum ControlKeys {
     enum Table: UInt8, CaseIterable {
         case cluster = 0
@@ -80,6 +85,11 @@ enum ControlKeys {
         case clusterKey = 42
         case selfService = 43
         case backupSchedule = 110
+        case alert = 120
+        case alertLog = 121
+        case suspectNetworks = 122
+        case provisioned = 123
+        case provisionedName = 124
     }
 
     static let cluster = table(.cluster)

@@ -70,7 +70,7 @@ enum Names {
             decoding: text.utf8.map { 0x41...0x5a ~= $0 ? $0 + 0x20 : $0 }, as: UTF8.self)
     }
 
-    private static func isLetterOrDigit(_ byte: UInt8) -> Bool {
+    static func isLetterOrDigit(_ byte: UInt8) -> Bool {
         0x61...0x7a ~= byte || 0x30...0x39 ~= byte
     }
 }

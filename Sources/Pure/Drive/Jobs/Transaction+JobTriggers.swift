@@ -19,7 +19,7 @@ extension Transaction {
         case .text: entry.wantsText(name: name)
         case .ocr: entry.wantsOCR(name: name)
         case .embed: entry.wantsVectors(of: queue(of: kind).generation, name: name)
-        case .edit, .mail, .push, .maintenance: false
+        case .edit, .mail, .push, .alert, .maintenance: false
         }
     }
 

@@ -34,6 +34,9 @@ extension Files {
 
     /// Describes a notification in one line, without a full stop.
     package func sentence(for notice: NoticeRow) async -> String {
+        if let alert = notice.alert {
+            return "Security alert: \(await authenticator.describe(alert).text)"
+        }
         var user = "A user"
         if let id = notice.user.map(AccountID.init(rawValue:)) {
             user = await directory.name(of: id)
@@ -81,6 +84,7 @@ extension NoticeRow {
         case .twoFactorDisabled: "Two-factor authentication was turned off"
         case .tokenCreated: "The access token \"\(name ?? "")\" was created"
         case .backupsOverdue: "Backups are overdue or failing; see the Administration page"
+        case .alert: "Security alert"
         case nil: "Your credentials were changed"
         }
     }

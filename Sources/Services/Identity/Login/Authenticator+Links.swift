@@ -34,6 +34,7 @@ extension Authenticator {
         guard let maker = try await account(AccountQuery(account: row.grantedBy)),
             maker.account.row.status == .active, maker.areLinksForbidden != true
         else { throw Self.noLink }
+        if maker.account.row.wasSuspect(at: row.granted) { throw Self.noLink }
         link.groups = maker.groups.map { ActorGroup(group: $0.group) }
         link.domain = maker.domain
         return Link(

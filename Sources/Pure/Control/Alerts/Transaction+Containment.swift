@@ -1,0 +1,49 @@
+internal import KeyValue
+package import Schema
+
+// Containing an account that may have been taken over.
+//
+// 1. The account is disabled, which suspends its links. It loses its password and all its tokens.
+// 2. Only an administrator can enable it again. An identity provider can't.
+// 3. The links that it created during the takeover never work again.
+extension Transaction {
+    private static let suspectPeriodCountMax = 8
+
+    func containAccount(_ contain: ContainAccount) throws(Failure) -> ControlAnswer {
+        guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
+        let before = try account(contain.account)
+        var periods = before.containment?.periods ?? []
+        // The period stays open, because a request that was admitted may still create a link.
+        var period = SuspectPeriod(since: min(contain.since, time), until: .max)
+        if before.isContained || periods.count >= Self.suspectPeriodCountMax,
+            let last = periods.popLast()
+        {
+            period.since = min(period.since, last.since)
+        }
+        var account = before
+        account.status = .disabled
+        account.containment = Containment(isActive: true, periods: periods + [period])
+        try replace(before, with: account, contain.account)
+        try removeTokens(of: contain.account) { _ in true }
+        var credentials = try credentials(of: contain.account)
+        credentials.password = nil
+        try put(credentials, of: contain.account)
+        return try record(.accountContained, contain.account, name: account.name)
+    }
+}
+
+extension Containment {
+    mutating func end(at time: UInt64) {
+        isActive = false
+        for index in periods.indices { periods[index].until = min(periods[index].until, time) }
+    }
+}
+
+extension AccountRow {
+    package var isContained: Bool { containment?.isActive == true }
+
+    /// Whether an intruder may have used the account at this time.
+    package func wasSuspect(at time: UInt64) -> Bool {
+        containment?.periods.contains { $0.since <= time && time <= $0.until } == true
+    }
+}

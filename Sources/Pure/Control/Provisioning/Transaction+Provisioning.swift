@@ -1,0 +1,152 @@
+internal import KeyValue
+internal import Schema
+
+// Accounts and groups that an identity provider manages.
+//
+// 1. The provider has its own names, such as "Ann.Lee@example.org". Cairn's name is derived when the
+//    account is created, and then stays, because clients and scripts use it.
+// 2. Only an external id identifies a person. A new user never gets an existing account because of
+//    a matching name or email address.
+// 3. Deactivating or deleting a user disables the account and revokes all its tokens. Files stay.
+// 4. The provider can't change a local administrator, or the identity of any administrator. So its
+//    token doesn't lead to control of the cluster.
+extension Transaction {
+    func provision(_ command: Provision) throws(Failure) -> ControlAnswer {
+        guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
+        switch command.step {
+        case .setToken(let set):
+            guard let hash = set.hash else {
+                remove(ControlKeys.provisioningToken)
+                return try record(.scimTokenRevoked)
+            }
+            put(bytes: [UInt8](hash), at: ControlKeys.provisioningToken)
+            return try record(.scimTokenCreated)
+        case .put(var put):
+            _ = try Names.checked(display: put.row.name)
+            put.row.isRemoved = nil
+            return try put.kind == .user ? provisionUser(put) : provisionGroup(put)
+        case .remove(let remove):
+            return try remove.kind == .user
+                ? deprovisionUser(remove.number) : removeGroup(RemoveGroup(group: remove.number))
+        }
+    }
+
+    // MARK: Users
+
+    private func provisionUser(_ put: PutProvisioned) throws(Failure) -> ControlAnswer {
+        if let number = put.number { try requireVisible(.user, number) }
+        let known = try put.number == nil ? returningUser(put.row.externalId) : put.number
+        try requireUnique(put.row, .user, known)
+        let displayName = put.displayName ?? put.row.name
+        let answer: ControlAnswer
+        if let known {
+            try requireManageable(known, as: put.row.externalId)
+            answer = try updateAccount(
+                UpdateAccount(
+                    account: known, revision: put.revision, displayName: displayName,
+                    email: put.email ?? ""))
+        } else {
+            answer = try createAccount(
+                CreateAccount(
+                    name: freeName(for: put.row.name, .user), displayName: displayName,
+                    email: put.email, isAdministrator: false))
+        }
+        let number = answer.number ?? 0
+        try replaceProvisioned(.user, number, with: put.row)
+        try setActive(put.isActive != false, number)
+        return answer
+    }
+
+    /// The account that a new user already has, because the provider had deleted that user.
+    private func returningUser(_ externalID: String?) throws(Failure) -> UInt64? {
+        guard let externalID, let number = try number(.user, externalID: externalID) else {
+            return nil
+        }
+        return try provisionedRow(.user, number).map { $0.isRemoved == true } ?? true ? number : nil
+    }
+
+    private func deprovisionUser(_ number: UInt64) throws(Failure) -> ControlAnswer {
+        var row = try requireVisible(.user, number).row
+        try requireManageable(number, as: row.externalId)
+        (row.isRemoved, row.attributes) = (true, nil)
+        try replaceProvisioned(.user, number, with: row)
+        for group in try groups(of: number) { try removeMember(number, of: group) }
+        // The provider may give the address to another person.
+        let answer = try updateAccount(UpdateAccount(account: number, email: ""))
+        try setActive(false, number)
+        return answer
+    }
+
+    private func setActive(_ isActive: Bool, _ number: UInt64) throws(Failure) {
+        if isActive, try account(number).isContained { throw refusal(.accountContained, number) }
+        if !isActive { try removeTokens(of: number) { _ in true } }
+        beginPart()
+        _ = try setAccountStatus(
+            SetAccountStatus(account: number, status: isActive ? .active : .disabled))
+    }
+
+    /// Enforces invariant 4.
+    private func requireManageable(_ number: UInt64, as externalID: String?) throws(Failure) {
+        guard try account(number).isAdministrator else { return }
+        guard let row = try provisionedRow(.user, number), row.externalId == externalID else {
+            throw refusal(.administratorProtected, number)
+        }
+    }
+
+    // MARK: Groups
+
+    private func provisionGroup(_ put: PutProvisioned) throws(Failure) -> ControlAnswer {
+        try requireUnique(put.row, .group, put.number)
+        let answer: ControlAnswer
+        if let number = put.number {
+            var update = UpdateGroup(group: number, revision: put.revision)
+            if try requireVisible(.group, number).row.name != put.row.name {
+                update.name = try freeName(for: put.row.name, .group, number)
+            }
+            answer = try updateGroup(update)
+        } else {
+            answer = try createGroup(
+                CreateGroup(name: freeName(for: put.row.name, .group), notes: ""))
+        }
+        let number = answer.number ?? 0
+        try replaceProvisioned(.group, number, with: put.row)
+        let added = put.members.filter(\.isMember).map { AccountNumber(account: $0.account) }
+        let removed = put.members.filter { !$0.isMember }.map { AccountNumber(account: $0.account) }
+        for member in added { try requireVisible(.user, member.account) }
+        beginPart()
+        _ = try removeMembers(RemoveMembers(group: number, accounts: removed))
+        beginPart()
+        _ = try addMembers(AddMembers(group: number, accounts: added))
+        return answer
+    }
+
+    // MARK: Names
+
+    private func requireUnique(_ row: ProvisionedRow, _ kind: ProvisionedKind, _ own: UInt64?)
+        throws(Failure)
+    {
+        if let other = try number(kind, name: row.name), other != own {
+            throw refusal(.nameTaken, other, name: row.name)
+        }
+        if let id = row.externalId, let other = try number(kind, externalID: id), other != own {
+            throw refusal(.nameTaken, other, name: id)
+        }
+    }
+
+    /// Derives an unused name: "ann.lee" or "ann.lee-2" from "Ann.Lee@example.org".
+    private func freeName(for wanted: String, _ kind: ProvisionedKind, _ own: UInt64? = nil)
+        throws(Failure) -> String
+    {
+        let words = Names.lowercased(wanted).utf8.prefix { $0 != UInt8(ascii: "@") }
+            .drop { !Names.isLetterOrDigit($0) }
+            .split { !Names.isLetterOrDigit($0) && !"._".utf8.contains($0) }
+        var stem = String(
+            decoding: Array(words.joined(separator: "-".utf8)).prefix(40), as: UTF8.self)
+        // Commands take a name of digits for an id.
+        if stem.isEmpty || UInt64(stem) != nil { stem = (kind == .user ? "user" : "group") + stem }
+        for name in [stem] + (2...20).map({ "\(stem)-\($0)" }) {
+            if try number(at: ControlKeys.localName(kind, name)) ?? own == own { return name }
+        }
+        return "\(stem)-\(revision)"
+    }
+}

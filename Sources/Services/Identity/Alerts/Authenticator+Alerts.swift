@@ -1,0 +1,55 @@
+internal import Cluster
+internal import Control
+internal import KeyValue
+package import Schema
+package import World
+
+/// An alert as users and administrators see it.
+package struct SecurityAlert: Sendable {
+    /// A stable name for programs, such as `mass_change`.
+    package let kind: String
+    package let text: String
+    package let time: WallTime
+    package let user: (id: AccountID, name: String)?
+    package let since: WallTime?
+    package let count: UInt64?
+    /// The folder to rewind. Only its owner is told.
+    package let folder: (drive: DriveID, number: UInt64)?
+}
+
+// Raising and listing security alerts.
+extension Authenticator {
+    /// Stores an alert, unless it repeats one of the last hour. Its notifications follow.
+    package func raise(_ alert: Alert) async throws {
+        try await requireFormatVersion(FormatVersion.teams)
+        _ = try await command(.changeAlerts(ChangeAlerts(step: .raise(alert))), from: .cluster)
+    }
+
+    /// Lists the stored alerts, newest first.
+    package func listAlerts(for caller: Caller) async throws -> [SecurityAlert] {
+        try caller.requireAdministrator()
+        try await requireFormatVersion(FormatVersion.teams)
+        guard case .alerts(let found) = try await query(.alerts(AlertsQuery(after: 0))) else {
+            throw ControlError(code: .malformed)
+        }
+        var alerts: [SecurityAlert] = []
+        for row in found.alerts.reversed() { alerts.append(await describe(row.alert)) }
+        return alerts
+    }
+
+    /// Alerts show unique names, because an intruder can choose any display name.
+    package func describe(_ alert: Alert) async -> SecurityAlert {
+        func name(of account: UInt64?) async -> String? {
+            guard let account, account != 0 else { return nil }
+            return await directory.userName(of: AccountID(rawValue: account))
+        }
+        let user = await name(of: alert.account)
+        return SecurityAlert(
+            kind: alert.kind.name,
+            text: alert.sentence(user: user, owner: await name(of: alert.owner)),
+            time: WallTime(stored: alert.time),
+            user: user.map { (AccountID(rawValue: alert.account ?? 0), $0) },
+            since: alert.since.map { WallTime(stored: $0) }, count: alert.count,
+            folder: alert.item.map { (DriveID(rawValue: alert.drive ?? 0), $0) })
+    }
+}
