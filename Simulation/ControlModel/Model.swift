@@ -173,6 +173,7 @@ package struct Model {
         switch body {
         case .initCluster: throw Refusal(.clusterExists)
         case .restoreCluster: throw Refusal(.forbidden)  // never sent here
+        case .createTeam, .updateTeam: throw Refusal(.malformed)  // never sent here
         case .recordReview, .changeBackupSchedule: throw Refusal(.malformed)  // never sent here
         case .createClusterKey(let command): create(command)
         case .changeAlerts, .containAccount, .provision: throw Refusal(.malformed)  // never sent here

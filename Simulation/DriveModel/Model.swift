@@ -345,6 +345,7 @@ package struct Model {
         case .putDevice(let put): return try self.put(put)
         case .recordSync(let sync): return try record(sync)
         case .removeDevice(let remove): return try self.remove(remove)
+        case .appointManager: throw Refusal(code: .noDrive)  // The model has no team drives.
         case .requestAccess: return DriveResult()
         // `NoticeJobTests` covers this operation.
         case .changeNotices: throw Refusal(code: .malformed)

@@ -144,6 +144,7 @@ final class ShardChecker: @unchecked Sendable {
         case .transaction(let transaction): drive = transaction.drive
         case .createDrive(let create): drive = create.drive
         case .setQuota(let set): drive = set.drive
+        case .setTeam(let set): drive = set.drive
         case .deliver(let delivery):
             drive = delivery.drive
             let saidAt = saidAt[delivery.source]?[drive] ?? []
@@ -279,7 +280,7 @@ final class ShardChecker: @unchecked Sendable {
         guard model != nil else { return DriveAnswer(refused: DriveError(code: .noDrive)) }
         switch command.body {
         // No caller in the simulation deletes a drive.
-        case .createDrive, .deleteDrive, .openSlots, .stepSlot, .importRows, .job: break
+        case .createDrive, .deleteDrive, .openSlots, .stepSlot, .importRows, .job, .setTeam: break
         case .setQuota(let set): model?.byteCountMax = set.byteCountMax
         case .sweep:
             model?.sweep(time: time, leaving: left)

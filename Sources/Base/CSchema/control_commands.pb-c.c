@@ -331,6 +331,18 @@ void   cairn__remove_members__init
   static const Cairn__RemoveMembers init_value = CAIRN__REMOVE_MEMBERS__INIT;
   *message = init_value;
 }
+void   cairn__create_team__init
+                     (Cairn__CreateTeam         *message)
+{
+  static const Cairn__CreateTeam init_value = CAIRN__CREATE_TEAM__INIT;
+  *message = init_value;
+}
+void   cairn__update_team__init
+                     (Cairn__UpdateTeam         *message)
+{
+  static const Cairn__UpdateTeam init_value = CAIRN__UPDATE_TEAM__INIT;
+  *message = init_value;
+}
 void   cairn__put_domain__init
                      (Cairn__PutDomain         *message)
 {
@@ -355,7 +367,7 @@ void   cairn__control_error__init
   static const Cairn__ControlError init_value = CAIRN__CONTROL_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[60] =
+static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[62] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1043,6 +1055,30 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    500,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, create_team),
+    &cairn__create_team__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    501,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, update_team),
+    &cairn__update_team__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     620,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1078,25 +1114,26 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__control_command__number_ranges[6 + 1] =
+static const ProtobufCIntRange cairn__control_command__number_ranges[7 + 1] =
 {
   { 1, 0 },
   { 60, 50 },
   { 70, 52 },
   { 100, 53 },
   { 110, 56 },
-  { 620, 57 },
-  { 0, 60 }
+  { 500, 57 },
+  { 620, 59 },
+  { 0, 62 }
 };
 const ProtobufCMessageDescriptor cairn__control_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlCommand),
-  60,
+  62,
   cairn__control_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  6,  cairn__control_command__number_ranges,
+  7,  cairn__control_command__number_ranges,
   (ProtobufCMessageInit) cairn__control_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4057,6 +4094,130 @@ const ProtobufCMessageDescriptor cairn__remove_members__descriptor =
   (ProtobufCMessageInit) cairn__remove_members__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor cairn__create_team__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CreateTeam, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__CreateTeam, manager),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__CreateTeam, has_byte_count_max),
+    offsetof(Cairn__CreateTeam, byte_count_max),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__CreateTeam, has_account),
+    offsetof(Cairn__CreateTeam, account),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__create_team__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__create_team__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__CreateTeam),
+  4,
+  cairn__create_team__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__create_team__number_ranges,
+  (ProtobufCMessageInit) cairn__create_team__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__update_team__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__UpdateTeam, team),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__UpdateTeam, has_byte_count_max),
+    offsetof(Cairn__UpdateTeam, byte_count_max),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__UpdateTeam, has_is_deleted),
+    offsetof(Cairn__UpdateTeam, is_deleted),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__update_team__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__update_team__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__UpdateTeam),
+  3,
+  cairn__update_team__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__update_team__number_ranges,
+  (ProtobufCMessageInit) cairn__update_team__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor cairn__put_domain__field_descriptors[3] =
 {
   {
@@ -4354,7 +4515,7 @@ const ProtobufCMessageDescriptor cairn__control_error__descriptor =
   (ProtobufCMessageInit) cairn__control_error__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[89] =
+static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[90] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4443,20 +4604,21 @@ static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number
   { NULL, NULL, 85 }, /* CODE_SIZE */
   { NULL, NULL, 100 }, /* CODE_SIZE */
   { NULL, NULL, 110 }, /* CODE_SIZE */
+  { NULL, NULL, 500 }, /* CODE_SIZE */
   { NULL, NULL, 620 }, /* CODE_SIZE */
   { NULL, NULL, 621 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__control_error_code__value_ranges[] = {
-{1, 0},{100, 85},{110, 86},{620, 87},{0, 89}
+{1, 0},{100, 85},{110, 86},{500, 87},{620, 88},{0, 90}
 };
 const ProtobufCEnumDescriptor cairn__control_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  89,
+  90,
   cairn__control_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  4,
+  5,
   cairn__control_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -127,6 +127,12 @@ void   cairn__account_row__init
   static const Cairn__AccountRow init_value = CAIRN__ACCOUNT_ROW__INIT;
   *message = init_value;
 }
+void   cairn__team_mark__init
+                     (Cairn__TeamMark         *message)
+{
+  static const Cairn__TeamMark init_value = CAIRN__TEAM_MARK__INIT;
+  *message = init_value;
+}
 void   cairn__account_token_row__init
                      (Cairn__AccountTokenRow         *message)
 {
@@ -1698,7 +1704,7 @@ const ProtobufCMessageDescriptor cairn__placement_change_row__descriptor =
   (ProtobufCMessageInit) cairn__placement_change_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[10] =
+static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1810,6 +1816,18 @@ static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[10] 
   },
   {
     NULL, /* CODE_SIZE */
+    500,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AccountRow, team),
+    &cairn__team_mark__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     620,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1821,22 +1839,67 @@ static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[10] 
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__account_row__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__account_row__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 620, 9 },
-  { 0, 10 }
+  { 500, 9 },
+  { 620, 10 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__account_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__AccountRow),
-  10,
+  11,
   cairn__account_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__account_row__number_ranges,
+  3,  cairn__account_row__number_ranges,
   (ProtobufCMessageInit) cairn__account_row__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__team_mark__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__TeamMark, first_manager),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__TeamMark, changed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__team_mark__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__team_mark__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__TeamMark),
+  2,
+  cairn__team_mark__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__team_mark__number_ranges,
+  (ProtobufCMessageInit) cairn__team_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__account_token_row__field_descriptors[8] =
@@ -2797,7 +2860,7 @@ const ProtobufCEnumDescriptor cairn__account_token_kind__descriptor =
   cairn__account_token_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[50] =
+static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[53] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -2846,21 +2909,24 @@ static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[50] =
   { NULL, NULL, 61 }, /* CODE_SIZE */
   { NULL, NULL, 110 }, /* CODE_SIZE */
   { NULL, NULL, 111 }, /* CODE_SIZE */
+  { NULL, NULL, 500 }, /* CODE_SIZE */
+  { NULL, NULL, 501 }, /* CODE_SIZE */
+  { NULL, NULL, 502 }, /* CODE_SIZE */
   { NULL, NULL, 620 }, /* CODE_SIZE */
   { NULL, NULL, 621 }, /* CODE_SIZE */
   { NULL, NULL, 622 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__audit_kind__value_ranges[] = {
-{1, 0},{60, 43},{110, 45},{620, 47},{0, 50}
+{1, 0},{60, 43},{110, 45},{500, 47},{620, 50},{0, 53}
 };
 const ProtobufCEnumDescriptor cairn__audit_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  50,
+  53,
   cairn__audit_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  4,
+  5,
   cairn__audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -25,6 +25,18 @@ void   cairn__set_quota__init
   static const Cairn__SetQuota init_value = CAIRN__SET_QUOTA__INIT;
   *message = init_value;
 }
+void   cairn__set_team__init
+                     (Cairn__SetTeam         *message)
+{
+  static const Cairn__SetTeam init_value = CAIRN__SET_TEAM__INIT;
+  *message = init_value;
+}
+void   cairn__appoint_manager__init
+                     (Cairn__AppointManager         *message)
+{
+  static const Cairn__AppointManager init_value = CAIRN__APPOINT_MANAGER__INIT;
+  *message = init_value;
+}
 void   cairn__delete_drive__init
                      (Cairn__DeleteDrive         *message)
 {
@@ -529,7 +541,7 @@ void   cairn__drive_error__init
   static const Cairn__DriveError init_value = CAIRN__DRIVE_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_command__field_descriptors[11] =
+static const ProtobufCFieldDescriptor cairn__drive_command__field_descriptors[12] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -663,23 +675,36 @@ static const ProtobufCFieldDescriptor cairn__drive_command__field_descriptors[11
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    500,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveCommand, body_case),
+    offsetof(Cairn__DriveCommand, set_team),
+    &cairn__set_team__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_command__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__drive_command__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 20, 7 },
   { 400, 10 },
-  { 0, 11 }
+  { 500, 11 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor cairn__drive_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveCommand),
-  11,
+  12,
   cairn__drive_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__drive_command__number_ranges,
+  4,  cairn__drive_command__number_ranges,
   (ProtobufCMessageInit) cairn__drive_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -781,6 +806,130 @@ const ProtobufCMessageDescriptor cairn__set_quota__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__set_quota__number_ranges,
   (ProtobufCMessageInit) cairn__set_quota__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__set_team__field_descriptors[5] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SetTeam, drive),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SetTeam, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SetTeam, first_manager),
+    &cairn__team_manager__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SetTeam, is_closed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SetTeam, changed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__set_team__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor cairn__set_team__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__SetTeam),
+  5,
+  cairn__set_team__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__set_team__number_ranges,
+  (ProtobufCMessageInit) cairn__set_team__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__appoint_manager__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AppointManager, manager),
+    &cairn__team_manager__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AppointManager, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__appoint_manager__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__appoint_manager__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__AppointManager),
+  2,
+  cairn__appoint_manager__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__appoint_manager__number_ranges,
+  (ProtobufCMessageInit) cairn__appoint_manager__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__delete_drive__field_descriptors[1] =
@@ -2012,7 +2161,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[50] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[51] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2614,8 +2763,20 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    500,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, appoint_manager),
+    &cairn__appoint_manager__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[15 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[16 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
@@ -2632,17 +2793,18 @@ static const ProtobufCIntRange cairn__drive_operation__number_ranges[15 + 1] =
   { 320, 44 },
   { 330, 45 },
   { 410, 49 },
-  { 0, 50 }
+  { 500, 50 },
+  { 0, 51 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  50,
+  51,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  15,  cairn__drive_operation__number_ranges,
+  16,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -7210,7 +7372,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[87] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[90] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -7299,18 +7461,21 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[8
   { NULL, NULL, 400 }, /* CODE_SIZE */
   { NULL, NULL, 401 }, /* CODE_SIZE */
   { NULL, NULL, 460 }, /* CODE_SIZE */
+  { NULL, NULL, 500 }, /* CODE_SIZE */
+  { NULL, NULL, 501 }, /* CODE_SIZE */
+  { NULL, NULL, 502 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 59},{80, 60},{110, 63},{130, 64},{200, 67},{220, 68},{300, 73},{310, 75},{320, 78},{330, 82},{400, 84},{460, 86},{0, 87}
+{1, 0},{60, 54},{70, 59},{80, 60},{110, 63},{130, 64},{200, 67},{220, 68},{300, 73},{310, 75},{320, 78},{330, 82},{400, 84},{460, 86},{500, 87},{0, 90}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  87,
+  90,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  14,
+  15,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -3821,7 +3821,7 @@ const ProtobufCMessageDescriptor cairn__listed_object__descriptor =
   (ProtobufCMessageInit) cairn__listed_object__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__trashed_query__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__trashed_query__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3847,21 +3847,34 @@ static const ProtobufCFieldDescriptor cairn__trashed_query__field_descriptors[2]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    500,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__TrashedQuery, has_includes_others),
+    offsetof(Cairn__TrashedQuery, includes_others),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__trashed_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__trashed_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 500, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__trashed_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__TrashedQuery),
-  2,
+  3,
   cairn__trashed_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__trashed_query__number_ranges,
+  2,  cairn__trashed_query__number_ranges,
   (ProtobufCMessageInit) cairn__trashed_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

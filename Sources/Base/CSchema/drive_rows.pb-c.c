@@ -49,6 +49,18 @@ void   cairn__abandoned_bytes__init
   static const Cairn__AbandonedBytes init_value = CAIRN__ABANDONED_BYTES__INIT;
   *message = init_value;
 }
+void   cairn__drive_team__init
+                     (Cairn__DriveTeam         *message)
+{
+  static const Cairn__DriveTeam init_value = CAIRN__DRIVE_TEAM__INIT;
+  *message = init_value;
+}
+void   cairn__team_manager__init
+                     (Cairn__TeamManager         *message)
+{
+  static const Cairn__TeamManager init_value = CAIRN__TEAM_MANAGER__INIT;
+  *message = init_value;
+}
 void   cairn__item_row__init
                      (Cairn__ItemRow         *message)
 {
@@ -277,7 +289,7 @@ void   cairn__notice_row__init
   static const Cairn__NoticeRow init_value = CAIRN__NOTICE_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[38] =
+static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[39] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -725,6 +737,18 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[38] =
   },
   {
     NULL, /* CODE_SIZE */
+    500,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveRow, team),
+    &cairn__drive_team__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     620,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -736,7 +760,7 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[38] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_row__number_ranges[11 + 1] =
+static const ProtobufCIntRange cairn__drive_row__number_ranges[12 + 1] =
 {
   { 1, 0 },
   { 20, 14 },
@@ -748,18 +772,19 @@ static const ProtobufCIntRange cairn__drive_row__number_ranges[11 + 1] =
   { 310, 33 },
   { 400, 35 },
   { 410, 36 },
-  { 620, 37 },
-  { 0, 38 }
+  { 500, 37 },
+  { 620, 38 },
+  { 0, 39 }
 };
 const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRow),
-  38,
+  39,
   cairn__drive_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  11,  cairn__drive_row__number_ranges,
+  12,  cairn__drive_row__number_ranges,
   (ProtobufCMessageInit) cairn__drive_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1182,6 +1207,118 @@ const ProtobufCMessageDescriptor cairn__abandoned_bytes__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__abandoned_bytes__number_ranges,
   (ProtobufCMessageInit) cairn__abandoned_bytes__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__drive_team__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveTeam, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveTeam, n_managers),
+    offsetof(Cairn__DriveTeam, managers),
+    &cairn__team_manager__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveTeam, is_closed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveTeam, changed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__drive_team__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__drive_team__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__DriveTeam),
+  4,
+  cairn__drive_team__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__drive_team__number_ranges,
+  (ProtobufCMessageInit) cairn__drive_team__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__team_manager__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__TeamManager, user),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__TeamManager, has_drive),
+    offsetof(Cairn__TeamManager, drive),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__team_manager__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__team_manager__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__TeamManager),
+  2,
+  cairn__team_manager__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__team_manager__number_ranges,
+  (ProtobufCMessageInit) cairn__team_manager__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__item_row__field_descriptors[5] =
@@ -3540,7 +3677,7 @@ const ProtobufCMessageDescriptor cairn__grant_row__descriptor =
   (ProtobufCMessageInit) cairn__grant_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__shared_row__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__shared_row__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3614,25 +3751,38 @@ static const ProtobufCFieldDescriptor cairn__shared_row__field_descriptors[6] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    500,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__SharedRow, has_is_team),
+    offsetof(Cairn__SharedRow, is_team),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__shared_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__shared_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 500, 6 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__shared_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__SharedRow),
-  6,
+  7,
   cairn__shared_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__shared_row__number_ranges,
+  2,  cairn__shared_row__number_ranges,
   (ProtobufCMessageInit) cairn__shared_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__delivery_row__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__delivery_row__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3670,21 +3820,34 @@ static const ProtobufCFieldDescriptor cairn__delivery_row__field_descriptors[3] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    500,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DeliveryRow, notice),
+    &cairn__notice_row__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__delivery_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__delivery_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 500, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__delivery_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DeliveryRow),
-  3,
+  4,
   cairn__delivery_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__delivery_row__number_ranges,
+  2,  cairn__delivery_row__number_ranges,
   (ProtobufCMessageInit) cairn__delivery_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4995,7 +5158,7 @@ const ProtobufCEnumDescriptor cairn__notice_kind__descriptor =
   cairn__notice_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__security_event__enum_values_by_number[7] =
+static const ProtobufCEnumValue cairn__security_event__enum_values_by_number[8] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -5003,19 +5166,20 @@ static const ProtobufCEnumValue cairn__security_event__enum_values_by_number[7] 
   { NULL, NULL, 4 }, /* CODE_SIZE */
   { NULL, NULL, 5 }, /* CODE_SIZE */
   { NULL, NULL, 110 }, /* CODE_SIZE */
+  { NULL, NULL, 500 }, /* CODE_SIZE */
   { NULL, NULL, 620 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__security_event__value_ranges[] = {
-{1, 0},{110, 5},{620, 6},{0, 7}
+{1, 0},{110, 5},{500, 6},{620, 7},{0, 8}
 };
 const ProtobufCEnumDescriptor cairn__security_event__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  7,
+  8,
   cairn__security_event__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  3,
+  4,
   cairn__security_event__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -175,6 +175,8 @@ extension Transaction {
         case .removeGroup(let command): try removeGroup(command)
         case .addMembers(let command): try addMembers(command)
         case .removeMembers(let command): try removeMembers(command)
+        case .createTeam(let command): try createTeam(command)
+        case .updateTeam(let command): try updateTeam(command)
         case .putDomain(let command): try putDomain(command)
         case .removeDomain(let command): try removeDomain(command)
         }

@@ -65,6 +65,10 @@ package struct Drive: Sendable {
                 try change(set.drive, time: time, on: state, ancestors) { (drive) throws(Failure) in
                     drive.drive.byteCountMax = set.byteCountMax
                 }
+            case .setTeam(let set):
+                try change(set.drive, time: time, on: state, ancestors) { (drive) throws(Failure) in
+                    try drive.setTeam(set)
+                }
             case .deliver(let delivery):
                 try change(
                     delivery.drive, time: time, on: state, ancestors, even: [.unmade, .deleted]
@@ -451,6 +455,7 @@ extension Transaction {
         case .emptyTrash: try emptyTrash()
         case .grantAccess(let grant): try self.grant(grant)
         case .revokeAccess(let revoke): try self.revoke(revoke)
+        case .appointManager(let appoint): try self.appoint(appoint)
         case .putLink(let put): try putLink(put)
         case .removeLink(let remove): try self.remove(remove)
         case .updateGrant(let update): try self.update(update)

@@ -34,7 +34,7 @@ extension DriveError: ServiceErrorConvertible {
         case .locked: .locked
         case .noLock, .tooManyLocks: .conflict
         case .noBucket: .notFound
-        case .bucketNotEmpty: .conflict
+        case .bucketNotEmpty, .lastManager, .tooManyManagers: .conflict
         case .noPart: .notFound
         case .partsChanged: .unavailable
         case .requestReused: .keyReused

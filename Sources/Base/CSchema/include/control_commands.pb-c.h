@@ -74,6 +74,8 @@ typedef struct Cairn__RemoveGroup Cairn__RemoveGroup;
 typedef struct Cairn__AccountNumber Cairn__AccountNumber;
 typedef struct Cairn__AddMembers Cairn__AddMembers;
 typedef struct Cairn__RemoveMembers Cairn__RemoveMembers;
+typedef struct Cairn__CreateTeam Cairn__CreateTeam;
+typedef struct Cairn__UpdateTeam Cairn__UpdateTeam;
 typedef struct Cairn__PutDomain Cairn__PutDomain;
 typedef struct Cairn__RemoveDomain Cairn__RemoveDomain;
 typedef struct Cairn__ControlAnswer Cairn__ControlAnswer;
@@ -152,6 +154,7 @@ typedef enum _Cairn__ControlErrorCode {
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_LAST_ADMINISTRATOR = 67,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_ACCOUNT_CONTAINED = 620,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_ADMINISTRATOR_PROTECTED = 621,
+  CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_IS_TEAM = 500,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_TOO_MANY_ACCOUNTS = 68,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_DISPLAY_NAME_MALFORMED = 69,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_EMAIL_MALFORMED = 70,
@@ -221,6 +224,8 @@ typedef enum {
   CAIRN__CONTROL_COMMAND__BODY_REMOVE_GROUP = 42,
   CAIRN__CONTROL_COMMAND__BODY_ADD_MEMBERS = 43,
   CAIRN__CONTROL_COMMAND__BODY_REMOVE_MEMBERS = 44,
+  CAIRN__CONTROL_COMMAND__BODY_CREATE_TEAM = 500,
+  CAIRN__CONTROL_COMMAND__BODY_UPDATE_TEAM = 501,
   CAIRN__CONTROL_COMMAND__BODY_PUT_DOMAIN = 45,
   CAIRN__CONTROL_COMMAND__BODY_REMOVE_DOMAIN = 46,
   CAIRN__CONTROL_COMMAND__BODY_RESTORE_CLUSTER = 47,
@@ -304,6 +309,8 @@ struct  Cairn__ControlCommand
     Cairn__RemoveGroup *remove_group;
     Cairn__AddMembers *add_members;
     Cairn__RemoveMembers *remove_members;
+    Cairn__CreateTeam *create_team;
+    Cairn__UpdateTeam *update_team;
     Cairn__PutDomain *put_domain;
     Cairn__RemoveDomain *remove_domain;
     Cairn__RestoreCluster *restore_cluster;
@@ -1296,6 +1303,47 @@ struct  Cairn__RemoveMembers
     , 0, 0,NULL }
 
 
+struct  Cairn__CreateTeam
+{
+  ProtobufCMessage base;
+  /*
+   * The name, without "team:". At most 253 bytes.
+   */
+  char *name;
+  uint64_t manager;
+  protobuf_c_boolean has_byte_count_max;
+  uint64_t byte_count_max;
+  /*
+   * The account that becomes the team. Its user is removed, and its drive stays.
+   */
+  protobuf_c_boolean has_account;
+  uint64_t account;
+};
+#define CAIRN__CREATE_TEAM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__create_team__descriptor) \
+    , NULL, 0, 0, 0, 0, 0 }
+
+
+/*
+ * Updates a team. Absent fields are left unchanged.
+ */
+struct  Cairn__UpdateTeam
+{
+  ProtobufCMessage base;
+  uint64_t team;
+  protobuf_c_boolean has_byte_count_max;
+  uint64_t byte_count_max;
+  /*
+   * Deletes or restores the team.
+   */
+  protobuf_c_boolean has_is_deleted;
+  protobuf_c_boolean is_deleted;
+};
+#define CAIRN__UPDATE_TEAM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__update_team__descriptor) \
+    , 0, 0, 0, 0, 0 }
+
+
 struct  Cairn__PutDomain
 {
   ProtobufCMessage base;
@@ -1575,6 +1623,12 @@ void   cairn__add_members__init
 /* Cairn__RemoveMembers methods */
 void   cairn__remove_members__init
                      (Cairn__RemoveMembers         *message);
+/* Cairn__CreateTeam methods */
+void   cairn__create_team__init
+                     (Cairn__CreateTeam         *message);
+/* Cairn__UpdateTeam methods */
+void   cairn__update_team__init
+                     (Cairn__UpdateTeam         *message);
 /* Cairn__PutDomain methods */
 void   cairn__put_domain__init
                      (Cairn__PutDomain         *message);
@@ -1751,6 +1805,12 @@ typedef void (*Cairn__AddMembers_Closure)
 typedef void (*Cairn__RemoveMembers_Closure)
                  (const Cairn__RemoveMembers *message,
                   void *closure_data);
+typedef void (*Cairn__CreateTeam_Closure)
+                 (const Cairn__CreateTeam *message,
+                  void *closure_data);
+typedef void (*Cairn__UpdateTeam_Closure)
+                 (const Cairn__UpdateTeam *message,
+                  void *closure_data);
 typedef void (*Cairn__PutDomain_Closure)
                  (const Cairn__PutDomain *message,
                   void *closure_data);
@@ -1824,6 +1884,8 @@ extern const ProtobufCMessageDescriptor cairn__remove_group__descriptor;
 extern const ProtobufCMessageDescriptor cairn__account_number__descriptor;
 extern const ProtobufCMessageDescriptor cairn__add_members__descriptor;
 extern const ProtobufCMessageDescriptor cairn__remove_members__descriptor;
+extern const ProtobufCMessageDescriptor cairn__create_team__descriptor;
+extern const ProtobufCMessageDescriptor cairn__update_team__descriptor;
 extern const ProtobufCMessageDescriptor cairn__put_domain__descriptor;
 extern const ProtobufCMessageDescriptor cairn__remove_domain__descriptor;
 extern const ProtobufCMessageDescriptor cairn__control_answer__descriptor;

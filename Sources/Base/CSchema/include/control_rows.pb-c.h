@@ -36,6 +36,7 @@ typedef struct Cairn__PlacementMember Cairn__PlacementMember;
 typedef struct Cairn__PlacementRow Cairn__PlacementRow;
 typedef struct Cairn__PlacementChangeRow Cairn__PlacementChangeRow;
 typedef struct Cairn__AccountRow Cairn__AccountRow;
+typedef struct Cairn__TeamMark Cairn__TeamMark;
 typedef struct Cairn__AccountTokenRow Cairn__AccountTokenRow;
 typedef struct Cairn__PushSubscription Cairn__PushSubscription;
 typedef struct Cairn__PasswordVerifier Cairn__PasswordVerifier;
@@ -196,6 +197,9 @@ typedef enum _Cairn__AuditKind {
   CAIRN__AUDIT_KIND__AUDIT_KIND_MEMBERS_REMOVED = 37,
   CAIRN__AUDIT_KIND__AUDIT_KIND_DOMAIN_PUT = 38,
   CAIRN__AUDIT_KIND__AUDIT_KIND_DOMAIN_REMOVED = 39,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_TEAM_CREATED = 500,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_TEAM_DELETED = 501,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_TEAM_RESTORED = 502,
   CAIRN__AUDIT_KIND__AUDIT_KIND_CLUSTER_RESTORED = 40,
   CAIRN__AUDIT_KIND__AUDIT_KIND_SHARD_PLACED = 41,
   CAIRN__AUDIT_KIND__AUDIT_KIND_ACCOUNT_TOKEN_CREATED = 42,
@@ -700,12 +704,37 @@ struct  Cairn__AccountRow
    * Set if the account has ever been contained.
    */
   Cairn__Containment *containment;
+  /*
+   * Set if the account is a team, from format version 6 on. Its name then begins with "team:".
+   */
+  Cairn__TeamMark *team;
   uint64_t created;
   uint64_t revision;
 };
 #define CAIRN__ACCOUNT_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__account_row__descriptor) \
-    , NULL, NULL, NULL, CAIRN__ACCOUNT_STATUS__ACCOUNT_STATUS_ACTIVE, 0, 0, 0, 0, NULL, 0, 0 }
+    , NULL, NULL, NULL, CAIRN__ACCOUNT_STATUS__ACCOUNT_STATUS_ACTIVE, 0, 0, 0, 0, NULL, NULL, 0, 0 }
+
+
+/*
+ * A team is an account that owns a team drive, and can't log in. A deleted team is disabled for as
+ * long as it can be restored.
+ */
+struct  Cairn__TeamMark
+{
+  ProtobufCMessage base;
+  /*
+   * The account that manages the drive at first. The drive itself knows its current managers.
+   */
+  uint64_t first_manager;
+  /*
+   * When the team was created, or last deleted or restored.
+   */
+  uint64_t changed;
+};
+#define CAIRN__TEAM_MARK__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__team_mark__descriptor) \
+    , 0, 0 }
 
 
 /*
@@ -1056,6 +1085,9 @@ void   cairn__placement_change_row__init
 /* Cairn__AccountRow methods */
 void   cairn__account_row__init
                      (Cairn__AccountRow         *message);
+/* Cairn__TeamMark methods */
+void   cairn__team_mark__init
+                     (Cairn__TeamMark         *message);
 /* Cairn__AccountTokenRow methods */
 void   cairn__account_token_row__init
                      (Cairn__AccountTokenRow         *message);
@@ -1154,6 +1186,9 @@ typedef void (*Cairn__PlacementChangeRow_Closure)
 typedef void (*Cairn__AccountRow_Closure)
                  (const Cairn__AccountRow *message,
                   void *closure_data);
+typedef void (*Cairn__TeamMark_Closure)
+                 (const Cairn__TeamMark *message,
+                  void *closure_data);
 typedef void (*Cairn__AccountTokenRow_Closure)
                  (const Cairn__AccountTokenRow *message,
                   void *closure_data);
@@ -1223,6 +1258,7 @@ extern const ProtobufCMessageDescriptor cairn__placement_member__descriptor;
 extern const ProtobufCMessageDescriptor cairn__placement_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__placement_change_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__account_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__team_mark__descriptor;
 extern const ProtobufCMessageDescriptor cairn__account_token_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__push_subscription__descriptor;
 extern const ProtobufCMessageDescriptor cairn__password_verifier__descriptor;

@@ -21,6 +21,8 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Cairn__DriveCommand Cairn__DriveCommand;
 typedef struct Cairn__CreateDrive Cairn__CreateDrive;
 typedef struct Cairn__SetQuota Cairn__SetQuota;
+typedef struct Cairn__SetTeam Cairn__SetTeam;
+typedef struct Cairn__AppointManager Cairn__AppointManager;
 typedef struct Cairn__DeleteDrive Cairn__DeleteDrive;
 typedef struct Cairn__DeliverToDrive Cairn__DeliverToDrive;
 typedef struct Cairn__DeliveryPlace Cairn__DeliveryPlace;
@@ -164,6 +166,9 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_REFERENCE = 5,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_BUCKET = 330,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_BUCKET_NOT_EMPTY = 331,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_LAST_MANAGER = 500,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_MANAGER_INVALID = 501,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_MANAGERS = 502,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NOT_A_FOLDER = 6,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NOT_A_FILE = 7,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NAME_EMPTY = 8,
@@ -255,6 +260,7 @@ typedef enum {
   CAIRN__DRIVE_COMMAND__BODY_CREATE_DRIVE = 2,
   CAIRN__DRIVE_COMMAND__BODY_SWEEP = 3,
   CAIRN__DRIVE_COMMAND__BODY_SET_QUOTA = 4,
+  CAIRN__DRIVE_COMMAND__BODY_SET_TEAM = 500,
   CAIRN__DRIVE_COMMAND__BODY_DELIVER = 5,
   CAIRN__DRIVE_COMMAND__BODY_CLEAR = 6,
   CAIRN__DRIVE_COMMAND__BODY_DELETE_DRIVE = 7,
@@ -277,6 +283,7 @@ struct  Cairn__DriveCommand
     Cairn__CreateDrive *create_drive;
     Cairn__SweepDrives *sweep;
     Cairn__SetQuota *set_quota;
+    Cairn__SetTeam *set_team;
     Cairn__DeliverToDrive *deliver;
     Cairn__ClearDelivery *clear;
     Cairn__DeleteDrive *delete_drive;
@@ -325,6 +332,44 @@ struct  Cairn__SetQuota
 #define CAIRN__SET_QUOTA__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__set_quota__descriptor) \
     , 0, 0 }
+
+
+/*
+ * Makes a drive a team drive, or closes or reopens it. Has no effect unless `changed` is newer than
+ * the drive's.
+ */
+struct  Cairn__SetTeam
+{
+  ProtobufCMessage base;
+  uint64_t drive;
+  /*
+   * At most 63 bytes.
+   */
+  char *name;
+  Cairn__TeamManager *first_manager;
+  protobuf_c_boolean is_closed;
+  uint64_t changed;
+};
+#define CAIRN__SET_TEAM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__set_team__descriptor) \
+    , 0, NULL, NULL, 0, 0 }
+
+
+/*
+ * Adds a manager to a team drive. The gateway has checked that the actor is an administrator.
+ */
+struct  Cairn__AppointManager
+{
+  ProtobufCMessage base;
+  Cairn__TeamManager *manager;
+  /*
+   * The manager's user name, for the notification. At most 63 bytes.
+   */
+  char *name;
+};
+#define CAIRN__APPOINT_MANAGER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__appoint_manager__descriptor) \
+    , NULL, NULL }
 
 
 /*
@@ -786,6 +831,7 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_EMPTY_TRASH = 17,
   CAIRN__DRIVE_OPERATION__ACTION_GRANT_ACCESS = 18,
   CAIRN__DRIVE_OPERATION__ACTION_REVOKE_ACCESS = 19,
+  CAIRN__DRIVE_OPERATION__ACTION_APPOINT_MANAGER = 500,
   CAIRN__DRIVE_OPERATION__ACTION_PUT_LINK = 20,
   CAIRN__DRIVE_OPERATION__ACTION_REMOVE_LINK = 21,
   CAIRN__DRIVE_OPERATION__ACTION_UPDATE_GRANT = 150,
@@ -852,6 +898,7 @@ struct  Cairn__DriveOperation
     Cairn__EmptyTrash *empty_trash;
     Cairn__GrantAccess *grant_access;
     Cairn__RevokeAccess *revoke_access;
+    Cairn__AppointManager *appoint_manager;
     Cairn__PutLink *put_link;
     Cairn__RemoveLink *remove_link;
     Cairn__UpdateGrant *update_grant;
@@ -2464,6 +2511,12 @@ void   cairn__create_drive__init
 /* Cairn__SetQuota methods */
 void   cairn__set_quota__init
                      (Cairn__SetQuota         *message);
+/* Cairn__SetTeam methods */
+void   cairn__set_team__init
+                     (Cairn__SetTeam         *message);
+/* Cairn__AppointManager methods */
+void   cairn__appoint_manager__init
+                     (Cairn__AppointManager         *message);
 /* Cairn__DeleteDrive methods */
 void   cairn__delete_drive__init
                      (Cairn__DeleteDrive         *message);
@@ -2726,6 +2779,12 @@ typedef void (*Cairn__CreateDrive_Closure)
                   void *closure_data);
 typedef void (*Cairn__SetQuota_Closure)
                  (const Cairn__SetQuota *message,
+                  void *closure_data);
+typedef void (*Cairn__SetTeam_Closure)
+                 (const Cairn__SetTeam *message,
+                  void *closure_data);
+typedef void (*Cairn__AppointManager_Closure)
+                 (const Cairn__AppointManager *message,
                   void *closure_data);
 typedef void (*Cairn__DeleteDrive_Closure)
                  (const Cairn__DeleteDrive *message,
@@ -2992,6 +3051,8 @@ extern const ProtobufCEnumDescriptor    cairn__drive_error_code__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_command__descriptor;
 extern const ProtobufCMessageDescriptor cairn__create_drive__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_quota__descriptor;
+extern const ProtobufCMessageDescriptor cairn__set_team__descriptor;
+extern const ProtobufCMessageDescriptor cairn__appoint_manager__descriptor;
 extern const ProtobufCMessageDescriptor cairn__delete_drive__descriptor;
 extern const ProtobufCMessageDescriptor cairn__deliver_to_drive__descriptor;
 extern const ProtobufCMessageDescriptor cairn__delivery_place__descriptor;

@@ -1133,6 +1133,11 @@ struct  Cairn__ListedObject
 struct  Cairn__TrashedQuery
 {
   ProtobufCMessage base;
+  /*
+   * Also lists the items that others have trashed, if the actor may restore them.
+   */
+  protobuf_c_boolean has_includes_others;
+  protobuf_c_boolean includes_others;
   uint32_t count_max;
   /*
    * The cursor from the previous page. At most 1 KiB.
@@ -1142,7 +1147,7 @@ struct  Cairn__TrashedQuery
 };
 #define CAIRN__TRASHED_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__trashed_query__descriptor) \
-    , 0, 0, {0,NULL} }
+    , 0, 0, 0, 0, {0,NULL} }
 
 
 struct  Cairn__ChangesQuery

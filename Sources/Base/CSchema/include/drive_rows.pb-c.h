@@ -24,6 +24,8 @@ typedef struct Cairn__JobSchedule Cairn__JobSchedule;
 typedef struct Cairn__FeedPauses Cairn__FeedPauses;
 typedef struct Cairn__FeedPause Cairn__FeedPause;
 typedef struct Cairn__AbandonedBytes Cairn__AbandonedBytes;
+typedef struct Cairn__DriveTeam Cairn__DriveTeam;
+typedef struct Cairn__TeamManager Cairn__TeamManager;
 typedef struct Cairn__ItemRow Cairn__ItemRow;
 typedef struct Cairn__TrashMark Cairn__TrashMark;
 typedef struct Cairn__EntryRow Cairn__EntryRow;
@@ -238,6 +240,10 @@ typedef enum _Cairn__NoticeKind {
 typedef enum _Cairn__SecurityEvent {
   CAIRN__SECURITY_EVENT__SECURITY_EVENT_PASSWORD_CHANGED = 1,
   /*
+   * The administrator `user` has made the user `detail` a manager of the team `name`.
+   */
+  CAIRN__SECURITY_EVENT__SECURITY_EVENT_MANAGER_APPOINTED = 500,
+  /*
    * An administrator has replaced the password with a temporary one.
    */
   CAIRN__SECURITY_EVENT__SECURITY_EVENT_PASSWORD_RESET = 2,
@@ -336,6 +342,10 @@ struct  Cairn__DriveRow
   protobuf_c_boolean has_shared_count;
   uint64_t shared_count;
   /*
+   * Set for a team drive, from format version 6 on.
+   */
+  Cairn__DriveTeam *team;
+  /*
    * The sequence of the next audit row, and of the oldest that is kept; absent for 1.
    */
   protobuf_c_boolean has_audit_next;
@@ -426,7 +436,7 @@ struct  Cairn__DriveRow
 };
 #define CAIRN__DRIVE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0,NULL }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0,NULL }
 
 
 /*
@@ -577,6 +587,47 @@ struct  Cairn__AbandonedBytes
 #define CAIRN__ABANDONED_BYTES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__abandoned_bytes__descriptor) \
     , 0, 0 }
+
+
+struct  Cairn__DriveTeam
+{
+  ProtobufCMessage base;
+  /*
+   * At most 63 bytes.
+   */
+  char *name;
+  /*
+   * The users whose grants on the root have the owner's role. At most 50 items.
+   */
+  size_t n_managers;
+  Cairn__TeamManager **managers;
+  /*
+   * The team is deleted, but can still be restored. The drive refuses all users meanwhile.
+   */
+  protobuf_c_boolean is_closed;
+  /*
+   * The `TeamMark.changed` that the drive has last heard of.
+   */
+  uint64_t changed;
+};
+#define CAIRN__DRIVE_TEAM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_team__descriptor) \
+    , NULL, 0,NULL, 0, 0 }
+
+
+struct  Cairn__TeamManager
+{
+  ProtobufCMessage base;
+  uint64_t user;
+  /*
+   * The manager's own drive, which gets the team's notifications.
+   */
+  protobuf_c_boolean has_drive;
+  uint64_t drive;
+};
+#define CAIRN__TEAM_MANAGER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__team_manager__descriptor) \
+    , 0, 0, 0 }
 
 
 /*
@@ -1448,10 +1499,15 @@ struct  Cairn__SharedRow
   uint64_t granted;
   protobuf_c_boolean has_expires;
   uint64_t expires;
+  /*
+   * The item is the root of a team drive, and `name` is the team's.
+   */
+  protobuf_c_boolean has_is_team;
+  protobuf_c_boolean is_team;
 };
 #define CAIRN__SHARED_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__shared_row__descriptor) \
-    , CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, NULL, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0 }
+    , CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, NULL, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -1469,10 +1525,14 @@ struct  Cairn__DeliveryRow
    * The intended recipient. A drive ignores deliveries to other principals.
    */
   Cairn__Principal *principal;
+  /*
+   * A team drive's notification for a manager. The message then concerns no share.
+   */
+  Cairn__NoticeRow *notice;
 };
 #define CAIRN__DELIVERY_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__delivery_row__descriptor) \
-    , 0, NULL, NULL }
+    , 0, NULL, NULL, NULL }
 
 
 struct  Cairn__LinkRow
@@ -1839,6 +1899,12 @@ void   cairn__feed_pause__init
 /* Cairn__AbandonedBytes methods */
 void   cairn__abandoned_bytes__init
                      (Cairn__AbandonedBytes         *message);
+/* Cairn__DriveTeam methods */
+void   cairn__drive_team__init
+                     (Cairn__DriveTeam         *message);
+/* Cairn__TeamManager methods */
+void   cairn__team_manager__init
+                     (Cairn__TeamManager         *message);
 /* Cairn__ItemRow methods */
 void   cairn__item_row__init
                      (Cairn__ItemRow         *message);
@@ -1975,6 +2041,12 @@ typedef void (*Cairn__FeedPause_Closure)
                   void *closure_data);
 typedef void (*Cairn__AbandonedBytes_Closure)
                  (const Cairn__AbandonedBytes *message,
+                  void *closure_data);
+typedef void (*Cairn__DriveTeam_Closure)
+                 (const Cairn__DriveTeam *message,
+                  void *closure_data);
+typedef void (*Cairn__TeamManager_Closure)
+                 (const Cairn__TeamManager *message,
                   void *closure_data);
 typedef void (*Cairn__ItemRow_Closure)
                  (const Cairn__ItemRow *message,
@@ -2114,6 +2186,8 @@ extern const ProtobufCMessageDescriptor cairn__job_schedule__descriptor;
 extern const ProtobufCMessageDescriptor cairn__feed_pauses__descriptor;
 extern const ProtobufCMessageDescriptor cairn__feed_pause__descriptor;
 extern const ProtobufCMessageDescriptor cairn__abandoned_bytes__descriptor;
+extern const ProtobufCMessageDescriptor cairn__drive_team__descriptor;
+extern const ProtobufCMessageDescriptor cairn__team_manager__descriptor;
 extern const ProtobufCMessageDescriptor cairn__item_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__trash_mark__descriptor;
 extern const ProtobufCMessageDescriptor cairn__entry_row__descriptor;

@@ -73,6 +73,7 @@ package enum ControlErrorCode: UInt32, CaseIterable, Sendable {
     case lastAdministrator = 67
     case accountContained = 620
     case administratorProtected = 621
+    case isTeam = 500
     case tooManyAccounts = 68
     case displayNameMalformed = 69
     case emailMalformed = 70
@@ -138,6 +139,8 @@ package enum ControlCommandBody: Equatable, Sendable {
     case removeGroup(RemoveGroup)
     case addMembers(AddMembers)
     case removeMembers(RemoveMembers)
+    case createTeam(CreateTeam)
+    case updateTeam(UpdateTeam)
     case putDomain(PutDomain)
     case removeDomain(RemoveDomain)
     case restoreCluster(RestoreCluster)
@@ -278,6 +281,10 @@ package struct ControlCommand: Message {
             body = unsafe try .addMembers(AddMembers(Native(c.pointee.add_members)))
         case 44:
             body = unsafe try .removeMembers(RemoveMembers(Native(c.pointee.remove_members)))
+        case 500:
+            body = unsafe try .createTeam(CreateTeam(Native(c.pointee.create_team)))
+        case 501:
+            body = unsafe try .updateTeam(UpdateTeam(Native(c.pointee.update_team)))
         case 45:
             body = unsafe try .putDomain(PutDomain(Native(c.pointee.put_domain)))
         case 46:
@@ -475,6 +482,12 @@ package struct ControlCommand: Message {
             unsafe c.pointee.body_case = .init(rawValue: 44)
             unsafe c.pointee.remove_members = try value.fill(arena).bound(
                 to: Cairn__RemoveMembers.self)
+        case .createTeam(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 500)
+            unsafe c.pointee.create_team = try value.fill(arena).bound(to: Cairn__CreateTeam.self)
+        case .updateTeam(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 501)
+            unsafe c.pointee.update_team = try value.fill(arena).bound(to: Cairn__UpdateTeam.self)
         case .putDomain(let value):
             unsafe c.pointee.body_case = .init(rawValue: 45)
             unsafe c.pointee.put_domain = try value.fill(arena).bound(to: Cairn__PutDomain.self)
@@ -2472,6 +2485,85 @@ package struct RemoveMembers: Message {
             accounts, max: 256, "RemoveMembers.accounts"
         ) { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__AccountNumber.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct CreateTeam: Message {
+    /// The name, without "team:". At most 253 bytes.
+    package var name: String
+    package var manager: UInt64
+    package var byteCountMax: UInt64?
+    /// The account that becomes the team. Its user is removed, and its drive stays.
+    package var account: UInt64?
+
+    package init(name: String, manager: UInt64, byteCountMax: UInt64? = nil, account: UInt64? = nil)
+    {
+        self.name = name
+        self.manager = manager
+        self.byteCountMax = byteCountMax
+        self.account = account
+    }
+
+    package static let layout = unsafe Layout(cairn__create_team__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__CreateTeam.self)
+        name = unsafe try readText(c.pointee.name, max: 253, "CreateTeam.name")
+        manager = unsafe c.pointee.manager
+        byteCountMax = unsafe c.pointee.has_byte_count_max != 0 ? c.pointee.byte_count_max : nil
+        account = unsafe c.pointee.has_account != 0 ? c.pointee.account : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__create_team__init, for: "CreateTeam")
+        unsafe c.pointee.name = try arena.text(name, max: 253, "CreateTeam.name")
+        unsafe c.pointee.manager = manager
+        if let byteCountMax {
+            unsafe c.pointee.has_byte_count_max = 1
+            unsafe c.pointee.byte_count_max = byteCountMax
+        }
+        if let account {
+            unsafe c.pointee.has_account = 1
+            unsafe c.pointee.account = account
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Updates a team. Absent fields are left unchanged.
+package struct UpdateTeam: Message {
+    package var team: UInt64
+    package var byteCountMax: UInt64?
+    /// Deletes or restores the team.
+    package var isDeleted: Bool?
+
+    package init(team: UInt64, byteCountMax: UInt64? = nil, isDeleted: Bool? = nil) {
+        self.team = team
+        self.byteCountMax = byteCountMax
+        self.isDeleted = isDeleted
+    }
+
+    package static let layout = unsafe Layout(cairn__update_team__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__UpdateTeam.self)
+        team = unsafe c.pointee.team
+        byteCountMax = unsafe c.pointee.has_byte_count_max != 0 ? c.pointee.byte_count_max : nil
+        isDeleted = unsafe c.pointee.has_is_deleted != 0 ? c.pointee.is_deleted != 0 : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__update_team__init, for: "UpdateTeam")
+        unsafe c.pointee.team = team
+        if let byteCountMax {
+            unsafe c.pointee.has_byte_count_max = 1
+            unsafe c.pointee.byte_count_max = byteCountMax
+        }
+        if let isDeleted {
+            unsafe c.pointee.has_is_deleted = 1
+            unsafe c.pointee.is_deleted = isDeleted ? 1 : 0
         }
         return unsafe Native(c)
     }

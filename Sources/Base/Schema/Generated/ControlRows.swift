@@ -109,6 +109,9 @@ package enum AuditKind: UInt32, CaseIterable, Sendable {
     case membersRemoved = 37
     case domainPut = 38
     case domainRemoved = 39
+    case teamCreated = 500
+    case teamDeleted = 501
+    case teamRestored = 502
     case clusterRestored = 40
     case shardPlaced = 41
     case accountTokenCreated = 42
@@ -990,13 +993,15 @@ package struct AccountRow: Message {
     package var hasSecondFactor: Bool
     /// Set if the account has ever been contained.
     package var containment: Containment?
+    /// Set if the account is a team, from format version 6 on. Its name then begins with "team:".
+    package var team: TeamMark?
     package var created: UInt64
     package var revision: UInt64
 
     package init(
         name: String, displayName: String, email: String? = nil, status: AccountStatus,
         isAdministrator: Bool, byteCountMax: UInt64? = nil, hasSecondFactor: Bool,
-        containment: Containment? = nil, created: UInt64, revision: UInt64
+        containment: Containment? = nil, team: TeamMark? = nil, created: UInt64, revision: UInt64
     ) {
         self.name = name
         self.displayName = displayName
@@ -1006,6 +1011,7 @@ package struct AccountRow: Message {
         self.byteCountMax = byteCountMax
         self.hasSecondFactor = hasSecondFactor
         self.containment = containment
+        self.team = team
         self.created = created
         self.revision = revision
     }
@@ -1027,6 +1033,7 @@ package struct AccountRow: Message {
         containment =
             unsafe try c.pointee.containment != nil
             ? Containment(Native(c.pointee.containment)) : nil
+        team = unsafe try c.pointee.team != nil ? TeamMark(Native(c.pointee.team)) : nil
         created = unsafe c.pointee.created
         revision = unsafe c.pointee.revision
     }
@@ -1050,8 +1057,40 @@ package struct AccountRow: Message {
             unsafe c.pointee.containment = try containment.fill(arena).bound(
                 to: Cairn__Containment.self)
         }
+        if let team {
+            unsafe c.pointee.team = try team.fill(arena).bound(to: Cairn__TeamMark.self)
+        }
         unsafe c.pointee.created = created
         unsafe c.pointee.revision = revision
+        return unsafe Native(c)
+    }
+}
+
+/// A team is an account that owns a team drive, and can't log in. A deleted team is disabled for as
+/// long as it can be restored.
+package struct TeamMark: Message {
+    /// The account that manages the drive at first. The drive itself knows its current managers.
+    package var firstManager: UInt64
+    /// When the team was created, or last deleted or restored.
+    package var changed: UInt64
+
+    package init(firstManager: UInt64, changed: UInt64) {
+        self.firstManager = firstManager
+        self.changed = changed
+    }
+
+    package static let layout = unsafe Layout(cairn__team_mark__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__TeamMark.self)
+        firstManager = unsafe c.pointee.first_manager
+        changed = unsafe c.pointee.changed
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__team_mark__init, for: "TeamMark")
+        unsafe c.pointee.first_manager = firstManager
+        unsafe c.pointee.changed = changed
         return unsafe Native(c)
     }
 }

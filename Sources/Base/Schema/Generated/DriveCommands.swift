@@ -42,6 +42,9 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case noReference = 5
     case noBucket = 330
     case bucketNotEmpty = 331
+    case lastManager = 500
+    case managerInvalid = 501
+    case tooManyManagers = 502
     case notAFolder = 6
     case notAFile = 7
     case nameEmpty = 8
@@ -129,6 +132,7 @@ package enum DriveCommandBody: Equatable, Sendable {
     case createDrive(CreateDrive)
     case sweep(SweepDrives)
     case setQuota(SetQuota)
+    case setTeam(SetTeam)
     case deliver(DeliverToDrive)
     case clear(ClearDelivery)
     case deleteDrive(DeleteDrive)
@@ -159,6 +163,8 @@ package struct DriveCommand: Message {
             body = unsafe try .sweep(SweepDrives(Native(c.pointee.sweep)))
         case 4:
             body = unsafe try .setQuota(SetQuota(Native(c.pointee.set_quota)))
+        case 500:
+            body = unsafe try .setTeam(SetTeam(Native(c.pointee.set_team)))
         case 5:
             body = unsafe try .deliver(DeliverToDrive(Native(c.pointee.deliver)))
         case 6:
@@ -193,6 +199,9 @@ package struct DriveCommand: Message {
         case .setQuota(let value):
             unsafe c.pointee.body_case = .init(rawValue: 4)
             unsafe c.pointee.set_quota = try value.fill(arena).bound(to: Cairn__SetQuota.self)
+        case .setTeam(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 500)
+            unsafe c.pointee.set_team = try value.fill(arena).bound(to: Cairn__SetTeam.self)
         case .deliver(let value):
             unsafe c.pointee.body_case = .init(rawValue: 5)
             unsafe c.pointee.deliver = try value.fill(arena).bound(to: Cairn__DeliverToDrive.self)
@@ -274,6 +283,76 @@ package struct SetQuota: Message {
         let c = unsafe try arena.make(cairn__set_quota__init, for: "SetQuota")
         unsafe c.pointee.drive = drive
         unsafe c.pointee.byte_count_max = byteCountMax
+        return unsafe Native(c)
+    }
+}
+
+/// Makes a drive a team drive, or closes or reopens it. Has no effect unless `changed` is newer than
+/// the drive's.
+package struct SetTeam: Message {
+    package var drive: UInt64
+    /// At most 63 bytes.
+    package var name: String
+    package var firstManager: TeamManager
+    package var isClosed: Bool
+    package var changed: UInt64
+
+    package init(
+        drive: UInt64, name: String, firstManager: TeamManager, isClosed: Bool, changed: UInt64
+    ) {
+        self.drive = drive
+        self.name = name
+        self.firstManager = firstManager
+        self.isClosed = isClosed
+        self.changed = changed
+    }
+
+    package static let layout = unsafe Layout(cairn__set_team__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SetTeam.self)
+        drive = unsafe c.pointee.drive
+        name = unsafe try readText(c.pointee.name, max: 63, "SetTeam.name")
+        firstManager = unsafe try TeamManager(Native(c.pointee.first_manager))
+        isClosed = unsafe c.pointee.is_closed != 0
+        changed = unsafe c.pointee.changed
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__set_team__init, for: "SetTeam")
+        unsafe c.pointee.drive = drive
+        unsafe c.pointee.name = try arena.text(name, max: 63, "SetTeam.name")
+        unsafe c.pointee.first_manager = try firstManager.fill(arena).bound(
+            to: Cairn__TeamManager.self)
+        unsafe c.pointee.is_closed = isClosed ? 1 : 0
+        unsafe c.pointee.changed = changed
+        return unsafe Native(c)
+    }
+}
+
+/// Adds a manager to a team drive. The gateway has checked that the actor is an administrator.
+package struct AppointManager: Message {
+    package var manager: TeamManager
+    /// The manager's user name, for the notification. At most 63 bytes.
+    package var name: String
+
+    package init(manager: TeamManager, name: String) {
+        self.manager = manager
+        self.name = name
+    }
+
+    package static let layout = unsafe Layout(cairn__appoint_manager__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__AppointManager.self)
+        manager = unsafe try TeamManager(Native(c.pointee.manager))
+        name = unsafe try readText(c.pointee.name, max: 63, "AppointManager.name")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__appoint_manager__init, for: "AppointManager")
+        unsafe c.pointee.manager = try manager.fill(arena).bound(to: Cairn__TeamManager.self)
+        unsafe c.pointee.name = try arena.text(name, max: 63, "AppointManager.name")
         return unsafe Native(c)
     }
 }
@@ -1113,6 +1192,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case emptyTrash(EmptyTrash)
     case grantAccess(GrantAccess)
     case revokeAccess(RevokeAccess)
+    case appointManager(AppointManager)
     case putLink(PutLink)
     case removeLink(RemoveLink)
     case updateGrant(UpdateGrant)
@@ -1213,6 +1293,8 @@ package struct DriveOperation: Message {
             action = unsafe try .grantAccess(GrantAccess(Native(c.pointee.grant_access)))
         case 19:
             action = unsafe try .revokeAccess(RevokeAccess(Native(c.pointee.revoke_access)))
+        case 500:
+            action = unsafe try .appointManager(AppointManager(Native(c.pointee.appoint_manager)))
         case 20:
             action = unsafe try .putLink(PutLink(Native(c.pointee.put_link)))
         case 21:
@@ -1358,6 +1440,10 @@ package struct DriveOperation: Message {
             unsafe c.pointee.action_case = .init(rawValue: 19)
             unsafe c.pointee.revoke_access = try value.fill(arena).bound(
                 to: Cairn__RevokeAccess.self)
+        case .appointManager(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 500)
+            unsafe c.pointee.appoint_manager = try value.fill(arena).bound(
+                to: Cairn__AppointManager.self)
         case .putLink(let value):
             unsafe c.pointee.action_case = .init(rawValue: 20)
             unsafe c.pointee.put_link = try value.fill(arena).bound(to: Cairn__PutLink.self)

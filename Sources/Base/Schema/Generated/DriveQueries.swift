@@ -2020,11 +2020,14 @@ package struct ListedObject: Message {
 /// Lists the items that the actor has moved to another user's trash and may restore, latest first.
 /// The answer is a `ListAnswer` without counts. A page can be short, or empty.
 package struct TrashedQuery: Message {
+    /// Also lists the items that others have trashed, if the actor may restore them.
+    package var includesOthers: Bool?
     package var countMax: UInt32
     /// The cursor from the previous page. At most 1 KiB.
     package var cursor: [UInt8]?
 
-    package init(countMax: UInt32, cursor: [UInt8]? = nil) {
+    package init(includesOthers: Bool? = nil, countMax: UInt32, cursor: [UInt8]? = nil) {
+        self.includesOthers = includesOthers
         self.countMax = countMax
         self.cursor = cursor
     }
@@ -2033,6 +2036,8 @@ package struct TrashedQuery: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__TrashedQuery.self)
+        includesOthers =
+            unsafe c.pointee.has_includes_others != 0 ? c.pointee.includes_others != 0 : nil
         countMax = unsafe c.pointee.count_max
         cursor =
             unsafe try c.pointee.has_cursor != 0
@@ -2041,6 +2046,10 @@ package struct TrashedQuery: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__trashed_query__init, for: "TrashedQuery")
+        if let includesOthers {
+            unsafe c.pointee.has_includes_others = 1
+            unsafe c.pointee.includes_others = includesOthers ? 1 : 0
+        }
         unsafe c.pointee.count_max = countMax
         if let cursor {
             unsafe c.pointee.has_cursor = 1

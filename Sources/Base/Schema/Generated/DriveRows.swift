@@ -122,6 +122,8 @@ package enum NoticeKind: UInt32, CaseIterable, Sendable {
 
 package enum SecurityEvent: UInt32, CaseIterable, Sendable {
     case passwordChanged = 1
+    /// The administrator `user` has made the user `detail` a manager of the team `name`.
+    case managerAppointed = 500
     /// An administrator has replaced the password with a temporary one.
     case passwordReset = 2
     case twoFactorEnabled = 3
@@ -168,6 +170,8 @@ package struct DriveRow: Message {
     package var deliveryCount: UInt64?
     /// The number of items that other drives share with the owner.
     package var sharedCount: UInt64?
+    /// Set for a team drive, from format version 6 on.
+    package var team: DriveTeam?
     /// The sequence of the next audit row, and of the oldest that is kept; absent for 1.
     package var auditNext: UInt64?
     package var auditFirst: UInt64?
@@ -214,14 +218,15 @@ package struct DriveRow: Message {
         byteCountMax: UInt64, byteCountUsed: UInt64, byteCountReserved: UInt64, itemCount: UInt64,
         uploadCount: UInt32, lockCount: UInt32? = nil, lockExpiry: UInt64? = nil,
         sweepDue: UInt64? = nil, textLast: UInt64? = nil, grantCount: UInt64? = nil,
-        deliveryCount: UInt64? = nil, sharedCount: UInt64? = nil, auditNext: UInt64? = nil,
-        auditFirst: UInt64? = nil, noticeNext: UInt64? = nil, noticeFirst: UInt64? = nil,
-        noticeSeen: UInt64? = nil, mutedNotices: MutedNotices? = nil, noticeMailed: UInt64? = nil,
-        digestTime: UInt64? = nil, alertTallies: [AlertTally] = [], downloadNext: UInt64? = nil,
-        downloadFirst: UInt64? = nil, requestCount: UInt64? = nil, changeRaised: UInt64? = nil,
-        deleted: UInt64? = nil, fees: UInt64? = nil, infectedCount: UInt64? = nil,
-        abandonedByOwner: AbandonedBytes? = nil, abandonedByOthers: AbandonedBytes? = nil,
-        uploadCheck: [UInt8]? = nil, trimmedTime: UInt64? = nil, jobQueues: [JobQueue] = []
+        deliveryCount: UInt64? = nil, sharedCount: UInt64? = nil, team: DriveTeam? = nil,
+        auditNext: UInt64? = nil, auditFirst: UInt64? = nil, noticeNext: UInt64? = nil,
+        noticeFirst: UInt64? = nil, noticeSeen: UInt64? = nil, mutedNotices: MutedNotices? = nil,
+        noticeMailed: UInt64? = nil, digestTime: UInt64? = nil, alertTallies: [AlertTally] = [],
+        downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil, requestCount: UInt64? = nil,
+        changeRaised: UInt64? = nil, deleted: UInt64? = nil, fees: UInt64? = nil,
+        infectedCount: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
+        abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil,
+        trimmedTime: UInt64? = nil, jobQueues: [JobQueue] = []
     ) {
         self.owner = owner
         self.created = created
@@ -240,6 +245,7 @@ package struct DriveRow: Message {
         self.grantCount = grantCount
         self.deliveryCount = deliveryCount
         self.sharedCount = sharedCount
+        self.team = team
         self.auditNext = auditNext
         self.auditFirst = auditFirst
         self.noticeNext = noticeNext
@@ -284,6 +290,7 @@ package struct DriveRow: Message {
         grantCount = unsafe c.pointee.has_grant_count != 0 ? c.pointee.grant_count : nil
         deliveryCount = unsafe c.pointee.has_delivery_count != 0 ? c.pointee.delivery_count : nil
         sharedCount = unsafe c.pointee.has_shared_count != 0 ? c.pointee.shared_count : nil
+        team = unsafe try c.pointee.team != nil ? DriveTeam(Native(c.pointee.team)) : nil
         auditNext = unsafe c.pointee.has_audit_next != 0 ? c.pointee.audit_next : nil
         auditFirst = unsafe c.pointee.has_audit_first != 0 ? c.pointee.audit_first : nil
         noticeNext = unsafe c.pointee.has_notice_next != 0 ? c.pointee.notice_next : nil
@@ -359,6 +366,9 @@ package struct DriveRow: Message {
         if let sharedCount {
             unsafe c.pointee.has_shared_count = 1
             unsafe c.pointee.shared_count = sharedCount
+        }
+        if let team {
+            unsafe c.pointee.team = try team.fill(arena).bound(to: Cairn__DriveTeam.self)
         }
         if let auditNext {
             unsafe c.pointee.has_audit_next = 1
@@ -709,6 +719,78 @@ package struct AbandonedBytes: Message {
         let c = unsafe try arena.make(cairn__abandoned_bytes__init, for: "AbandonedBytes")
         unsafe c.pointee.byte_count = byteCount
         unsafe c.pointee.expires = expires
+        return unsafe Native(c)
+    }
+}
+
+package struct DriveTeam: Message {
+    /// At most 63 bytes.
+    package var name: String
+    /// The users whose grants on the root have the owner's role. At most 50 items.
+    package var managers: [TeamManager]
+    /// The team is deleted, but can still be restored. The drive refuses all users meanwhile.
+    package var isClosed: Bool
+    /// The `TeamMark.changed` that the drive has last heard of.
+    package var changed: UInt64
+
+    package init(name: String, managers: [TeamManager] = [], isClosed: Bool, changed: UInt64) {
+        self.name = name
+        self.managers = managers
+        self.isClosed = isClosed
+        self.changed = changed
+    }
+
+    package static let layout = unsafe Layout(cairn__drive_team__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__DriveTeam.self)
+        name = unsafe try readText(c.pointee.name, max: 63, "DriveTeam.name")
+        managers = unsafe try readList(
+            c.pointee.managers, count: c.pointee.n_managers, max: 50, "DriveTeam.managers"
+        ) { item throws(SchemaError) in unsafe try TeamManager(Native(item)) }
+        isClosed = unsafe c.pointee.is_closed != 0
+        changed = unsafe c.pointee.changed
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__drive_team__init, for: "DriveTeam")
+        unsafe c.pointee.name = try arena.text(name, max: 63, "DriveTeam.name")
+        unsafe (c.pointee.managers, c.pointee.n_managers) = try arena.list(
+            managers, max: 50, "DriveTeam.managers"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__TeamManager.self)
+        }
+        unsafe c.pointee.is_closed = isClosed ? 1 : 0
+        unsafe c.pointee.changed = changed
+        return unsafe Native(c)
+    }
+}
+
+package struct TeamManager: Message {
+    package var user: UInt64
+    /// The manager's own drive, which gets the team's notifications.
+    package var drive: UInt64?
+
+    package init(user: UInt64, drive: UInt64? = nil) {
+        self.user = user
+        self.drive = drive
+    }
+
+    package static let layout = unsafe Layout(cairn__team_manager__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__TeamManager.self)
+        user = unsafe c.pointee.user
+        drive = unsafe c.pointee.has_drive != 0 ? c.pointee.drive : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__team_manager__init, for: "TeamManager")
+        unsafe c.pointee.user = user
+        if let drive {
+            unsafe c.pointee.has_drive = 1
+            unsafe c.pointee.drive = drive
+        }
         return unsafe Native(c)
     }
 }
@@ -2291,10 +2373,12 @@ package struct SharedRow: Message {
     package var grantedBy: UInt64
     package var granted: UInt64
     package var expires: UInt64?
+    /// The item is the root of a team drive, and `name` is the team's.
+    package var isTeam: Bool?
 
     package init(
         role: AccessRole, name: String, kind: ItemKind, grantedBy: UInt64, granted: UInt64,
-        expires: UInt64? = nil
+        expires: UInt64? = nil, isTeam: Bool? = nil
     ) {
         self.role = role
         self.name = name
@@ -2302,6 +2386,7 @@ package struct SharedRow: Message {
         self.grantedBy = grantedBy
         self.granted = granted
         self.expires = expires
+        self.isTeam = isTeam
     }
 
     package static let layout = unsafe Layout(cairn__shared_row__init)
@@ -2314,6 +2399,7 @@ package struct SharedRow: Message {
         grantedBy = unsafe c.pointee.granted_by
         granted = unsafe c.pointee.granted
         expires = unsafe c.pointee.has_expires != 0 ? c.pointee.expires : nil
+        isTeam = unsafe c.pointee.has_is_team != 0 ? c.pointee.is_team != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2327,6 +2413,10 @@ package struct SharedRow: Message {
             unsafe c.pointee.has_expires = 1
             unsafe c.pointee.expires = expires
         }
+        if let isTeam {
+            unsafe c.pointee.has_is_team = 1
+            unsafe c.pointee.is_team = isTeam ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }
@@ -2338,11 +2428,17 @@ package struct DeliveryRow: Message {
     package var shared: SharedRow?
     /// The intended recipient. A drive ignores deliveries to other principals.
     package var principal: Principal?
+    /// A team drive's notification for a manager. The message then concerns no share.
+    package var notice: NoticeRow?
 
-    package init(item: UInt64, shared: SharedRow? = nil, principal: Principal? = nil) {
+    package init(
+        item: UInt64, shared: SharedRow? = nil, principal: Principal? = nil,
+        notice: NoticeRow? = nil
+    ) {
         self.item = item
         self.shared = shared
         self.principal = principal
+        self.notice = notice
     }
 
     package static let layout = unsafe Layout(cairn__delivery_row__init)
@@ -2353,6 +2449,7 @@ package struct DeliveryRow: Message {
         shared = unsafe try c.pointee.shared != nil ? SharedRow(Native(c.pointee.shared)) : nil
         principal =
             unsafe try c.pointee.principal != nil ? Principal(Native(c.pointee.principal)) : nil
+        notice = unsafe try c.pointee.notice != nil ? NoticeRow(Native(c.pointee.notice)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2363,6 +2460,9 @@ package struct DeliveryRow: Message {
         }
         if let principal {
             unsafe c.pointee.principal = try principal.fill(arena).bound(to: Cairn__Principal.self)
+        }
+        if let notice {
+            unsafe c.pointee.notice = try notice.fill(arena).bound(to: Cairn__NoticeRow.self)
         }
         return unsafe Native(c)
     }

@@ -19,13 +19,7 @@ extension Transaction {
         try check(create.password)
         try requireFree(accountName: name)
         if let email { try requireFree(email: email) }
-        guard cluster.accountCount < limits.accountCountMax else {
-            throw refusal(.tooManyAccounts, limit: limits.accountCountMax)
-        }
-        // The first account is created with the cluster, so every backup has it. It is number 1.
-        let isFirst = cluster.accountNext == 1
-        let number = takeUniqueNumber(from: &cluster.accountNext, at: isFirst ? 0 : time)
-        cluster.accountCount += 1
+        let number = try takeAccountNumber()
         try replace(
             nil,
             with: AccountRow(
@@ -37,6 +31,17 @@ extension Transaction {
             try put(CredentialsRow(password: password), at: ControlKeys.credentials(number))
         }
         return try record(.accountCreated, number, name: name)
+    }
+
+    func takeAccountNumber() throws(Failure) -> UInt64 {
+        guard cluster.accountCount < limits.accountCountMax else {
+            throw refusal(.tooManyAccounts, limit: limits.accountCountMax)
+        }
+        // The first account is created with the cluster, so every backup has it. It is number 1.
+        let isFirst = cluster.accountNext == 1
+        let number = takeUniqueNumber(from: &cluster.accountNext, at: isFirst ? 0 : time)
+        cluster.accountCount += 1
+        return number
     }
 
     func updateAccount(_ update: UpdateAccount) throws(Failure) -> ControlAnswer {
@@ -67,6 +72,7 @@ extension Transaction {
             throw refusal(.noAccount, set.account)
         }
         try check(set.revision, against: before.revision, set.account)
+        if before.team != nil { try requireExpiredTeam(before, set) }
         if before.status == set.status { return ControlAnswer(number: set.account) }
         guard before.status != .deleted else { throw refusal(.accountDeleted, set.account) }
         var account = before
@@ -80,7 +86,7 @@ extension Transaction {
     }
 
     /// Removes a deleted account's credentials, tokens, email address and groups (invariant 4).
-    private func erase(_ account: inout AccountRow, _ number: UInt64) throws(Failure) {
+    func erase(_ account: inout AccountRow, _ number: UInt64) throws(Failure) {
         account.email = nil
         account.isAdministrator = false
         account.hasSecondFactor = false
@@ -106,8 +112,14 @@ extension Transaction {
 
     // MARK: Rows
 
-    /// Loads an account, and refuses a deleted one.
+    /// Loads a user's account, and refuses a deleted one and a team.
     func account(_ number: UInt64, at revision: UInt64? = nil) throws(Failure) -> AccountRow {
+        let account = try accountOrTeam(number, at: revision)
+        guard account.team == nil else { throw refusal(.isTeam, number, name: account.name) }
+        return account
+    }
+
+    func accountOrTeam(_ number: UInt64, at revision: UInt64? = nil) throws(Failure) -> AccountRow {
         guard let account = try row(AccountRow.self, at: ControlKeys.account(number)) else {
             throw refusal(.noAccount, number)
         }
@@ -152,7 +164,7 @@ extension Transaction {
         try put(account, at: ControlKeys.account(number))
     }
 
-    private func requireFree(accountName name: String) throws(Failure) {
+    func requireFree(accountName name: String) throws(Failure) {
         if let account = try number(at: ControlKeys.account(named: name)) {
             throw refusal(.nameTaken, account, name: name)
         }

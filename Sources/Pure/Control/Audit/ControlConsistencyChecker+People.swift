@@ -11,6 +11,9 @@ extension ControlConsistencyChecker {
             if account.isActingAdministrator { administratorCount += 1 }
             let credentials: CredentialsRow? = try rows.row(at: ControlKeys.credentials(number))
             expect(
+                account.team == nil || credentials == nil && !account.isAdministrator,
+                "team \(number) can log in")
+            expect(
                 account.hasSecondFactor == (credentials?.secondFactor != nil),
                 "account \(number) and its second factor")
             expect(

@@ -99,7 +99,7 @@ package struct Setting: Sendable {
         searchEnabled,
         searchLanguage, automaticShards,
         replicaCount, replicaCountPerNode, shardSettleTime, concurrentMovesMax,
-        thumbnailsInAdvance, manualUpgrades,
+        teamRestoreTime, thumbnailsInAdvance, manualUpgrades,
     ]
 
     static let lockTime = Setting(
@@ -267,6 +267,9 @@ package struct Setting: Sendable {
     package static let concurrentMovesMax = Setting(
         "slot.max-concurrent-moves", .count(1...64, default: 64), formerDefault: 4,
         "The maximum number of slots that move at the same time. Large slots move four at a time.")
+    package static let teamRestoreTime = Setting(
+        "teams.restore-time", .duration(second...3_650 * day, default: 30 * day),
+        since: FormatVersion.teams, "How long a deleted team drive can be restored.")
     package static let thumbnailsInAdvance = Setting(
         "thumbnails.pregenerate", .flag(default: true), since: FormatVersion.jobs,
         "Whether images and videos get a thumbnail after their upload, and not only on request.")

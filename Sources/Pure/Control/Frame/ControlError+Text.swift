@@ -70,6 +70,7 @@ extension ControlErrorCode {
         case .accountNotDeleted: "account_not_deleted"
         case .accountNotActive: "account_not_active"
         case .accountLocked: "account_locked"
+        case .isTeam: "is_team"
         case .lastAdministrator: "last_administrator"
         case .accountContained: "account_contained"
         case .administratorProtected: "administrator_protected"
@@ -224,6 +225,7 @@ extension ControlError: CustomStringConvertible {
         case .accountNotActive: "\(account) is disabled; ask an administrator"
         case .accountLocked:
             "\(account) is locked after too many failed logins; wait, or set a new password"
+        case .isTeam: "\(account) is a team drive, not a user; manage it with `cairn team`"
         case .lastAdministrator:
             "\(account) is the last active administrator; add another administrator first"
         case .tooManyAccounts:

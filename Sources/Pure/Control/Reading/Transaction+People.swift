@@ -55,12 +55,13 @@ extension Transaction {
     }
 
     func accountTokens(_ query: AccountTokensQuery) throws(Failure) -> AccountTokensAnswer {
-        _ = try account(query.account)
+        _ = try accountOrTeam(query.account)
         return AccountTokensAnswer(tokens: try tokens(of: query.account))
     }
 
     func credentials(_ query: CredentialsQuery) throws(Failure) -> CredentialsAnswer {
         let item = try found(query.account)
+        guard item.row.team == nil else { throw refusal(.noAccount, name: item.row.name) }
         return CredentialsAnswer(
             account: item, credentials: try credentials(of: item.account),
             login: try row(at: ControlKeys.login(item.account)))

@@ -4,7 +4,7 @@ package import Schema
 
 // Permission checks. An actor without access gets `noItem`, as if the item were deleted.
 //
-// 1. The drive's owner may do everything.
+// 1. The drive's owner may do everything. So may the managers of a team drive.
 // 2. For others, grants decide. Grants by owners are **firm**. For the account, each of its groups
 //    and its domain, the nearest firm grant on the way up counts; the highest role of these wins.
 //    So a grant to many users takes nothing from users who have more. The search ends at a firm
@@ -17,14 +17,15 @@ package import Schema
 //    nothing below a denial, unless an owner created it. An editor's link gives nothing once its
 //    creator could no longer create it. With both a link and an account, the higher role counts.
 // 4. A user who has trashed an item may edit it in the trash, and so restore it. This holds as long
-//    as invariant 2 lets them edit it in its former place.
+//    as invariant 2 lets them edit it in its former place. In a team drive, it holds for every
+//    editor of that place.
 // 5. Grants on a file count for its conflicted copies too, as `Transaction+Copies` says.
 extension Transaction {
     func role(on walk: AncestorWalk) throws(Failure) -> AccessRole? {
         guard !walk.isDoomed else { return nil }
         if isOwner { return .owner }
         guard walk.isInTree else {
-            guard walk.trashed?.user == actor.user,
+            guard let mark = walk.trashed, mark.user == actor.user || drive.team != nil,
                 try grantedRight(on: formerWalk(of: walk))?.role.includes(.editor) == true
             else { return nil }
             return .editor
@@ -35,7 +36,10 @@ extension Transaction {
         return own.includes(byLink) ? own : byLink
     }
 
-    var isOwner: Bool { actor.user == drive.owner }
+    /// Whether the actor owns the drive, or manages it for a team.
+    var isOwner: Bool { isOwningAccount || isManager }
+
+    var isOwningAccount: Bool { actor.user == drive.owner }
 
     func require(_ role: AccessRole, on walk: AncestorWalk) throws(Failure) {
         guard let found = try self.role(on: walk) else {
@@ -273,12 +277,15 @@ extension Transaction {
     /// Whether the link's creator still has the rights to create it. The gateway supplies the
     /// creator's groups.
     private func isBacked(_ link: LinkRow) throws(Failure) -> Bool {
-        guard link.isFirm != true, link.grantedBy != drive.owner else { return true }
+        // A manager who has left a team must not keep access through a link.
+        guard link.isFirm != true || drive.team != nil, link.grantedBy != drive.owner else {
+            return true
+        }
         let maker = Actor(
             user: link.grantedBy, groups: actor.link?.groups ?? [], domain: actor.link?.domain)
         let walk = try walk(from: link.item)
         return try asked(as: maker) { () throws(Failure) in
-            try grantedRight(on: walk)?.role.includes(.editor) == true
+            isOwner ? true : try grantedRight(on: walk)?.role.includes(.editor) == true
         }
     }
 }

@@ -15,8 +15,9 @@ internal import Schema
 // 5. An item row counts the grants and links on its item, so that items without any need no search.
 //    Expired ones are counted until the limit is reached.
 extension Transaction {
-    func grant(_ grant: GrantAccess) throws(Failure) -> DriveResult {
-        let walk = try shareable(grant.item)
+    /// The appointment of a team's manager needs no rights in the drive.
+    func grant(_ grant: GrantAccess, isAppointment: Bool = false) throws(Failure) -> DriveResult {
+        let walk = try isAppointment ? walk(from: WellKnownItem.root) : shareable(grant.item)
         guard let principalKey = grant.principal.keyBytes else {
             throw refusal(.principalMalformed)
         }
@@ -27,11 +28,16 @@ extension Transaction {
         if let domain = grant.principal.domain, Names.hasTooNewCharacter(domain) {
             throw refusal(.nameTooNew, name: domain)
         }
-        let isFirm = try requireMayAdmit(
-            grant.principal, grant.role, until: grant.expires, on: walk)
+        let isFirm =
+            isAppointment
+            ? true
+            : try requireMayAdmit(
+                grant.principal, grant.role, until: grant.expires, on: walk)
         let key = keys.grants(on: walk.number) + principalKey
         let before = try row(GrantRow.self, at: key)
-        if let before, !isOver(before.expires) { try requireMayChange(before, on: walk) }
+        if let before, !isOver(before.expires), !isAppointment {
+            try requireMayChange(before, on: walk)
+        }
         var change = before == nil ? 1 : 0
         if before == nil, Int(walk.item.grantCount ?? 0) >= limits.grantCountMax {
             change -= try removeGrants(on: walk.number, onlyExpired: true)
@@ -40,6 +46,7 @@ extension Transaction {
             principal: grant.principal, role: grant.role, expires: grant.expires,
             grantedBy: actor.user, granted: time, told: grant.tell, isFirm: isFirm ? true : nil)
         try put(granted, at: key)
+        try updateManagers(on: walk, grant.principal, granted)
         try audit(of: walk, .granted, grant.principal, grant.role)
         try tell(of: walk, before, granted)
         return try changeAccess(of: walk, grants: change, grant.principal)
@@ -57,13 +64,14 @@ extension Transaction {
         }
         if try !mayGiveUp(grant, on: walk) { try requireMayChange(grant, on: walk) }
         try remove(key)
+        try updateManagers(on: walk, revoke.principal, nil)
         try audit(of: walk, .revoked, revoke.principal, grant.role)
         try tell(of: walk, grant, nil)
         return try changeAccess(of: walk, grants: -1, revoke.principal)
     }
 
     /// Notifies the principal that gained or lost access.
-    private func tell(
+    func tell(
         of walk: AncestorWalk, _ before: GrantRow?, _ after: GrantRow?
     ) throws(Failure) {
         let after = after?.role == .denied ? nil : after
@@ -72,8 +80,10 @@ extension Transaction {
         }
         if let after, let told = after.told {
             let shared = SharedRow(
-                role: after.role, name: walk.item.name, kind: try entry(of: walk).kind,
-                grantedBy: after.grantedBy, granted: after.granted, expires: after.expires)
+                role: after.role, name: shownName(walk.item.name, of: walk.number),
+                kind: try entry(of: walk).kind,
+                grantedBy: after.grantedBy, granted: after.granted, expires: after.expires,
+                isTeam: drive.team != nil && walk.number == WellKnownItem.root ? true : nil)
             try tell(told, of: walk.number, shared, after.principal)
         }
     }
@@ -157,6 +167,10 @@ extension Transaction {
     {
         let own = isOwner ? AccessRight(role: .owner) : try grantedRight(on: walk)
         guard let own, own.role.includes(.editor) else {
+            throw refusal(.forbidden, item: walk.number)
+        }
+        // Only managers choose the members of a team.
+        guard isOwner || drive.team == nil || walk.number != WellKnownItem.root else {
             throw refusal(.forbidden, item: walk.number)
         }
         guard own.role == .owner || role != .owner && role != .denied else {
@@ -438,7 +452,7 @@ extension Transaction {
 
     func link(_ query: LinkQuery) throws(Failure) -> LinkAnswer {
         guard let link = try row(LinkRow.self, at: keys.link(query.token)), !link.isDisabled,
-            !isOver(link.expires), try walk(from: link.item).isInTree
+            !isOver(link.expires), drive.team?.isClosed != true, try walk(from: link.item).isInTree
         else { throw refusal(.noLink) }
         return LinkAnswer(link: link)
     }

@@ -39,6 +39,17 @@ extension ConsistencyChecker {
         }
         try forEach(.link) { (_, _, _) throws(Failure) in linkCount -= 1 }
         if linkCount != 0 { report("\(-linkCount) links of no item") }
+        try auditManagers()
+    }
+
+    /// Checks that a team drive's row lists exactly the owners of its root.
+    private func auditManagers() throws(Failure) {
+        guard let team = rows.drive.team, rows.drive.deleted == nil else { return }
+        let granted = try rows.liveGrants(on: WellKnownItem.root)
+            .filter { $0.role == .owner && $0.expires == nil }.compactMap(\.principal.number)
+        if granted.isEmpty || granted.sorted() != team.managers.map(\.user).sorted() {
+            report("the managers are \(granted), listed \(team.managers)")
+        }
     }
 
     private func countGrants(on number: UInt64) throws(Failure) -> UInt32 {
@@ -89,7 +100,7 @@ extension ConsistencyChecker {
         }
         let early = try rows.early()
         if early.count > rows.limits.earlyCountMax
-            || !early.allSatisfy({ $0.delivery.shared != nil })
+            || !early.allSatisfy({ $0.delivery.shared != nil || $0.delivery.notice != nil })
         {
             report("not made, and told \(early)")
         }

@@ -102,7 +102,8 @@ extension Drive {
         switch decoded(DriveCommand.self, operation)?.body {
         case .transaction(let transaction): ids(in: transaction)
         case .importRows(let piece): piece.rows.flatMap { ids(in: $0) }
-        case .createDrive, .sweep, .setQuota, .deliver, .clear, .deleteDrive, .openSlots, .stepSlot,
+        case .createDrive, .sweep, .setQuota, .setTeam, .deliver, .clear, .deleteDrive, .openSlots,
+            .stepSlot,
             .job, nil:
             []
         }

@@ -51,7 +51,7 @@ extension Transaction {
 
     /// Refuses an upload if too many bytes were recently left for garbage collection (invariant 2).
     func requireFewAbandoned() throws(Failure) {
-        guard let count = abandoned(byOwner: isOwner),
+        guard let count = abandoned(byOwner: isOwningAccount),
             count.byteCount / Limits.abandonedQuotaCount >= drive.byteCountMax,
             count.byteCount >= limits.abandonedByteCountMin
         else { return }

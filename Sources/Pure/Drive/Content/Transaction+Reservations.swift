@@ -68,7 +68,7 @@ extension Transaction {
         if time + uploadTime > mark.expires + uploadTime / 24 { mark.expires = time + uploadTime }
         let isAhead = mark.byteCountReserved > mark.byteCountStored ?? .max
         mark.lapses = isAhead ? time + limits.reservationTime : nil
-        if !isOwner {
+        if !isOwningAccount {
             let uploader = Actor(
                 user: actor.user, groups: actor.groups, domain: actor.domain, link: actor.link)
             mark.actor = try encode(uploader)

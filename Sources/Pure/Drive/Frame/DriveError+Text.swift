@@ -84,6 +84,9 @@ extension DriveErrorCode {
         case .storageFull: "storage_full"
         case .storageUnavailable: "storage_unavailable"
         case .accessKept: "access_kept"
+        case .lastManager: "last_manager"
+        case .managerInvalid: "manager_invalid"
+        case .tooManyManagers: "too_many_managers"
         case .outboxFull: "outbox_full"
         case .deliveryGap: "delivery_gap"
         case .slotFrozen: "slot_frozen"
@@ -247,6 +250,10 @@ extension DriveError: CustomStringConvertible {
         case .slotMoved: "the drive has moved to shard \(value); send the request there"
         case .slotElsewhere: "slot \(value) is not in this shard; read the slot table again"
         case .tooManyComments: "the item has reached the limit of \(limit) comments; remove some"
+        case .lastManager: "a team drive needs a manager; make another member a manager first"
+        case .managerInvalid:
+            "a manager must be a single user without an expiry date; choose a user, or another role"
+        case .tooManyManagers: "the team drive has \(limit) managers, the most allowed; remove one"
         case .accessKept:
             "the move would change who owns the item or is denied access to it; ask an owner"
         case .fileTooLarge: "the file has \(value) bytes, and the limit is \(limit); split it"

@@ -62,7 +62,7 @@ extension Transaction {
     static let answerByteCountMax = 127 << 10
 
     /// The acting user's id, or nil if the actor is the drive's owner.
-    private var guest: UInt64? { isOwner ? nil : actor.user }
+    private var guest: UInt64? { isOwningAccount ? nil : actor.user }
 
     /// The total weight of the answers stored for the retries of a user. `guest` is nil for the
     /// drive's owner.

@@ -96,6 +96,7 @@ final class Transaction: TypedRows {
             throw refusal(.noDrive)
         }
         guard drive.deleted == nil || others.contains(.deleted) else { throw refusal(.noDrive) }
+        guard !isClosedToActor else { throw refusal(.noDrive) }
         driveBefore = drive
         // Reading the drive's row doesn't count against the read budget, because the row may have
         // been cached.

@@ -34,12 +34,14 @@ extension Transaction {
         guard shared == nil || count < limits.deliveryCountMax else {
             throw refusal(.outboxFull, limit: limits.deliveryCountMax)
         }
+        try send(DeliveryRow(item: item, shared: shared, principal: principal), to: other)
+    }
+
+    func send(_ delivery: DeliveryRow, to other: UInt64) throws(Failure) {
         let sequence = try counter(keys.outgoing(other)) + 1
         try putCounter(sequence, at: keys.outgoing(other))
-        drive.deliveryCount = count + 1
-        try put(
-            DeliveryRow(item: item, shared: shared, principal: principal),
-            at: keys.delivery(other, sequence))
+        drive.deliveryCount = (drive.deliveryCount ?? 0) + 1
+        try put(delivery, at: keys.delivery(other, sequence))
     }
 
     func deliver(_ delivery: DeliverToDrive) throws(Failure) {
@@ -64,6 +66,12 @@ extension Transaction {
     private func take(_ delivery: DeliveryRow, from source: UInt64) throws(Failure) {
         // The sharer chooses the drive to notify, and may be wrong or lie.
         guard delivery.principal == .user(drive.owner) else { return }
+        // A user who has become a team may still have grants elsewhere. They aren't the team's.
+        guard drive.team == nil else { return }
+        if let notice = delivery.notice {
+            if drive.deleted == nil { try notify(notice) }
+            return
+        }
         let key = keys.shared(source, delivery.item)
         let wasThere = try bytes(at: key) != nil
         var count = drive.sharedCount ?? 0
@@ -90,7 +98,7 @@ extension Transaction {
     private func keep(_ delivery: DeliveryRow, from source: UInt64) throws(Failure) {
         let key = keys.early(source, delivery.item)
         let wasThere = try bytes(at: key) != nil
-        guard delivery.shared != nil else {
+        guard delivery.shared != nil || delivery.notice != nil else {
             if wasThere { try remove(key) }
             return
         }
@@ -145,7 +153,7 @@ extension Transaction {
 
     /// The items that are shared with the owner, or with the actor if the drive isn't created yet.
     func shared(_ query: SharedQuery) throws(Failure) -> SharedAnswer {
-        guard isOwner || !drive.isCreated else { throw refusal(.noDrive) }
+        guard isOwningAccount || !drive.isCreated else { throw refusal(.noDrive) }
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
         let prefix = keys.table(drive.isCreated ? .shared : .early)
         var answer = SharedAnswer()

@@ -32,7 +32,7 @@ extension Transaction {
         var answer = BrowseAnswer(item: try browsed(place, &reading))
         if drive.lockCount != nil { answer.mayBeLocked = true }
         guard let shape = answer.item.info.entry.folder else { return answer }
-        if isOwner, drive.sharedCount != nil { answer.hasShares = true }
+        if isOwningAccount, drive.sharedCount != nil { answer.hasShares = true }
         if let name = query.wantedName { answer.freeName = try unusedName(name, in: walk.number) }
         guard query.countMax > 0, shape.childCount > 0 else { return answer }
         if let position = query.position, shape.changeLast ?? 0 > position.sequence {

@@ -26,7 +26,7 @@ extension Transaction {
             fee: MetadataFee.comment(put.text))
         replaceFee(nil, with: comment.fee)
         try self.put(comment, at: keys.comment(walk.number, number))
-        if !isOwner {
+        if !isOwningAccount {
             try notify(
                 NoticeRow(
                     kind: .commented, time: time, user: actor.user, item: walk.number,

@@ -5,7 +5,7 @@ internal import Schema
 // The owner's devices that sync the drive.
 extension Transaction {
     func putDevice(_ put: PutDevice) throws(Failure) -> DriveResult {
-        guard isOwner else { throw refusal(.noDrive) }
+        guard isOwningAccount else { throw refusal(.noDrive) }
         let key = keys.device(put.device)
         let isNew = try bytes(at: key) == nil
         if isNew, try devices(DevicesQuery()).devices.count >= limits.deviceCountMax {
@@ -23,7 +23,7 @@ extension Transaction {
     }
 
     func recordSync(_ sync: RecordSync) throws(Failure) -> DriveResult {
-        guard isOwner else { throw refusal(.noDrive) }
+        guard isOwningAccount else { throw refusal(.noDrive) }
         let key = keys.device(sync.device)
         guard var device = try row(DeviceRow.self, at: key) else {
             throw refusal(.noDevice, value: sync.device)
@@ -40,7 +40,7 @@ extension Transaction {
     }
 
     func remove(_ remove: RemoveDevice) throws(Failure) -> DriveResult {
-        guard isOwner else { throw refusal(.noDrive) }
+        guard isOwningAccount else { throw refusal(.noDrive) }
         let key = keys.device(remove.device)
         guard try bytes(at: key) != nil else {
             throw refusal(.noDevice, value: remove.device)
@@ -51,7 +51,7 @@ extension Transaction {
     }
 
     func devices(_ query: DevicesQuery) throws(Failure) -> DevicesAnswer {
-        guard isOwner else { throw refusal(.noDrive) }
+        guard isOwningAccount else { throw refusal(.noDrive) }
         if let device = query.device {
             let found = try row(DeviceRow.self, at: keys.device(device))
             return DevicesAnswer(devices: found.map { [Device(device: device, row: $0)] } ?? [])

@@ -83,7 +83,9 @@ extension Transaction {
 
     private func startJob(_ kind: JobKind, _ subject: UInt64) throws(Failure) {
         let queue = queue(of: kind)
-        guard queue.isEnabled, queue.liveCount < limits.jobs.countMax else { return }
+        guard drive.team == nil, queue.isEnabled, queue.liveCount < limits.jobs.countMax else {
+            return
+        }
         try putJob(kind, PutJob(subject: subject, delay: 0))
     }
 

@@ -10,6 +10,7 @@ internal import Schema
 //    since an error would show that an item exists.
 extension Transaction {
     func notify(_ notice: NoticeRow) throws(Failure) {
+        try forwardToManagers(notice)
         let sequence = drive.noticeNext ?? 1
         drive.noticeNext = sequence + 1
         try put(scheduleDelivery(of: notice, sequence), at: keys.notice(sequence))
@@ -55,6 +56,8 @@ extension Transaction {
         guard actor.user != 0, !isOwner else { return DriveResult() }
         let unseen = try latestNotices(after: drive.noticeSeen ?? 0).filter {
             $0.row.kind == .accessRequested && $0.row.user == actor.user
+                // Nobody marks a team drive's own notifications as seen.
+                && (drive.team == nil || age(of: $0.row) < 24 * Self.hour)
         }
         guard unseen.count < Self.requestCountMax,
             !unseen.contains(where: { $0.row.item == request.item }),
@@ -69,7 +72,7 @@ extension Transaction {
     }
 
     func change(_ change: ChangeNotices) throws(Failure) -> DriveResult {
-        guard isOwner else { throw refusal(.noDrive) }
+        guard isOwningAccount else { throw refusal(.noDrive) }
         switch change.step {
         case .add(var notice):
             (notice.time, notice.hasOwnMail) = (time, nil)
@@ -86,7 +89,7 @@ extension Transaction {
     }
 
     func seeNotices(_ see: SeeNotices) throws(Failure) -> DriveResult {
-        guard isOwner else { throw refusal(.noDrive) }
+        guard isOwningAccount else { throw refusal(.noDrive) }
         if let time = see.time, see.last >= drive.noticeFirst ?? 1,
             try row(NoticeRow.self, at: keys.notice(see.last))?.time != time
         {
@@ -99,7 +102,7 @@ extension Transaction {
     }
 
     func notices(_ query: NoticesQuery) throws(Failure) -> NoticesAnswer {
-        guard isOwner else { throw refusal(.noDrive) }
+        guard isOwningAccount else { throw refusal(.noDrive) }
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
         return NoticesAnswer(
             notices: try notices(after: query.after, countMax: countMax),

@@ -94,7 +94,7 @@ extension Transaction {
         }
         results.removeFirst(earlier.count)
         for (change, result) in zip(part.changes, results) where result.refused != nil {
-            abandon(change.chunkByteCount, byOwner: isOwner)
+            abandon(change.chunkByteCount, byOwner: isOwningAccount)
         }
         return results
     }

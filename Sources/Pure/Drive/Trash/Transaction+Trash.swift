@@ -83,7 +83,9 @@ extension Transaction {
             }
             last = Array(rest)
             let entry = try decode(EntryRow.self, value, at: prefix + rest)
-            guard entry.user == actor.user, try isVisible(entry.item) else { return true }
+            guard entry.user == actor.user || query.includesOthers == true,
+                try isVisible(entry.item)
+            else { return true }
             answer.items.append(try info(WellKnownItem.trash, NameKey(stored: rest), entry))
             return true
         }

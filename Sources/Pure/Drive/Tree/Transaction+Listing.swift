@@ -26,7 +26,9 @@ extension Transaction {
         for start in walk.steps.indices.dropFirst() {
             let folder = AncestorWalk(steps: Array(walk.steps[start...]))
             guard try role(on: folder) != nil else { break }
-            found.append(AncestorInfo(item: folder.number, name: folder.item.name))
+            found.append(
+                AncestorInfo(
+                    item: folder.number, name: shownName(folder.item.name, of: folder.number)))
         }
         return found.reversed()
     }
@@ -62,7 +64,7 @@ extension Transaction {
         // Other users' stars are private.
         entry.hasStars = nil
         entry.scan = scanState(of: entry)
-        return ItemInfo(parent: parent, name: name, entry: entry)
+        return ItemInfo(parent: parent, name: shownName(name, of: entry.item), entry: entry)
     }
 
     /// Builds an item for a listing, including whether the actor has starred it.

@@ -12,6 +12,7 @@ internal import World
 /// 1. Each account change adds a row to the audit log, which is read within two seconds.
 /// 2. A new leader checks all accounts, and again every hour. So a change that was missed in the
 ///    audit log is only delayed.
+/// 3. A team's drive is created, closed and reopened here too, in case a gateway has failed to.
 actor AccountDriveReconciler {
     private static let interval = Duration.seconds(2)
     private static let intervalOfAll = Duration.seconds(3_600)
@@ -76,7 +77,10 @@ actor AccountDriveReconciler {
         if changes.contains(where: { [.settingSet, .settingReset].contains($0.row.kind) }) {
             try await settleAll()
         }
-        let accounts = changes.filter { [.accountUpdated, .accountStatus].contains($0.row.kind) }
+        let kinds: [AuditKind] = [
+            .accountUpdated, .accountStatus, .teamCreated, .teamDeleted, .teamRestored,
+        ]
+        let accounts = changes.filter { kinds.contains($0.row.kind) }
         for account in Set(accounts.compactMap(\.row.subject)).sorted() {
             guard
                 case .account(let found) = try await control.ask(
@@ -105,12 +109,33 @@ actor AccountDriveReconciler {
         }
     }
 
+    private func settleTeam(
+        _ team: AccountInfo, _ quota: UInt64, _ stat: DriveQueryAnswerAnswer
+    ) async throws {
+        guard let changed = team.row.team?.changed else { return }
+        guard case .driveStat(let found) = stat, found.drive.team?.changed ?? 0 >= changed else {
+            for command in team.teamDriveCommands(quota: quota) {
+                _ = try await replicas.client.command(
+                    drive: SharedWithMeDrives.drive(ofAccount: team.account), command,
+                    until: now + .seconds(10))
+            }
+            return
+        }
+        guard team.row.status == .disabled else { return }
+        // The control group refuses this until the team's time is over, by its own clock.
+        let delete = SetAccountStatus(
+            account: team.account, revision: team.row.revision, status: .deleted)
+        _ = try await replicas.client.command(
+            control: .setAccountStatus(delete), by: 0, until: now + .seconds(10))
+    }
+
     private func settle(_ account: AccountInfo, _ byteCountMax: UInt64) async throws {
         let drive = SharedWithMeDrives.drive(ofAccount: account.account)
         let deadline = now + .seconds(10)
         let answer = try await replicas.client.query(
             drive: drive, by: Actor(user: account.account), .driveStat(DriveStatQuery()),
             until: deadline)
+        if account.row.team != nil { try await settleTeam(account, byteCountMax, answer) }
         // The query is refused if the drive doesn't exist yet, or was deleted.
         guard case .driveStat(let found) = answer else { return }
         let command: DriveCommandBody

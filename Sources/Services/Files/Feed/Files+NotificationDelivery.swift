@@ -59,9 +59,11 @@ extension NoticeRow {
             case .shared: "\(user) shared \(item) with you"
             case .commented: "\(user) commented on \(item)"
             case .conflict: "\(item) was saved as a conflicted copy"
+            case .quota where name != nil: "The team drive \(item) is 90% full"
             case .quota: "Your storage is 90% full"
             case .accessRequested: "\(user) requests access to \(item)"
             case .infected: "A virus was found in \(item)" + (detail.map { ": \($0)" } ?? "")
+            case .security where event == .managerAppointed: "\(securityText) by \(user)"
             case .security: securityText + (detail.map { " from \($0)" } ?? "")
             case .linkUpload: "Files were uploaded to \(item) through a link"
             }
@@ -79,6 +81,7 @@ extension NoticeRow {
     private var securityText: String {
         switch event {
         case .passwordChanged: "Your password was changed"
+        case .managerAppointed: "\(detail ?? "") was made a manager of the team \"\(name ?? "")\""
         case .passwordReset: "An administrator reset your password"
         case .twoFactorEnabled: "Two-factor authentication was turned on"
         case .twoFactorDisabled: "Two-factor authentication was turned off"

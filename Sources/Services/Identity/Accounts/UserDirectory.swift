@@ -119,6 +119,7 @@ package final class UserDirectory: ControlClient {
                 let email = item.row.email?.lowercased() ?? ""
                 let parts = [item.row.name, item.row.displayName, matchesPartOfEmail ? email : ""]
                 return (item.row.status == .active || withDisabled && item.row.status == .disabled)
+                    && item.row.team == nil
                     && (text.isEmpty || text == email
                         || parts.contains { $0.lowercased().contains(text) })
             }
@@ -162,7 +163,7 @@ package final class UserDirectory: ControlClient {
             query = AccountQuery(account: number)
         }
         guard case .account(let found) = try await ask(.account(query)),
-            found.account.row.status == .active
+            found.account.row.status == .active, found.account.row.team == nil
         else { throw Self.unknown("there is no user named \(text)") }
         return (Principal(kind: .user, number: found.account.account), found.drive)
     }

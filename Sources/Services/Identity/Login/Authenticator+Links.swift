@@ -35,6 +35,8 @@ extension Authenticator {
             maker.account.row.status == .active, maker.areLinksForbidden != true
         else { throw Self.noLink }
         if maker.account.row.wasSuspect(at: row.granted) { throw Self.noLink }
+        // A removed user's links keep working only in the drive that went to a team.
+        guard maker.account.row.team == nil || maker.drive == code.drive else { throw Self.noLink }
         link.groups = maker.groups.map { ActorGroup(group: $0.group) }
         link.domain = maker.domain
         return Link(

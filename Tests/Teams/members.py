@@ -1,0 +1,54 @@
+"""Users who call the API and run `cairn`, and the helpers that the tests share."""
+
+import json
+import os
+import secrets
+import subprocess
+import time
+
+from local_cluster import User, cluster
+
+
+def unique(prefix):
+    return f"{prefix}-{secrets.token_hex(4)}"
+
+
+def admin_command(*words):
+    """Runs `cairn admin` with the cluster's admin token, and returns its output."""
+    return cluster("cairn", "admin", *map(str, words))
+
+
+def eventually(condition, seconds=30):
+    """Calls `condition` until its result is true, and returns that result."""
+    end = time.monotonic() + seconds
+    while not (result := condition()):
+        assert time.monotonic() < end, f"the condition isn't met after {seconds} s"
+        time.sleep(0.1)
+    return result
+
+
+class Member(User):
+    """A new account."""
+
+    def __init__(self, name=None, is_administrator=False, **variables):
+        super().__init__(name or unique("user"), **variables)
+        if is_administrator:
+            cluster("cairn", "admin", "user", "set", self.name, "--administrator", **variables)
+        home = os.path.abspath(f"{os.environ['LOCAL_FOLDER']}/people/{self.name}")
+        self.environment = os.environ | self.login | {
+            f"XDG_{kind}_HOME": f"{home}/{kind.lower()}" for kind in ("CONFIG", "STATE", "CACHE", "DATA")}
+
+    def cairn(self, *words, fails=False):
+        """Runs `cairn` as this user, and returns its output. With `fails`, it returns the error."""
+        run = subprocess.run([os.environ["CAIRN"], *map(str, words)], capture_output=True, text=True,
+                             stdin=subprocess.DEVNULL, env=self.environment)
+        assert (run.returncode != 0) == fails, run.stdout + run.stderr
+        return run.stderr if fails else run.stdout
+
+    def refusal(self, *request, **options):
+        """Makes a call like `api`. Returns the status and the code of its error, or None if it succeeds."""
+        try:
+            self.api(*request, **options)
+        except AssertionError as error:
+            _, _, status, content = error.args[0]
+            return status, json.loads(content)["error"]["code"]
