@@ -160,7 +160,7 @@ let package = Package(
             "REST", in: "Server",
             uses: [
                 "APIModel", "Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "JSON",
-                "Thumbnails", "World",
+                "TextMerge", "Thumbnails", "World",
             ]),
         module(
             "DAV", in: "Server",
@@ -227,7 +227,7 @@ let package = Package(
             "Files", in: "Services",
             uses: [
                 "Chunks", "Cluster", "Coding", "Control", "Crypto", "Drive", "Identity", "KeyValue",
-                "Names", "Schema", "Storage", "TextIndex", "World",
+                "Names", "Schema", "Storage", "TextIndex", "TextMerge", "World",
             ]),
         module(
             "Jobs", in: "Services", uses: ["Cluster", "Identity", "Requests", "Schema", "World"]),
@@ -256,7 +256,7 @@ let package = Package(
         module("APIModel", in: "Pure", uses: ["Coding", "Crypto", "JSON", "World"]),
         module("Chunking", in: "Pure", uses: ["Crypto"]),
         module("Control", in: "Pure", uses: ["KeyValue", "Placement", "Schema"]),
-        module("Drive", in: "Pure", uses: ["Crypto", "KeyValue", "Names", "Schema"]),
+        module("Drive", in: "Pure", uses: ["Crypto", "KeyValue", "Names", "Schema", "TextMerge"]),
         module("Names", in: "Pure"),
         module("IgnoreRules", in: "Pure"),
         module("Placement", in: "Pure"),

@@ -326,6 +326,7 @@ package struct Model {
             throw Refusal(code: .malformed)
         // `TextTests` covers this operation.
         case .setScan: throw Refusal(code: .forbidden)
+        case .editing: throw Refusal(code: .malformed)
         case .setText, .discardText, .setVectors: throw Refusal(code: .malformed)
         case .restore(let restore): return try self.restore(restore)
         case .deleteItem(let delete): return try self.delete(delete)

@@ -17,6 +17,8 @@ import PackagePlugin
         [
             ("marked.js", "libjs-marked", "javascript/marked/marked.umd.min.js"),
             ("purify.js", "node-dompurify", "nodejs/dompurify/dist/purify.min.js"),
+            ("codemirror.js", "libjs-codemirror", "javascript/codemirror/lib/codemirror.js"),
+            ("codemirror.css", "libjs-codemirror", "javascript/codemirror/lib/codemirror.css"),
         ]
         + prismComponents.map {
             ("prism.js", "node-prismjs", "nodejs/prismjs/components/prism-\($0).min.js")

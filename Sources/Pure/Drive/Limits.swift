@@ -49,6 +49,7 @@ package struct Limits: Sendable {
     package var tagCountMax = 32
 
     package var jobs = JobLimits()
+    package var editing = EditingLimits()
 
     // MARK: Locks
 

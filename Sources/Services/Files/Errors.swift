@@ -36,6 +36,10 @@ extension DriveError: ServiceErrorConvertible {
         case .noBucket: .notFound
         case .bucketNotEmpty, .lastManager, .tooManyManagers: .conflict
         case .noPart: .notFound
+        case .revisionGone: .gone
+        case .editsPaused: .unavailable
+        case .editTooLarge, .textTooLong: .tooLarge
+        case .tooManyEditors: .conflict
         case .partsChanged: .unavailable
         case .requestReused: .keyReused
         case .tooManyUploads: .tooManyRequests

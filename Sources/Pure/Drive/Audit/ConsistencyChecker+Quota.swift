@@ -12,6 +12,7 @@ extension ConsistencyChecker {
         try add(.version) { (row: VersionRow) in row.fee }
         try add(.comment) { (row: CommentRow) in row.fee }
         try add(.details) { (row: DetailsRow) in row.fee }
+        try add(.editing) { (row: EditingRow) in row.fee }
         try add(.link) { (row: LinkRow) in row.fee }
         try add(.manifest) { (row: ManifestRow) in row.upload?.multipart?.fee }
         try forEach(.expiring) { (_, _, key) throws(Failure) in

@@ -94,6 +94,7 @@ package final class ConsistencyChecker {
         try auditContent()
         try auditAccess()
         try auditLocks()
+        try auditEditing()
         try auditScan()
         try auditJobs()
         try auditSearch()

@@ -127,6 +127,8 @@ extension Drive {
             case .create(let create): ids(of: create.content)
             case .save(let save): ids(of: save.content)
             case .write(let write): ids(of: write.content)
+            case .editing(let change):
+                if case .save(let save) = change.step { ids(of: save.content) } else { [UInt8]() }
             case .setText(let set): ids(in: set.chunks ?? [])
             case .addChunks(let pages): ids(in: pages.chunks)
             case .multipart(let change):

@@ -47,6 +47,7 @@ extension Transaction {
         let isRecovery =
             switch action {
             case .restoreVersion: isOwner
+            case .editing: isSavingGateway
             case .grantAccess(let grant): isOwner && grant.role == .denied
             default: false
             }
@@ -65,7 +66,7 @@ extension Transaction {
         return quota - min(taken + metadata, quota)
     }
 
-    private func requireSpace(for byteCount: UInt64, below quota: UInt64) throws(Failure) {
+    func requireSpace(for byteCount: UInt64, below quota: UInt64) throws(Failure) {
         guard byteCount <= Limits.fileByteCountMax else {
             throw refusal(.fileTooLarge, value: byteCount, limit: Limits.fileByteCountMax)
         }

@@ -52,6 +52,8 @@ internal import Schema
 ///   130  checksum | checksum (32) | file | number → nothing: that version has the checksum
 ///    50  job      | kind (1) | subject           → JobRow
 ///    51  queued job | kind (1) | due (8) | subject → nothing
+///   100  editing  | file                         → EditingRow
+///   101  edit     | file | revision              → EditRow
 ///    53  text arrival | time (8) | file          → nothing: the file's text arrived then
 ///    75  vectors | file                          → VectorsRow
 ///    60  quarantined | file | number             → nothing: that version is infected
@@ -111,6 +113,8 @@ package struct DriveKeys: Sendable {
         case multipart = 45
         case job = 50
         case queuedJob = 51
+        case editing = 100
+        case edit = 101
         case quarantined = 60
         case checksum = 130
         case pauses = 200
@@ -154,6 +158,12 @@ package struct DriveKeys: Sendable {
     }
 
     func keyIndex(of parent: UInt64) -> [UInt8] { key(.keyIndex, parent) }
+
+    func editing(_ file: UInt64) -> [UInt8] { key(.editing, file) }
+
+    func edits(of file: UInt64) -> [UInt8] { key(.edit, file) }
+
+    func edit(_ file: UInt64, _ revision: UInt64) -> [UInt8] { key(.edit, file, revision) }
 
     func details(_ item: UInt64) -> [UInt8] { key(.details, item) }
 

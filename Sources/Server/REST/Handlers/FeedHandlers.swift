@@ -47,12 +47,12 @@ extension RESTService {
         )
     }
 
-    func renewal(of call: APICall) throws -> CallerRenewal {
+    func renewal(of call: APICall, writes: Bool = false) throws -> CallerRenewal {
         let credentials = try Credentials(of: call.request, from: call.origin)
         return { [self] in
             try admitter.requireService()
             return try await authenticator.renew(
-                credentials, needing: AuthRequirement([.session, .apiToken], writes: false))
+                credentials, needing: AuthRequirement([.session, .apiToken], writes: writes))
         }
     }
 

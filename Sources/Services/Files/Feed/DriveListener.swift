@@ -73,9 +73,9 @@ final class DriveListener: Sendable {
     }
 
     /// Returns the drives that have changed since the last call, or nil after the timeout.
-    func next() async throws -> Set<DriveID>? {
+    func next(twiceIn interval: Duration = DriveListener.interval) async throws -> Set<DriveID>? {
         let returns = state.withLock { $0.returns }
-        if returns.count == 2, case let pause = returns[0] + Self.interval - lane.clock.now(),
+        if returns.count == 2, case let pause = returns[0] + interval - lane.clock.now(),
             pause > .zero
         {
             await Task(executorPreference: lane) { [lane] in await lane.sleep(pause) }.value

@@ -22,6 +22,11 @@ package struct ChunkHasher: Sendable {
         await workers[turn % workers.count].add(bytes, to: whole)
     }
 
+    /// Runs other work that would block an event loop.
+    func run<Value: Sendable>(_ turn: Int, _ work: @Sendable () throws -> Value) async throws -> Value {
+        try await workers[turn % workers.count].run(work)
+    }
+
     private actor Worker {
         private let lane: any Lane
 
@@ -36,6 +41,8 @@ package struct ChunkHasher: Sendable {
         }
 
         func add(_ bytes: ChunkBytes, to whole: FileHasher) { whole.add(bytes) }
+
+        func run<Value: Sendable>(_ work: @Sendable () throws -> Value) throws -> Value { try work() }
     }
 }
 
