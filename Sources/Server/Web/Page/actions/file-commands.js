@@ -3,6 +3,7 @@ import { confirmAction, openDialog, promptForText } from "../base/dialogs.js";
 import {
     copyItems,
     createFolder,
+    createTextFile,
     deletePermanently,
     moveItems,
     restoreItems,
@@ -101,7 +102,7 @@ function showShortcuts() {
     );
 }
 
-export function defineFileCommands({ open, rename, goUp, showInFolder }) {
+export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
     defineCommands({
         open: {
             title: "Open",
@@ -246,6 +247,15 @@ export function defineFileCommands({ open, rename, goUp, showInFolder }) {
                     (name) => createFolder(name, state.place.id),
                 ),
         },
+        newTextFile: {
+            title: "New text file",
+            icon: "text",
+            isEnabled: canWriteHere,
+            run: () =>
+                promptForText("New text file", "Name", "Untitled.md", "Create", async (name) => {
+                    edit(await createTextFile(name, state.place.id));
+                }),
+        },
         uploadFiles: {
             title: "Upload files",
             icon: "upload",
@@ -310,6 +320,7 @@ export const itemCommands = [
 ];
 export const placeCommands = [
     "newFolder",
+    "newTextFile",
     "uploadFiles",
     "uploadFolder",
     null,

@@ -9,6 +9,7 @@ import {
 } from "../list/folder-cache.js";
 import { announce, showError, showToast, showUndoToast, trackPending } from "../base/toasts.js";
 import { api } from "../api/client.js";
+import { requestWithRetry } from "../api/request.js";
 import { state } from "../base/state.js";
 
 const concurrencyMax = 4;
@@ -251,4 +252,21 @@ export async function createFolder(name, parent) {
     const folder = await api("POST", "folders", { name, parent_folder_id: parent });
     insertItems([folder]);
     selectItems([folder]);
+}
+
+// A name without an extension gets that of Markdown.
+export async function createTextFile(name, parent) {
+    if (!name) throw { code: "name_empty" };
+    if (name.includes("/")) throw { code: "name_slash" };
+    const fullName = encodeURIComponent(name.includes(".") ? name : `${name}.md`);
+    const file = await requestWithRetry("PUT", `folders/${parent}/files/${fullName}`, {
+        body: new Blob([]),
+        access: state.access,
+        headers: { "If-None-Match": "*" },
+    }).catch((error) => {
+        throw error.status === 412 ? { code: "name_taken" } : error;
+    });
+    insertItems([file]);
+    selectItems([file]);
+    return file;
 }

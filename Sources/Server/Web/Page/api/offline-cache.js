@@ -3,6 +3,7 @@
 // 1. Responses are cached for the most recent account, and never read for another.
 // 2. The cache is deleted on logout and when the session expires.
 import { loadPreference, savePreference, state, watch } from "../base/state.js";
+import { clearDrafts } from "../editor/drafts.js";
 import { clearSavedUploads } from "../uploads/upload-store.js";
 
 // Only the account, single items and the first page of each listing are cached.
@@ -81,7 +82,7 @@ export function clearSessionData() {
 export async function clearAccountData() {
     savePreference("folders", {});
     savePreference("push", null);
-    await Promise.all([clearSessionData(), clearSavedUploads(), endPush().catch(() => {})]);
+    await Promise.all([clearSessionData(), clearSavedUploads(), clearDrafts(), endPush().catch(() => {})]);
     logoutChannel?.postMessage("");
 }
 

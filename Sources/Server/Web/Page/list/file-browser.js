@@ -64,6 +64,7 @@ export function setUpFiles(go) {
                 go({ kind: "folder", id: item.file_id, code: state.place.code });
             } else view(item, () => grid.reveal(state.selection.cursor));
         },
+        edit: (item) => view(item, () => grid.reveal(state.selection.cursor), true),
         rename: (item) => editName(grid, item),
         showInFolder: (item) => {
             const id = isRoot(item.parent_folder_id) ? "root" : item.parent_folder_id;
@@ -374,7 +375,7 @@ function fillToolbar() {
                 "aria-haspopup": "menu",
                 onclick: (event) =>
                     openMenu(
-                        menuEntries(["newFolder", "uploadFiles", "uploadFolder", "paste"]),
+                        menuEntries(["newFolder", "newTextFile", "uploadFiles", "uploadFolder", "paste"]),
                         event.currentTarget,
                     ),
             },

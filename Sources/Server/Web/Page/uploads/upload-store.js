@@ -1,29 +1,9 @@
 // Saves running uploads in IndexedDB, so that they can resume after their tab is closed. This needs
 // the file system handles that Chromium provides for dropped items.
 import { collectHandles } from "./collect-files.js";
+import { withObjectStore } from "../base/database.js";
 
-function openDatabase() {
-    return new Promise((resolve, reject) => {
-        const opening = indexedDB.open("cairn", 1);
-        opening.onupgradeneeded = () =>
-            opening.result.createObjectStore("uploads", { keyPath: "key" });
-        opening.onsuccess = () => resolve(opening.result);
-        opening.onerror = () => reject(opening.error);
-    });
-}
-
-async function withStore(mode, run) {
-    try {
-        const database = await openDatabase();
-        return await new Promise((resolve, reject) => {
-            const request = run(database.transaction("uploads", mode).objectStore("uploads"));
-            request.onsuccess = () => resolve(request.result);
-            request.onerror = () => reject(request.error);
-        });
-    } catch {
-        return null; // private windows may have no IndexedDB
-    }
-}
+const withStore = (mode, run) => withObjectStore("cairn", "uploads", mode, run);
 
 // Saves an upload, and holds a lock that other tabs can see. Returns a function that removes both.
 export async function saveUpload(upload, handles) {

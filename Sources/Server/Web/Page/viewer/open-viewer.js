@@ -5,7 +5,7 @@ import { canWriteHere, download } from "../actions/file-commands.js";
 import { updateInListings } from "../list/folder-cache.js";
 import { requestWithRetry } from "../api/request.js";
 import { showLoadError } from "../api/connection.js";
-import { announce, showError } from "../base/toasts.js";
+import { announce, showError, showToast } from "../base/toasts.js";
 import { urlOf } from "../navigation/places.js";
 import { api, downloadURL, pagesPath, pagesURL, scanRefusal } from "../api/client.js";
 import { accessRequest } from "../sharing/share-dialog.js";
@@ -20,7 +20,7 @@ function viewURL(item) {
 
 // Opens a file in the viewer, whose arrows step through the other files of the listing. `onclose`
 // is called when the viewer closes.
-export async function view(item, onclose = () => {}) {
+export async function view(item, onclose = () => {}, startsEditing = false) {
     try {
         await import("./viewer.js");
     } catch {
@@ -46,6 +46,10 @@ export async function view(item, onclose = () => {}) {
             urlOf: (below) => pagesURL(shown, below),
         }),
         canWrite: canWriteHere(),
+        isInFolder: state.place?.kind === "folder",
+        account: state.access ? null : state.user?.user_id,
+        startsEditing,
+        warn: (text) => showToast(text, null, true),
         announce,
         download: (shown) => download([shown]),
         remove: isEnabled("trash") ? (shown) => trashItems([shown]) : null,

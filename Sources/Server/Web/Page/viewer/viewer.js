@@ -2,7 +2,8 @@
 //
 // `viewer.host` is { items, start, api, isConnected(), urlOf(item), pagesOf(item), canWrite,
 // announce(text), onchange(item), onsaved(item), save(item, body, etag), download(item),
-// scanRefusal(item), remove(item) }. `remove` is null if the user may not delete.
+// scanRefusal(item), remove(item) }. `remove` is null if the user may not delete. The host
+// also has `startsEditing`, `isInFolder`, and what `editor/editor.js` needs. Guests have no `account`.
 import { errorMessage } from "../api/request.js";
 import { h, icon, iconButton } from "../base/dom.js";
 import { extensionOf, kindOf, sizeText } from "../base/format.js";
@@ -12,7 +13,7 @@ import { clearHighlights, highlightWords, revealRange } from "./highlight.js";
 import { highlightCode, renderMarkdown } from "./render-text.js";
 
 const swipeMin = 60; // pixels
-const shownTextByteCountMax = 1_000_000;
+const shownTextByteCountMax = 1 << 20;
 const textKinds = new Set(["text", "code"]);
 const otherDocuments = new Set("doc docx epub odp odt pages pdf ppt pptx rtf key".split(" "));
 
@@ -93,7 +94,7 @@ customElements.define(
                 const [x, y] = [end.clientX - start.clientX, end.clientY - start.clientY];
                 start = null;
                 const isSwipe = Math.abs(x) > swipeMin && Math.abs(x) > 2 * Math.abs(y);
-                const isForStage = !target.closest("textarea, video, audio, .enlarged") &&
+                const isForStage = !target.closest("textarea, video, audio, .enlarged, cairn-editor") &&
                     this.stage.scrollWidth <= this.stage.clientWidth;
                 if (isSwipe && isForStage && this.host.items.length > 1) this.#go(x < 0 ? 1 : -1);
             });
@@ -123,6 +124,7 @@ customElements.define(
             // Browsers close a dialog when Escape is pressed twice, whatever `cancel` says.
             if (event.key === "Escape" && !this.canLeave()) event.preventDefault();
             if (event.target.matches("textarea, video, audio, input")) return;
+            if (this.stage.querySelector("cairn-editor")) return;
             if (event.key === "Delete" && this.host.remove) this.#remove();
             const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
             if (step && this.host.items.length > 1) this.#go(step);
@@ -272,15 +274,46 @@ customElements.define(
             const plain = h("pre.text", {}, text);
             this.#fill(plain);
             this.#format(item, text, plain);
-            if (this.host.canWrite) {
-                this.actions.prepend(
-                    h(
-                        "button.command",
-                        { type: "button", onclick: () => this.#edit(item, text, etag) },
-                        icon("pencil"),
-                        h("span", {}, "Edit"),
-                    ),
+            const { account, canWrite, startsEditing } = this.host;
+            if (!account && !canWrite) return;
+            const editAlone = () => this.#edit(item, text, etag);
+            const edit = account ? () => this.#editTogether(item, editAlone) : editAlone;
+            // Outside a folder, only the server knows whether the user may edit.
+            const isReader = this.host.isInFolder && !canWrite;
+            this.actions.prepend(
+                h(
+                    "button.command",
+                    { type: "button", onclick: edit },
+                    icon(isReader ? "eye" : "pencil"),
+                    h("span", {}, isReader ? "Follow live" : "Edit"),
+                ),
+            );
+            this.host.startsEditing = false;
+            if (startsEditing) edit();
+        }
+
+        async #editTogether(item, editAlone) {
+            this.#rendering.abort();
+            const { signal } = this.#rendering = new AbortController();
+            try {
+                await import("../editor/editor.js");
+                const editor = document.createElement("cairn-editor");
+                await editor.load(item, this.host);
+                if (signal.aborted) return editor.finish();
+                const done = async () => {
+                    await editor.finish();
+                    this.#show();
+                };
+                this.alert.textContent = "";
+                this.actions.replaceChildren(
+                    ...editor.controls,
+                    h("button.primary", { type: "button", onclick: done }, "Done"),
                 );
+                this.#fill(editor);
+            } catch (error) {
+                if (signal.aborted) return;
+                if (error.code === "upgrade_unfinished" && this.host.canWrite) editAlone();
+                else this.alert.textContent = errorMessage(error);
             }
         }
 
@@ -302,7 +335,7 @@ customElements.define(
             revealRange(highlightWords(this.stage, matchedWords(item)), this.stage);
         }
 
-        // The server rejects the save if another user has saved the file in the meantime.
+        // A guest's editor. The server rejects the save if another user has saved the file meanwhile.
         #edit(item, text, etag) {
             const editor = h("textarea.editor", {
                 value: text,
