@@ -174,6 +174,7 @@ sim: deps ## Hunt with new seeds in the simulator (COUNT=500; SEEDS=… repeats 
 	.build/release/cairn-sim chunks --seeds $(SEEDS)
 	.build/release/cairn-sim stores --seeds $(SEEDS)
 	.build/release/cairn-sim jobs --seeds $(SEEDS)
+	.build/release/cairn-sim editing --seeds $(SEEDS)
 	.build/release/cairn-sim shards --seeds $(SEEDS)
 	.build/release/cairn-sim shards --seeds $(SEEDS) --locks
 	.build/release/cairn-sim devices --seeds $(SEEDS)

@@ -226,7 +226,7 @@ let package = Package(
         module(
             "Files", in: "Services",
             uses: [
-                "Chunks", "Cluster", "Coding", "Control", "Crypto", "Drive", "Identity", "KeyValue",
+                "Chunks", "Cluster", "Coding", "Control", "Crypto", "Drive", "Identity", "Jobs", "KeyValue",
                 "Names", "Schema", "Storage", "TextIndex", "TextMerge", "World",
             ]),
         module(
@@ -346,8 +346,8 @@ let package = Package(
             uses: [
                 "Cluster", "Control", "ControlModel", "Drive", "Files", "Identity", "Jobs",
                 "Journal",
-                "KeyValue", "Raft", "Replication", "Requests", "Schema", "Storage", "VirtualWorld",
-                "World",
+                "KeyValue", "Raft", "Replication", "Requests", "Schema", "Storage", "TextMerge",
+                "VirtualWorld", "World",
             ]),
         support("Histories", at: "Simulation/Histories"),
         support("RandomDraws", at: "Simulation/RandomDraws"),

@@ -34,6 +34,7 @@ final class JobCluster: @unchecked Sendable {
 
     let simulator: Simulator
     let network: VirtualNetwork
+    let hasEditors: Bool
     let machines: [VirtualWorld.Machine]
     private(set) var gateways: [Gateway?] = [nil, nil, nil]
     var counts: [String: Int] = [:]
@@ -48,7 +49,8 @@ final class JobCluster: @unchecked Sendable {
     private var hasStarted = [false, false, false]
     private var limits = Limits()
 
-    init(_ simulator: Simulator, mayHaveShortQueues: Bool) {
+    init(_ simulator: Simulator, mayHaveShortQueues: Bool, hasEditors: Bool) {
+        self.hasEditors = hasEditors
         self.simulator = simulator
         network = VirtualNetwork(simulator: simulator)
         machines = (1...3).map {
@@ -63,6 +65,10 @@ final class JobCluster: @unchecked Sendable {
         limits.jobs.backfillItemCount = 5
         limits.jobs.backfillJobCount = 2
         if mayHaveShortQueues, random.chance(0.5) { limits.jobs.countMax = 3 }
+        (limits.editing.quietTime, limits.editing.unsavedTimeMax) = (500_000_000, 2_000_000_000)
+        if hasEditors, random.chance(0.4) {
+            (limits.editing.editCountMax, limits.editing.idleTime) = (25, 2_000_000_000)
+        }
         for place in machines.indices {
             machines[place].whenDown = { [unowned self] in
                 gateways[place] = nil
@@ -122,13 +128,6 @@ final class JobCluster: @unchecked Sendable {
         settings.retryInterval = .milliseconds(500)
         settings.sweepInterval = .seconds(10)
         settings.answerTime = .seconds(2)
-        let handlers = Self.kinds.map {
-            SimulatedHandler(kind: $0, cluster: self, groups: groups, lane: lane)
-        }
-        let worker = JobWorker(handlers, groups, authenticator, notifier, on: lane, settings) {
-            [self] _, outcome, _ in
-            counts["attempt \("\(outcome)".prefix { $0 != "(" })", default: 0] += 1
-        }
         let (own, blocking) = (UInt64(place + 1), process.makeLane("search", mayBlock: true))
         let storage = StorageClient(
             own, local: nil, on: lane, over: world.messages, byteCountMax: 1 << 20,
@@ -139,6 +138,14 @@ final class JobCluster: @unchecked Sendable {
         // Only the checks search, when all nodes are up.
         files.askIndex = { [weak self] node, request, _ in
             await self?.gateways[Int(node) - 1]?.indexer.answer(request)
+        }
+        var handlers: [any JobHandler] = Self.kinds.map {
+            SimulatedHandler(kind: $0, cluster: self, groups: groups, lane: lane)
+        }
+        if hasEditors { handlers = [EditingJobs(files: files)] }
+        let worker = JobWorker(handlers, groups, authenticator, notifier, on: lane, settings) {
+            [self] _, outcome, _ in
+            counts["attempt \("\(outcome)".prefix { $0 != "(" })", default: 0] += 1
         }
         let indexer = SearchIndexer(files, disk: world.files, byteCountFreeMin: 0, on: blocking)
         gateways[place] = Gateway(

@@ -15,7 +15,7 @@ internal import World
 // 4. Only poisoned jobs are dead, no other job is left, and the rows are consistent.
 // 5. Without jobs, the workers send no requests to the shards.
 extension JobSimulation {
-    private struct Flaw: Error, CustomStringConvertible {
+    struct Flaw: Error, CustomStringConvertible {
         let description: String
     }
 
@@ -32,6 +32,10 @@ extension JobSimulation {
         if cluster.flaw == nil, let requests = cluster.requests, !requests.isEmpty {
             cluster.flaw = "idle workers have sent \(requests.prefix(5))"
         }
+        checkRows()
+    }
+
+    func checkRows() {
         perform("the rows") { gateway in
             for shard in JobCluster.shards {
                 let problems = try await gateway.groups.query(

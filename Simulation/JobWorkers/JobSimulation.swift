@@ -26,13 +26,16 @@ package final class JobSimulation: @unchecked Sendable {
     /// For each drive, when its schedule was first due.
     private(set) var origins: [UInt64] = []
     private var files: [[(item: UInt64, version: UInt64)]] = [[], []]
-    private var random: SeededGenerator
+    var random: SeededGenerator
+    /// The file of a run with editors, and what they have done to it.
+    var editedItem: UInt64 = 0
+    let ledger = EditLedger()
     private var numberLast: UInt64 = 0
 
-    package init(seed: UInt64, keepsTimeline: Bool = false, mayHaveShortQueues: Bool = true) {
+    package init(seed: UInt64, keepsTimeline: Bool = false, mayHaveShortQueues: Bool = true, hasEditors: Bool = false) {
         simulator = Simulator(seed: seed, keepsTimeline: keepsTimeline)
         random = simulator.draws(for: "users")
-        cluster = JobCluster(simulator, mayHaveShortQueues: mayHaveShortQueues)
+        cluster = JobCluster(simulator, mayHaveShortQueues: mayHaveShortQueues, hasEditors: hasEditors)
     }
 
     package var counts: [String: Int] { cluster.counts }
@@ -41,6 +44,7 @@ package final class JobSimulation: @unchecked Sendable {
 
     /// Returns the first flaw, or nil if the run is clean.
     package func run() -> String? {
+        if cluster.hasEditors { return runEditors() }
         defer { simulator.end() }
         simulator.run(for: .seconds(5))
         perform("the setup") { try await self.setUp($0) }
@@ -105,12 +109,12 @@ package final class JobSimulation: @unchecked Sendable {
         }
     }
 
-    private func setUp(_ gateway: JobCluster.Gateway) async throws {
+    func setUp(_ gateway: JobCluster.Gateway, formatVersion: UInt32 = FormatVersion.jobs) async throws {
         var initial = InitialClusterState.initial
-        initial.node.versionMax = 5
+        initial.node.versionMax = formatVersion
         for command in [
             .initCluster(initial), InitialClusterState.administrator,
-            .raiseVersion(RaiseVersion(version: 5)),
+            .raiseVersion(RaiseVersion(version: formatVersion)),
             .addShard(AddShard(members: [ShardMember(node: 1, role: .voter)])),
             .setShardState(SetShardState(shard: 2, state: .serving)),
         ] {
@@ -156,14 +160,7 @@ package final class JobSimulation: @unchecked Sendable {
                 try await $0.send(.put(put), .maintenance, to: drive)
                 if !isPoison { acknowledged[place].append(number) }
             }
-        case 25..<28:
-            let move = PlanMoves(
-                slots: [SlotRange(first: HashSlots.slot(of: drive), slotCount: 1)],
-                to: random.chance(0.5) ? 1 : 2)
-            cluster.run(at: node) { [cluster] in
-                try await $0.send(.planMoves(move))
-                cluster.counts["slot move", default: 0] += 1
-            }
+        case 25..<28: moveSlot(of: drive, at: node)
         case 28..<30:
             let command = Self.enablingFileJobs(random.chance(0.5))
             cluster.run(at: node) { try await $0.send(command) }
@@ -244,7 +241,17 @@ package final class JobSimulation: @unchecked Sendable {
 
     // MARK: Faults
 
-    private func injectFault() {
+    func moveSlot(of drive: UInt64, at node: Int) {
+            let move = PlanMoves(
+                slots: [SlotRange(first: HashSlots.slot(of: drive), slotCount: 1)],
+                to: random.chance(0.5) ? 1 : 2)
+            cluster.run(at: node) { [cluster] in
+                try await $0.send(.planMoves(move))
+                cluster.counts["slot move", default: 0] += 1
+            }
+    }
+
+    func injectFault() {
         let place = Int.random(in: 0..<3, using: &random)
         let (machine, time) = (
             cluster.machines[place], random.duration(in: .seconds(1)...(.seconds(6)))

@@ -11,6 +11,7 @@ enum SimulatorSubcommand: Sendable {
     case chunks
     case shards
     case jobs
+    case editing
     case stores
     case devices
     case explore
@@ -193,6 +194,13 @@ let program = Program<SimulatorSubcommand>(
             ],
             sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
             action: .jobs),
+        Command(
+            "editing",
+            summary: "Let editors type into one file while nodes fail.",
+            discussion: "Checks that they converge, and that no acknowledged edit is lost.",
+            examples: [Example("cairn-sim editing --seeds 1..200", "Search for a few minutes.")],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
+            action: .editing),
         Command(
             "shards",
             summary: "Run the drives' state machines alone, against a model of each drive.",

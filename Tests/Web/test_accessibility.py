@@ -72,9 +72,10 @@ def test_files_move_to_the_folder_highlighted_in_the_picker(open_page, anna, fol
     assert anna.names(target) == ["plan.txt"]
 
 
-def test_escape_never_discards_unsaved_changes(open_page, anna, folder):
+def test_for_a_guest_escape_never_discards_unsaved_changes(open_page, anna, folder):
     anna.put(folder, "plan.txt", b"plan")
-    page = open_page(f"/drive/folder/{folder}")
+    link = anna.api("POST", "shares/public", {"resource_id": folder, "permission": "write"})
+    page = open_page(link["share_link"], user=None)
     row(page, "plan.txt").dblclick()
     page.get_by_role("button", name="Edit").press("Enter")
     page.keyboard.type("new ")
@@ -98,9 +99,10 @@ def test_a_wrong_password_in_the_settings_does_not_end_the_session(open_page):
     expect(page.get_by_role("heading", name="Settings")).to_be_visible()
 
 
-def test_saving_twice_overwrites_a_concurrent_edit(open_page, anna, folder):
+def test_for_a_guest_saving_twice_overwrites_a_concurrent_edit(open_page, anna, folder):
     file = anna.put(folder, "plan.txt", b"plan")
-    page = open_page(f"/drive/folder/{folder}")
+    link = anna.api("POST", "shares/public", {"resource_id": folder, "permission": "write"})
+    page = open_page(link["share_link"], user=None)
     row(page, "plan.txt").dblclick()
     page.get_by_role("button", name="Edit").click()
     anna.put(folder, "plan.txt", b"theirs")

@@ -164,9 +164,10 @@ def test_a_file_moves_into_a_folder_of_another_user(open_page, anna, bob, folder
     bob.api("DELETE", f"files/{inbox}?permanent=true")
 
 
-def test_editing_a_text_does_not_overwrite_a_concurrent_edit(open_page, anna, folder):
+def test_for_a_guest_editing_a_text_does_not_overwrite_a_concurrent_edit(open_page, anna, folder):
     file = anna.put(folder, "plan.md", b"# Plan")
-    page = open_page(f"/drive/folder/{folder}")
+    link = anna.api("POST", "shares/public", {"resource_id": folder, "permission": "write"})
+    page = open_page(link["share_link"], user=None)
     row(page, "plan.md").dblclick()
     page.get_by_role("button", name="Edit").click()
     anna.put(folder, "plan.md", b"# Other plan")

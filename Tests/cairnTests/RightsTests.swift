@@ -61,6 +61,8 @@ import Testing
             """
             GET files/{file_id}/activity
             GET files/{file_id}/comments
+            GET files/{file_id}/editing/text
+            GET files/{file_id}/editing?revision=0-0&client=1
             GET files/{file_id}/suggested-tags
             GET shares?resource_id={file_id}
             GET shares/{share_id}

@@ -1,24 +1,12 @@
 internal import Crypto
 internal import Drive
 internal import Identity
-package import Schema
+internal import Schema
 internal import Storage
 internal import TextMerge
 
 // Computing the versions of an editing session, and merging versions that were saved outside it.
 extension Files {
-    /// Does the work of a session's job. Returns the operation that finishes the job.
-    package func runEditingJob(of id: ItemID) async throws -> DriveOperationAction {
-        do {
-            if try await edits(of: id, after: nil, Caller(savingEditsIn: id.drive)).isSaveDue {
-                try await saveSession(of: id)
-            }
-        } catch let error as DriveError where [.noItem, .locked, .editsPaused].contains(error.code) {
-            // The edits wait until the file is restored or unlocked.
-        }
-        return .editing(EditingChange(item: id.number, step: .tidy(TidyEditing())))
-    }
-
     func saveSession(of id: ItemID) async throws {
         let gateway = Caller(savingEditsIn: id.drive)
         try await repeatingAfterSaves {

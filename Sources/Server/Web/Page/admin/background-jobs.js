@@ -10,6 +10,7 @@ const kindNames = {
     push: "Push notifications",
     text: "Text extraction",
     thumbnail: "Thumbnails",
+    edit: "Edited texts",
     embed: "Embeddings",
     ocr: "Text recognition",
     maintenance: "Maintenance",
