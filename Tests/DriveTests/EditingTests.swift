@@ -16,6 +16,7 @@ import Testing
         var limits = Limits()
         (limits.editing.editCountMax, limits.editing.editorCountMax) = (4, 2)
         limits.editing.unsavedTimeMax = 7 * Shard.second
+        limits.versionCount = 3
         shard = try Shard(limits: limits)
         let made = try shard.done(ContentTests.make("a.txt", Self.content("hello")))
         file = try #require(made.item)
@@ -170,6 +171,16 @@ import Testing
         try saveOutside()
         try save(.merge)
         #expect(try versions() == [7, 6, 5, 4, 3, 1])
+    }
+
+    @Test mutating func `replaced saves make no older version expire`() throws {
+        for _ in 0..<5 {
+            try type()
+            try save()
+        }
+        shard.time += 40 * 86_400 * Shard.second
+        try shard.sweep()
+        #expect(try versions() == [6, 1])
     }
 
     @Test mutating func `edits that arrive during a save stay unsaved`() throws {

@@ -264,7 +264,7 @@ extension Transaction {
             guard let number = reader.ordered() else { throw damaged("a version", prefix + rest) }
             if let before = last {
                 let replaced = try decode(VersionRow.self, value, at: prefix + rest).created
-                let isCounted = current - before < limits.versionCount
+                let isCounted = current - before < limits.versionCount &+ (entry.replacedCount ?? 0)
                 let due =
                     replaced + 1
                     + (isCounted

@@ -71,6 +71,7 @@ extension Transaction {
         if isReplacement {
             try drop(version: previous, of: walk.number)
             try recharge(walk.number, afterRemoving: [previous])
+            changed.replacedCount = (entry.replacedCount ?? 0) + 1
         } else {
             session.replacesUntil = time + limits.editing.replacementTime
         }
