@@ -186,7 +186,7 @@ COVERAGE_HUNTS = 'run --seeds 1..200 --brief' 'run --seeds 1..20 --scenario file
 	'chunks --seeds 1..60' 'shards --seeds 1..100' 'devices --seeds 1..200' \
 	'run --seeds 1..30 --scenario sharing' 'run --seeds 1..30 --scenario sync --brief' \
 	'run --seeds 1..20 --scenario backups --brief' 'run --seeds 1..20 --scenario snapshots --brief' \
-	'shards --seeds 1..40 --parts' 'stores --seeds 1..300' 'jobs --seeds 1..40'
+	'shards --seeds 1..40 --parts' 'stores --seeds 1..300' 'jobs --seeds 1..40' 'editing --seeds 1..40'
 
 # The system's LLVM tools may be too old for the counters of Swift's compiler.
 sim-coverage: export PATH := $(dir $(realpath $(shell command -v swiftc))):$(PATH)

@@ -226,7 +226,8 @@ let package = Package(
         module(
             "Files", in: "Services",
             uses: [
-                "Chunks", "Cluster", "Coding", "Control", "Crypto", "Drive", "Identity", "Jobs", "KeyValue",
+                "Chunks", "Cluster", "Coding", "Control", "Crypto", "Drive", "Identity", "Jobs",
+                "KeyValue",
                 "Names", "Schema", "Storage", "TextIndex", "TextMerge", "World",
             ]),
         module(

@@ -12,7 +12,9 @@ extension DriveSimulation {
     ]
 
     /// The tables that stay empty in this simulation.
-    private static let unusedTables: [DriveKeys.Table] = [.job, .queuedJob, .vectors, .editing, .edit]
+    private static let unusedTables: [DriveKeys.Table] = [
+        .job, .queuedJob, .vectors, .editing, .edit,
+    ]
 
     /// Damages a copy of the rows. Queries may fail on it, but they must not trap.
     func damageCopy(of drive: UInt64) throws {

@@ -33,7 +33,8 @@ extension JobSimulation {
             simulator.run(for: .seconds(8))
         }
         perform("the saved text") { [self] in
-            let saved = Array(try await $0.files.text(of: editedFile, for: owner).text.unicodeScalars)
+            let saved = Array(
+                try await $0.files.text(of: editedFile, for: owner).text.unicodeScalars)
             if let flaw = ledger.flaw(of: saved) { throw Flaw(description: flaw) }
             guard editors.allSatisfy({ $0.text == saved }) else {
                 throw Flaw(description: "an editor has another text")
@@ -44,7 +45,9 @@ extension JobSimulation {
         return cluster.flaw ?? cluster.machines.compactMap(\.plaintextFlaw).first
     }
 
-    private var editedFile: ItemID { ItemID(drive: DriveID(rawValue: drives[0]), number: editedItem) }
+    private var editedFile: ItemID {
+        ItemID(drive: DriveID(rawValue: drives[0]), number: editedItem)
+    }
 
     private var owner: Caller {
         Caller(account: editedFile.drive.owner, name: "anna", drive: editedFile.drive, quota: 0)
@@ -58,7 +61,9 @@ extension JobSimulation {
         case 190..<205: editor.connect(to: node)
         case 205..<209: cluster.run(at: node) { try await self.saveOutside($0) }
         case 209..<212:
-            cluster.run(at: node) { [self] in try await $0.files.saveEdits(of: editedFile, for: owner) }
+            cluster.run(at: node) { [self] in
+                try await $0.files.saveEdits(of: editedFile, for: owner)
+            }
         case 212..<215:
             cluster.run(at: node) { [self] in
                 try await $0.files.stopEditing(editedFile, client: 1, for: owner)

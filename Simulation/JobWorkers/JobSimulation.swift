@@ -32,10 +32,14 @@ package final class JobSimulation: @unchecked Sendable {
     let ledger = EditLedger()
     private var numberLast: UInt64 = 0
 
-    package init(seed: UInt64, keepsTimeline: Bool = false, mayHaveShortQueues: Bool = true, hasEditors: Bool = false) {
+    package init(
+        seed: UInt64, keepsTimeline: Bool = false, mayHaveShortQueues: Bool = true,
+        hasEditors: Bool = false
+    ) {
         simulator = Simulator(seed: seed, keepsTimeline: keepsTimeline)
         random = simulator.draws(for: "users")
-        cluster = JobCluster(simulator, mayHaveShortQueues: mayHaveShortQueues, hasEditors: hasEditors)
+        cluster = JobCluster(
+            simulator, mayHaveShortQueues: mayHaveShortQueues, hasEditors: hasEditors)
     }
 
     package var counts: [String: Int] { cluster.counts }
@@ -109,7 +113,9 @@ package final class JobSimulation: @unchecked Sendable {
         }
     }
 
-    func setUp(_ gateway: JobCluster.Gateway, formatVersion: UInt32 = FormatVersion.jobs) async throws {
+    func setUp(_ gateway: JobCluster.Gateway, formatVersion: UInt32 = FormatVersion.jobs)
+        async throws
+    {
         var initial = InitialClusterState.initial
         initial.node.versionMax = formatVersion
         for command in [
@@ -242,13 +248,13 @@ package final class JobSimulation: @unchecked Sendable {
     // MARK: Faults
 
     func moveSlot(of drive: UInt64, at node: Int) {
-            let move = PlanMoves(
-                slots: [SlotRange(first: HashSlots.slot(of: drive), slotCount: 1)],
-                to: random.chance(0.5) ? 1 : 2)
-            cluster.run(at: node) { [cluster] in
-                try await $0.send(.planMoves(move))
-                cluster.counts["slot move", default: 0] += 1
-            }
+        let move = PlanMoves(
+            slots: [SlotRange(first: HashSlots.slot(of: drive), slotCount: 1)],
+            to: random.chance(0.5) ? 1 : 2)
+        cluster.run(at: node) { [cluster] in
+            try await $0.send(.planMoves(move))
+            cluster.counts["slot move", default: 0] += 1
+        }
     }
 
     func injectFault() {

@@ -46,7 +46,10 @@ final class SimulatedEditor: @unchecked Sendable {
     private var node = 0
     private var connectionCount = 0
 
-    init(_ client: UInt64, of file: ItemID, _ caller: Caller, _ cluster: JobCluster, _ ledger: EditLedger) {
+    init(
+        _ client: UInt64, of file: ItemID, _ caller: Caller, _ cluster: JobCluster,
+        _ ledger: EditLedger
+    ) {
         self.client = client
         self.file = file
         self.caller = caller
@@ -143,6 +146,8 @@ final class SimulatedEditor: @unchecked Sendable {
     private func note(_ error: any Error) {
         let code = ServiceError(error)?.code ?? "failure"
         cluster.counts[code, default: 0] += 1
-        if ["edit_invalid", "internal"].contains(code) { cluster.flaw = "editor \(client): \(error)" }
+        if ["edit_invalid", "internal"].contains(code) {
+            cluster.flaw = "editor \(client): \(error)"
+        }
     }
 }

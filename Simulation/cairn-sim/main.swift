@@ -28,7 +28,8 @@ do throws(TextFileError) {
                 print: put)
         case .stores: StoresCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .chunks: ChunksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
-        case .editing: JobsCommand.run(seeds: settings[SimulatorFlags.seeds], hasEditors: true, print: put)
+        case .editing:
+            JobsCommand.run(seeds: settings[SimulatorFlags.seeds], hasEditors: true, print: put)
         case .jobs: JobsCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .shards:
             ShardsCommand.run(

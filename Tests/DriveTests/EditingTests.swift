@@ -22,7 +22,8 @@ import Testing
         file = try #require(made.item)
         for (actor, role) in [(Self.editor, AccessRole.editor), (Self.viewer, .viewer)] {
             let user = Principal(kind: .user, number: actor.user)
-            _ = try shard.done(.grantAccess(GrantAccess(item: .item(file), principal: user, role: role)))
+            _ = try shard.done(
+                .grantAccess(GrantAccess(item: .item(file), principal: user, role: role)))
         }
     }
 
@@ -49,7 +50,8 @@ import Testing
 
     private func versions() throws -> [UInt64] { try shard.versions(of: file).map(\.number) }
 
-    private mutating func send(_ step: EditingChangeStep, as actor: Actor) throws -> DriveErrorCode? {
+    private mutating func send(_ step: EditingChangeStep, as actor: Actor) throws -> DriveErrorCode?
+    {
         shard.actor = actor
         defer { shard.actor = Actor(user: Shard.owner) }
         let answer = try shard.apply([.editing(EditingChange(item: file, step: step))])
@@ -84,11 +86,13 @@ import Testing
 
     private mutating func saveOutside() throws {
         let base = try state().version
-        _ = try shard.done(.save(SaveFile(item: .item(file), baseVersion: base, content: Self.content("llo"))))
+        _ = try shard.done(
+            .save(SaveFile(item: .item(file), baseVersion: base, content: Self.content("llo"))))
     }
 
     private mutating func leasesJob() throws -> Bool {
-        let lease = JobCommand(drive: Shard.drive, kind: .edit, step: .lease(LeaseJobs(countMax: 1)))
+        let lease = JobCommand(
+            drive: Shard.drive, kind: .edit, step: .lease(LeaseJobs(countMax: 1)))
         return try shard.apply(.job(lease)).job?.jobs.isEmpty == false
     }
 
@@ -159,7 +163,9 @@ import Testing
     }
 
     @Test mutating func `a save replaces only the session's own recent version`() throws {
-        for (pause, expected) in [(0, [2, 1]), (500, [3, 1]), (100, [4, 3, 1])] as [(UInt64, [UInt64])] {
+        for (pause, expected) in [(0, [2, 1]), (500, [3, 1]), (100, [4, 3, 1])]
+            as [(UInt64, [UInt64])]
+        {
             shard.time += pause * Shard.second
             try type()
             try save()
@@ -190,7 +196,7 @@ import Testing
         #expect(try save(from: seen) == nil)
         #expect(try save(from: seen) == .changed)
         #expect(try state().edits.count == 1)
-        #expect(try shard.changes().last?.row.user == Self.editor.user)
+        #expect(try shard.changes().last?.change.user == Self.editor.user)
     }
 
     @Test mutating func `a save from outside pauses edits until it is merged`() throws {
@@ -200,7 +206,8 @@ import Testing
         #expect(try type() == .editsPaused)
         #expect(try save(from: seen) == .changed)
         #expect(try save() == .changed)
-        let deletion = DriveOperationAction.deleteVersion(DeleteVersion(item: .item(file), version: 1))
+        let deletion = DriveOperationAction.deleteVersion(
+            DeleteVersion(item: .item(file), version: 1))
         #expect(try shard.refused(deletion) == .editsPaused)
         #expect(try save(.merge) == nil)
         #expect(try type(at: 6, after: seen.session.latest) == nil)
@@ -247,7 +254,9 @@ import Testing
     }
 
     @Test(arguments: [(1, 5), (2, 5), (4, 4)] as [(Int, UInt64)])
-    mutating func `a save is due after a pause, or after a while of typing`(count: Int, wait: UInt64) throws {
+    mutating func `a save is due after a pause, or after a while of typing`(
+        count: Int, wait: UInt64
+    ) throws {
         for _ in 0..<count { try type() }
         shard.time += wait * Shard.second - 1
         #expect(try !state().isSaveDue)
@@ -273,7 +282,8 @@ import Testing
 
     @Test mutating func `a deleted file loses its session`() throws {
         try type()
-        _ = try shard.done(.trash(TrashItem(item: .item(file))), .deleteItem(DeleteItem(item: .item(file))))
+        _ = try shard.done(
+            .trash(TrashItem(item: .item(file))), .deleteItem(DeleteItem(item: .item(file))))
         try shard.sweep()
         _ = try send(.tidy(TidyEditing()), as: Self.gateway)
         #expect(try shard.row()?.fees == nil)
@@ -283,8 +293,11 @@ import Testing
         let (hash, start) = ([UInt8](repeating: 7, count: 32), try state().session.latest)
         let content = Content(source: .inlineChunks(ShortContent(chunks: hash + [1, 0, 0, 0])))
         let save = SaveEdits(revision: start, saved: start, version: 1, content: content)
-        let operation = DriveOperation(action: .editing(EditingChange(item: file, step: .save(save))))
-        let command = DriveTransaction(drive: Shard.drive, actor: Self.gateway, operations: [operation])
-        #expect(Drive.chunks(in: try DriveCommand(body: .transaction(command)).encoded()[...]) == hash)
+        let operation = DriveOperation(
+            action: .editing(EditingChange(item: file, step: .save(save))))
+        let command = DriveTransaction(
+            drive: Shard.drive, actor: Self.gateway, operations: [operation])
+        #expect(
+            Drive.chunks(in: try DriveCommand(body: .transaction(command)).encoded()[...]) == hash)
     }
 }

@@ -31,7 +31,8 @@ import TextMerge
     }
 
     @Test func `a difference touches only what has changed`() {
-        let edit = TextEdit(from: Self.text("one\r\ntwo\nthree"), to: Self.text("ole\r\ntwo\nthree!"))
+        let edit = TextEdit(
+            from: Self.text("one\r\ntwo\nthree"), to: Self.text("ole\r\ntwo\nthree!"))
         #expect(edit.steps == [.keep(1), .insert(["l"]), .delete(1), .keep(12), .insert(["!"])])
         let texts = ["", "\n", "a", "a\n", "a\nb", "b\na\n", "a\n\na\n", "\nb\nb"].map(Self.text)
         for old in texts {

@@ -307,6 +307,18 @@ void   cairn__save_file__init
   static const Cairn__SaveFile init_value = CAIRN__SAVE_FILE__INIT;
   *message = init_value;
 }
+void   cairn__editing_change__init
+                     (Cairn__EditingChange         *message)
+{
+  static const Cairn__EditingChange init_value = CAIRN__EDITING_CHANGE__INIT;
+  *message = init_value;
+}
+void   cairn__save_edits__init
+                     (Cairn__SaveEdits         *message)
+{
+  static const Cairn__SaveEdits init_value = CAIRN__SAVE_EDITS__INIT;
+  *message = init_value;
+}
 void   cairn__write_file__init
                      (Cairn__WriteFile         *message)
 {
@@ -2161,7 +2173,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[51] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[52] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2775,8 +2787,20 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    580,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, editing),
+    &cairn__editing_change__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[16 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[17 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
@@ -2794,17 +2818,18 @@ static const ProtobufCIntRange cairn__drive_operation__number_ranges[16 + 1] =
   { 330, 45 },
   { 410, 49 },
   { 500, 50 },
-  { 0, 51 }
+  { 580, 51 },
+  { 0, 52 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  51,
+  52,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  16,  cairn__drive_operation__number_ranges,
+  17,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4691,6 +4716,178 @@ const ProtobufCMessageDescriptor cairn__save_file__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__save_file__number_ranges,
   (ProtobufCMessageInit) cairn__save_file__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__editing_change__field_descriptors[5] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__EditingChange, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__EditingChange, step_case),
+    offsetof(Cairn__EditingChange, submit),
+    &cairn__submit_edit__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__EditingChange, step_case),
+    offsetof(Cairn__EditingChange, leave),
+    &cairn__leave_editing__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__EditingChange, step_case),
+    offsetof(Cairn__EditingChange, save),
+    &cairn__save_edits__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__EditingChange, step_case),
+    offsetof(Cairn__EditingChange, tidy),
+    &cairn__tidy_editing__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__editing_change__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor cairn__editing_change__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__EditingChange),
+  5,
+  cairn__editing_change__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__editing_change__number_ranges,
+  (ProtobufCMessageInit) cairn__editing_change__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__save_edits__field_descriptors[6] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SaveEdits, revision),
+    &cairn__text_revision__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SaveEdits, saved),
+    &cairn__text_revision__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SaveEdits, version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SaveEdits, content),
+    &cairn__content__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Cairn__SaveEdits, has_outside),
+    offsetof(Cairn__SaveEdits, outside),
+    &cairn__outside_save__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__SaveEdits, n_steps),
+    offsetof(Cairn__SaveEdits, steps),
+    &cairn__edit_step__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__save_edits__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor cairn__save_edits__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__SaveEdits),
+  6,
+  cairn__save_edits__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__save_edits__number_ranges,
+  (ProtobufCMessageInit) cairn__save_edits__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__write_file__field_descriptors[10] =
@@ -7372,7 +7569,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[90] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[96] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -7464,18 +7661,24 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[9
   { NULL, NULL, 500 }, /* CODE_SIZE */
   { NULL, NULL, 501 }, /* CODE_SIZE */
   { NULL, NULL, 502 }, /* CODE_SIZE */
+  { NULL, NULL, 580 }, /* CODE_SIZE */
+  { NULL, NULL, 581 }, /* CODE_SIZE */
+  { NULL, NULL, 582 }, /* CODE_SIZE */
+  { NULL, NULL, 583 }, /* CODE_SIZE */
+  { NULL, NULL, 584 }, /* CODE_SIZE */
+  { NULL, NULL, 585 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 59},{80, 60},{110, 63},{130, 64},{200, 67},{220, 68},{300, 73},{310, 75},{320, 78},{330, 82},{400, 84},{460, 86},{500, 87},{0, 90}
+{1, 0},{60, 54},{70, 59},{80, 60},{110, 63},{130, 64},{200, 67},{220, 68},{300, 73},{310, 75},{320, 78},{330, 82},{400, 84},{460, 86},{500, 87},{580, 90},{0, 96}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  90,
+  96,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  15,
+  16,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -1430,7 +1430,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[42] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[43] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1936,8 +1936,20 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[42] 
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    580,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, edits),
+    &cairn__edits_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[13 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[14 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
@@ -1952,21 +1964,22 @@ static const ProtobufCIntRange cairn__drive_query__number_ranges[13 + 1] =
   { 320, 34 },
   { 330, 36 },
   { 430, 38 },
-  { 0, 42 }
+  { 580, 42 },
+  { 0, 43 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  42,
+  43,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  13,  cairn__drive_query__number_ranges,
+  14,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[36] =
+static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[37] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2400,8 +2413,20 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    580,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQueryAnswer, answer_case),
+    offsetof(Cairn__DriveQueryAnswer, edits),
+    &cairn__edits_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[11 + 1] =
+static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[12 + 1] =
 {
   { 1, 0 },
   { 20, 15 },
@@ -2414,17 +2439,18 @@ static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[11 + 1] 
   { 320, 29 },
   { 331, 31 },
   { 430, 32 },
-  { 0, 36 }
+  { 580, 36 },
+  { 0, 37 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQueryAnswer),
-  36,
+  37,
   cairn__drive_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  11,  cairn__drive_query_answer__number_ranges,
+  12,  cairn__drive_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

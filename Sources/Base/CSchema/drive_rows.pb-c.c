@@ -1457,7 +1457,7 @@ const ProtobufCMessageDescriptor cairn__trash_mark__descriptor =
   (ProtobufCMessageInit) cairn__trash_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[27] =
+static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[28] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1783,8 +1783,20 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[27] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    580,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__EntryRow, has_replaced_count),
+    offsetof(Cairn__EntryRow, replaced_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__entry_row__number_ranges[7 + 1] =
+static const ProtobufCIntRange cairn__entry_row__number_ranges[8 + 1] =
 {
   { 1, 0 },
   { 60, 19 },
@@ -1793,17 +1805,18 @@ static const ProtobufCIntRange cairn__entry_row__number_ranges[7 + 1] =
   { 320, 23 },
   { 330, 24 },
   { 410, 25 },
-  { 0, 27 }
+  { 580, 27 },
+  { 0, 28 }
 };
 const ProtobufCMessageDescriptor cairn__entry_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EntryRow),
-  27,
+  28,
   cairn__entry_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  7,  cairn__entry_row__number_ranges,
+  8,  cairn__entry_row__number_ranges,
   (ProtobufCMessageInit) cairn__entry_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -169,7 +169,8 @@ extension TextEdit {
     package init(from old: Text, to new: Text) {
         var numbers: [ArraySlice<Unicode.Scalar>: Int] = [:]
         func lines(of text: Text) -> (bounds: [Int], numbers: [Int]) {
-            let bounds = [0] + text.indices.filter { text[$0] == "\n" }.map { $0 + 1 } + [text.count]
+            let bounds =
+                [0] + text.indices.filter { text[$0] == "\n" }.map { $0 + 1 } + [text.count]
             let lines = zip(bounds, bounds.dropFirst()).map { start, end in
                 let number = numbers[text[start..<end]] ?? numbers.count
                 numbers[text[start..<end]] = number
@@ -181,7 +182,8 @@ extension TextEdit {
         let whole = LineDiff.Hunk(old: before.numbers.indices, new: after.numbers.indices)
         var (steps, position) = ([Step](), 0)
         for hunk in LineDiff.hunks(from: before.numbers, to: after.numbers) ?? [whole] {
-            var removed = old[before.bounds[hunk.old.lowerBound]..<before.bounds[hunk.old.upperBound]]
+            var removed = old[
+                before.bounds[hunk.old.lowerBound]..<before.bounds[hunk.old.upperBound]]
             var added = new[after.bounds[hunk.new.lowerBound]..<after.bounds[hunk.new.upperBound]]
             while !added.isEmpty, added.first == removed.first {
                 (added, removed) = (added.dropFirst(), removed.dropFirst())

@@ -69,7 +69,8 @@ package final class HTTPService: Sendable {
         let pushJobs = PushJobs(
             files, authenticator, clock: SystemClock.shared, logger: log.logger(for: "push"))
         jobs = try BackgroundJobs(
-            [scanner, EditingJobs(files: files)] + handlers + [embedding, mailJobs, pushJobs], authenticator, node: node,
+            [scanner, EditingJobs(files: files)] + handlers + [embedding, mailJobs, pushJobs],
+            authenticator, node: node,
             registry: registry,
             logger: log.logger(for: "jobs")
         )

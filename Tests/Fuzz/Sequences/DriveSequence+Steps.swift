@@ -312,7 +312,7 @@ extension DriveSequence {
         }
     }
 
-    private func content(_ step: inout Step) -> Content {
+    func content(_ step: inout Step) -> Content {
         switch step.below(3) {
         case 0:
             let data = [UInt8](repeating: 1, count: step.pick([1, 0, 300]))

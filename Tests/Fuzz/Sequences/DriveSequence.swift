@@ -39,6 +39,8 @@ package struct DriveSequence {
     private var endedLeases: [JobLease] = []
     /// Steps whose first choice is at least this byte concern jobs.
     private var jobChoiceMin: UInt8 = 240
+    /// Whether each step also edits a text.
+    private var hasEditors = false
     private var jobEffects: Set<JobEffect> = []
 
     /// The changes of jobs that a sequence can reach.
@@ -58,6 +60,7 @@ package struct DriveSequence {
         try sequence.apply(.openSlots(OpenSlots(first: 0, slotCount: 1)))
         try sequence.apply(
             .createDrive(CreateDrive(drive: drive, owner: owner, byteCountMax: quota)))
+        sequence.hasEditors = options & 128 != 0
         if options & 16 != 0 {
             sequence.jobChoiceMin = 128
             for kind in JobKind.allCases {
@@ -96,6 +99,7 @@ package struct DriveSequence {
         limits.changedRowCountMax = 100
         limits.lookupCountMax = 60
         limits.usageRowCountMax = 8
+        limits.editing.editCountMax = 3
         limits.jobs.countMax = 4
         limits.jobs.attemptCountMax = 2
         limits.jobs.retryTime = second
@@ -110,6 +114,7 @@ package struct DriveSequence {
         time += Self.second
         let mutation = Mutation(&step)
         let choice = step.byte()
+        if hasEditors { try edit(step, mutation) }
         guard choice < jobChoiceMin else {
             time += step.pick([0, 0, 5, 400]) * Self.second
             guard choice % 16 != 14 else {
@@ -133,6 +138,18 @@ package struct DriveSequence {
                 try require(refused == nil, "a sweep is refused: \(String(describing: refused))")
             }
         }
+    }
+
+    private mutating func edit(_ step: Step, _ mutation: Mutation) throws {
+        var step = step
+        let files = items.compactMap(\.item).filter { !folders.contains($0) }
+        guard let file = step.oneIn(2) ? files.first : files.last else { return }
+        let query = DriveQuery(
+            drive: Self.drive, actor: Self.gateway, time: time,
+            question: .edits(EditsQuery(item: file)))
+        let answer = try machine.answer(ShardQuery(question: .drive(query)), from: rows, cache)
+        guard case .drive(let found) = answer, case .edits(let state) = found.answer else { return }
+        try apply(editingCommand(file, state, &step), mutation)
     }
 
     /// Returns nil if the command exceeds the schema's limits, and so can't be sent.

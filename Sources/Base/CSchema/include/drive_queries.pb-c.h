@@ -15,6 +15,7 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "drive_commands.pb-c.h"
+#include "drive_editing.pb-c.h"
 #include "drive_jobs.pb-c.h"
 #include "drive_rows.pb-c.h"
 
@@ -429,6 +430,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_DRIVE_STAT = 7,
   CAIRN__DRIVE_QUERY__QUESTION_VERSIONS = 8,
   CAIRN__DRIVE_QUERY__QUESTION_VECTORS = 75,
+  CAIRN__DRIVE_QUERY__QUESTION_EDITS = 580,
   CAIRN__DRIVE_QUERY__QUESTION_MANIFEST = 9,
   CAIRN__DRIVE_QUERY__QUESTION_UPLOAD = 10,
   CAIRN__DRIVE_QUERY__QUESTION_MULTIPARTS = 320,
@@ -486,6 +488,7 @@ struct  Cairn__DriveQuery
     Cairn__DriveStatQuery *drive_stat;
     Cairn__VersionsQuery *versions;
     Cairn__VectorsQuery *vectors;
+    Cairn__EditsQuery *edits;
     Cairn__ManifestQuery *manifest;
     Cairn__UploadQuery *upload;
     Cairn__MultipartsQuery *multiparts;
@@ -536,6 +539,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_DRIVE_STAT = 5,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_VERSIONS = 6,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_VECTORS = 75,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_EDITS = 580,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_MANIFEST = 7,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_UPLOAD = 8,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_MULTIPARTS = 320,
@@ -580,6 +584,7 @@ struct  Cairn__DriveQueryAnswer
     Cairn__DriveStatAnswer *drive_stat;
     Cairn__VersionsAnswer *versions;
     Cairn__VectorsAnswer *vectors;
+    Cairn__EditsAnswer *edits;
     Cairn__ManifestAnswer *manifest;
     Cairn__UploadAnswer *upload;
     Cairn__MultipartsAnswer *multiparts;

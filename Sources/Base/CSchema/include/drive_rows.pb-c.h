@@ -726,6 +726,11 @@ struct  Cairn__EntryRow
   protobuf_c_boolean has_aging;
   uint64_t aging;
   /*
+   * The number of versions that the editor's saves have replaced. They don't make others expire.
+   */
+  protobuf_c_boolean has_replaced_count;
+  uint64_t replaced_count;
+  /*
    * Whether the item has a details row, and whether it has stars. Absent means no, which saves a
    * lookup.
    */
@@ -797,7 +802,7 @@ struct  Cairn__EntryRow
 };
 #define CAIRN__ENTRY_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__entry_row__descriptor) \
-    , 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, CAIRN__FOLDER_ORIGIN__FOLDER_ORIGIN_IMPLICIT, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, NULL, 0, {0,NULL}, NULL, 0, 0, 0, 0, 0, CAIRN__SCAN_STATE__SCAN_STATE_PENDING, 0, 0, 0, {0,NULL} }
+    , 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, CAIRN__FOLDER_ORIGIN__FOLDER_ORIGIN_IMPLICIT, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, NULL, 0, {0,NULL}, NULL, 0, 0, 0, 0, 0, CAIRN__SCAN_STATE__SCAN_STATE_PENDING, 0, 0, 0, {0,NULL} }
 
 
 struct  Cairn__FolderShape

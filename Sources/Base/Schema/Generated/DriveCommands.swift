@@ -91,6 +91,12 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case tooManyLocks = 312
     case leaseLost = 400
     case tooManyJobs = 401
+    case revisionGone = 580
+    case editsPaused = 581
+    case editInvalid = 582
+    case editTooLarge = 583
+    case textTooLong = 584
+    case tooManyEditors = 585
     case noComment = 44
     case infected = 63
     case scanPending = 64
@@ -1179,6 +1185,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case multipart(MultipartChange)
     case cancelUpload(CancelUpload)
     case save(SaveFile)
+    case editing(EditingChange)
     case restoreVersion(RestoreVersion)
     case keepVersion(KeepVersion)
     case deleteVersion(DeleteVersion)
@@ -1266,6 +1273,8 @@ package struct DriveOperation: Message {
             action = unsafe try .cancelUpload(CancelUpload(Native(c.pointee.cancel_upload)))
         case 10:
             action = unsafe try .save(SaveFile(Native(c.pointee.save)))
+        case 580:
+            action = unsafe try .editing(EditingChange(Native(c.pointee.editing)))
         case 11:
             action = unsafe try .restoreVersion(RestoreVersion(Native(c.pointee.restore_version)))
         case 12:
@@ -1394,6 +1403,9 @@ package struct DriveOperation: Message {
         case .save(let value):
             unsafe c.pointee.action_case = .init(rawValue: 10)
             unsafe c.pointee.save = try value.fill(arena).bound(to: Cairn__SaveFile.self)
+        case .editing(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 580)
+            unsafe c.pointee.editing = try value.fill(arena).bound(to: Cairn__EditingChange.self)
         case .restoreVersion(let value):
             unsafe c.pointee.action_case = .init(rawValue: 11)
             unsafe c.pointee.restore_version = try value.fill(arena).bound(
@@ -2791,6 +2803,122 @@ package struct SaveFile: Message {
         if let modified {
             unsafe c.pointee.has_modified = 1
             unsafe c.pointee.modified = modified
+        }
+        return unsafe Native(c)
+    }
+}
+
+package enum EditingChangeStep: Equatable, Sendable {
+    case submit(SubmitEdit)
+    case leave(LeaveEditing)
+    case save(SaveEdits)
+    case tidy(TidyEditing)
+}
+
+/// Changes the editing session of a file.
+package struct EditingChange: Message {
+    package var item: UInt64
+    package var step: EditingChangeStep
+
+    package init(item: UInt64, step: EditingChangeStep) {
+        self.item = item
+        self.step = step
+    }
+
+    package static let layout = unsafe Layout(cairn__editing_change__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__EditingChange.self)
+        item = unsafe c.pointee.item
+        switch unsafe c.pointee.step_case.rawValue {
+        case 2:
+            step = unsafe try .submit(SubmitEdit(Native(c.pointee.submit)))
+        case 3:
+            step = unsafe try .leave(LeaveEditing(Native(c.pointee.leave)))
+        case 4:
+            step = unsafe try .save(SaveEdits(Native(c.pointee.save)))
+        case 5:
+            step = unsafe try .tidy(TidyEditing(Native(c.pointee.tidy)))
+        default: throw .missing(field: "EditingChange.step")
+        }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__editing_change__init, for: "EditingChange")
+        unsafe c.pointee.item = item
+        switch step {
+        case .submit(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 2)
+            unsafe c.pointee.submit = try value.fill(arena).bound(to: Cairn__SubmitEdit.self)
+        case .leave(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 3)
+            unsafe c.pointee.leave = try value.fill(arena).bound(to: Cairn__LeaveEditing.self)
+        case .save(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 4)
+            unsafe c.pointee.save = try value.fill(arena).bound(to: Cairn__SaveEdits.self)
+        case .tidy(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 5)
+            unsafe c.pointee.tidy = try value.fill(arena).bound(to: Cairn__TidyEditing.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Saves the text of a revision, merged with any version from outside the session.
+package struct SaveEdits: Message {
+    package var revision: TextRevision
+    /// The session's saved revision and the file's current version, as the gateway has found them.
+    package var saved: TextRevision
+    package var version: UInt64
+    /// Absent if there is nothing new to store.
+    package var content: Content?
+    package var outside: OutsideSave?
+    /// For a merge: the edit that leads from `revision` to the merged text. At most 4096 items.
+    package var steps: [EditStep]
+
+    package init(
+        revision: TextRevision, saved: TextRevision, version: UInt64, content: Content? = nil,
+        outside: OutsideSave? = nil, steps: [EditStep] = []
+    ) {
+        self.revision = revision
+        self.saved = saved
+        self.version = version
+        self.content = content
+        self.outside = outside
+        self.steps = steps
+    }
+
+    package static let layout = unsafe Layout(cairn__save_edits__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__SaveEdits.self)
+        revision = unsafe try TextRevision(Native(c.pointee.revision))
+        saved = unsafe try TextRevision(Native(c.pointee.saved))
+        version = unsafe c.pointee.version
+        content = unsafe try c.pointee.content != nil ? Content(Native(c.pointee.content)) : nil
+        outside =
+            unsafe try c.pointee.has_outside != 0
+            ? readValue(c.pointee.outside.rawValue, "SaveEdits.outside") : nil
+        steps = unsafe try readList(
+            c.pointee.steps, count: c.pointee.n_steps, max: 4096, "SaveEdits.steps"
+        ) { item throws(SchemaError) in unsafe try EditStep(Native(item)) }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__save_edits__init, for: "SaveEdits")
+        unsafe c.pointee.revision = try revision.fill(arena).bound(to: Cairn__TextRevision.self)
+        unsafe c.pointee.saved = try saved.fill(arena).bound(to: Cairn__TextRevision.self)
+        unsafe c.pointee.version = version
+        if let content {
+            unsafe c.pointee.content = try content.fill(arena).bound(to: Cairn__Content.self)
+        }
+        if let outside {
+            unsafe c.pointee.has_outside = 1
+            unsafe c.pointee.outside = Cairn__OutsideSave(rawValue: outside.rawValue)
+        }
+        unsafe (c.pointee.steps, c.pointee.n_steps) = try arena.list(
+            steps, max: 4096, "SaveEdits.steps"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__EditStep.self)
         }
         return unsafe Native(c)
     }

@@ -518,6 +518,7 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case driveStat(DriveStatQuery)
     case versions(VersionsQuery)
     case vectors(VectorsQuery)
+    case edits(EditsQuery)
     case manifest(ManifestQuery)
     case upload(UploadQuery)
     case multiparts(MultipartsQuery)
@@ -595,6 +596,8 @@ package struct DriveQuery: Message {
             question = unsafe try .versions(VersionsQuery(Native(c.pointee.versions)))
         case 75:
             question = unsafe try .vectors(VectorsQuery(Native(c.pointee.vectors)))
+        case 580:
+            question = unsafe try .edits(EditsQuery(Native(c.pointee.edits)))
         case 9:
             question = unsafe try .manifest(ManifestQuery(Native(c.pointee.manifest)))
         case 10:
@@ -696,6 +699,9 @@ package struct DriveQuery: Message {
         case .vectors(let value):
             unsafe c.pointee.question_case = .init(rawValue: 75)
             unsafe c.pointee.vectors = try value.fill(arena).bound(to: Cairn__VectorsQuery.self)
+        case .edits(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 580)
+            unsafe c.pointee.edits = try value.fill(arena).bound(to: Cairn__EditsQuery.self)
         case .manifest(let value):
             unsafe c.pointee.question_case = .init(rawValue: 9)
             unsafe c.pointee.manifest = try value.fill(arena).bound(to: Cairn__ManifestQuery.self)
@@ -804,6 +810,7 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case driveStat(DriveStatAnswer)
     case versions(VersionsAnswer)
     case vectors(VectorsAnswer)
+    case edits(EditsAnswer)
     case manifest(ManifestAnswer)
     case upload(UploadAnswer)
     case multiparts(MultipartsAnswer)
@@ -864,6 +871,8 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .versions(VersionsAnswer(Native(c.pointee.versions)))
         case 75:
             answer = unsafe try .vectors(VectorsAnswer(Native(c.pointee.vectors)))
+        case 580:
+            answer = unsafe try .edits(EditsAnswer(Native(c.pointee.edits)))
         case 7:
             answer = unsafe try .manifest(ManifestAnswer(Native(c.pointee.manifest)))
         case 8:
@@ -955,6 +964,9 @@ package struct DriveQueryAnswer: Message {
         case .vectors(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 75)
             unsafe c.pointee.vectors = try value.fill(arena).bound(to: Cairn__VectorsAnswer.self)
+        case .edits(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 580)
+            unsafe c.pointee.edits = try value.fill(arena).bound(to: Cairn__EditsAnswer.self)
         case .manifest(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 7)
             unsafe c.pointee.manifest = try value.fill(arena).bound(to: Cairn__ManifestAnswer.self)

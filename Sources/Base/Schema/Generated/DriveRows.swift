@@ -901,6 +901,8 @@ package struct EntryRow: Message {
     package var origin: FolderOrigin?
     /// The time at which a file's oldest version expires; absent if no version will.
     package var aging: UInt64?
+    /// The number of versions that the editor's saves have replaced. They don't make others expire.
+    package var replacedCount: UInt64?
     /// Whether the item has a details row, and whether it has stars. Absent means no, which saves a
     /// lookup.
     package var hasDetails: Bool?
@@ -936,11 +938,12 @@ package struct EntryRow: Message {
         item: UInt64, kind: ItemKind, created: UInt64, modified: UInt64, user: UInt64,
         revision: UInt64, byteCount: UInt64? = nil, version: UInt64? = nil, type: String? = nil,
         folder: FolderShape? = nil, origin: FolderOrigin? = nil, aging: UInt64? = nil,
-        hasDetails: Bool? = nil, hasStars: Bool? = nil, commentCount: UInt32? = nil,
-        hasAccess: Bool? = nil, blurHash: String? = nil, text: VersionText? = nil,
-        textArrival: UInt64? = nil, vectors: VectorsOrigin? = nil, checksum: FixedBytes<32>? = nil,
-        hashes: VersionHashes? = nil, saved: UInt64? = nil, mode: UInt32? = nil,
-        scan: ScanState? = nil, scannedVersion: UInt64? = nil, digest: FixedBytes<32>? = nil
+        replacedCount: UInt64? = nil, hasDetails: Bool? = nil, hasStars: Bool? = nil,
+        commentCount: UInt32? = nil, hasAccess: Bool? = nil, blurHash: String? = nil,
+        text: VersionText? = nil, textArrival: UInt64? = nil, vectors: VectorsOrigin? = nil,
+        checksum: FixedBytes<32>? = nil, hashes: VersionHashes? = nil, saved: UInt64? = nil,
+        mode: UInt32? = nil, scan: ScanState? = nil, scannedVersion: UInt64? = nil,
+        digest: FixedBytes<32>? = nil
     ) {
         self.item = item
         self.kind = kind
@@ -954,6 +957,7 @@ package struct EntryRow: Message {
         self.folder = folder
         self.origin = origin
         self.aging = aging
+        self.replacedCount = replacedCount
         self.hasDetails = hasDetails
         self.hasStars = hasStars
         self.commentCount = commentCount
@@ -991,6 +995,7 @@ package struct EntryRow: Message {
             unsafe try c.pointee.has_origin != 0
             ? readValue(c.pointee.origin.rawValue, "EntryRow.origin") : nil
         aging = unsafe c.pointee.has_aging != 0 ? c.pointee.aging : nil
+        replacedCount = unsafe c.pointee.has_replaced_count != 0 ? c.pointee.replaced_count : nil
         hasDetails = unsafe c.pointee.has_has_details != 0 ? c.pointee.has_details != 0 : nil
         hasStars = unsafe c.pointee.has_has_stars != 0 ? c.pointee.has_stars != 0 : nil
         commentCount = unsafe c.pointee.has_comment_count != 0 ? c.pointee.comment_count : nil
@@ -1046,6 +1051,10 @@ package struct EntryRow: Message {
         if let aging {
             unsafe c.pointee.has_aging = 1
             unsafe c.pointee.aging = aging
+        }
+        if let replacedCount {
+            unsafe c.pointee.has_replaced_count = 1
+            unsafe c.pointee.replaced_count = replacedCount
         }
         if let hasDetails {
             unsafe c.pointee.has_has_details = 1

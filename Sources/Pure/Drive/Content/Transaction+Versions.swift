@@ -134,7 +134,9 @@ extension Transaction {
     func delete(_ delete: DeleteVersion) throws(Failure) -> DriveResult {
         let (walk, entry) = try editableFile(delete.item)
         try require(.owner, on: walk)  // Invariant 4: owners only.
-        if delete.version != entry.version, try baseOfUnsavedEdits(of: walk.number) == delete.version {
+        if delete.version != entry.version,
+            try baseOfUnsavedEdits(of: walk.number) == delete.version
+        {
             throw refusal(.editsPaused)
         }
         guard delete.version != entry.version else {

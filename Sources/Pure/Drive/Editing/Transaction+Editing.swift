@@ -78,7 +78,8 @@ extension Transaction {
         var (selection, isRepeat) = (submit.selection, false)
         try forEachEdit(of: file, after: submit.revision) { (row) throws(Failure) in
             isRepeat =
-                row.user == actor.user && row.client == submit.client && row.counter == submit.counter
+                row.user == actor.user && row.client == submit.client
+                && row.counter == submit.counter
             guard !isRepeat else { return false }
             // The client catches up meanwhile, so its next attempt is cheaper.
             guard hasPageBudget else { throw refusal(.editsPaused) }
@@ -102,7 +103,8 @@ extension Transaction {
         guard length <= EditingLimits.lengthMax else { throw refusal(.textTooLong) }
         guard let steps = edit.stored else { throw refusal(.editTooLarge) }
         session.length = UInt32(length)
-        session.latest = TextRevision(number: session.latest.number + 1, stamp: takeNumber() &+ time)
+        session.latest = TextRevision(
+            number: session.latest.number + 1, stamp: takeNumber() &+ time)
         let row = EditRow(
             revision: session.latest, user: author.user, client: author.client,
             counter: author.counter, steps: steps)
@@ -139,7 +141,8 @@ extension Transaction {
             throw refusal(.tooManyEditors, limit: UInt64(limits.editing.editorCountMax))
         }
         let clamped = TextSelection(
-            anchor: min(selection.anchor, session.length), head: min(selection.head, session.length))
+            anchor: min(selection.anchor, session.length), head: min(selection.head, session.length)
+        )
         session.editors.append(
             EditorPresence(
                 user: actor.user, client: client, selection: clamped,
@@ -181,7 +184,8 @@ extension Transaction {
         try forEachEdit(of: walk.number, after: start) { (row) throws(Failure) in
             answer.edits.append(row)
             byteCount += row.fee
-            return byteCount < EditingLimits.pageByteCount && answer.edits.count < limits.pageCountMax
+            return byteCount < EditingLimits.pageByteCount
+                && answer.edits.count < limits.pageCountMax
         }
         return answer
     }
@@ -189,7 +193,9 @@ extension Transaction {
     /// Guests are refused, because a link counts its downloads and uploads. The session's own saves
     /// needn't wait for the virus scan, or each of them would interrupt the editors.
     private func requireReadable(_ session: EditingRow, _ entry: EntryRow) throws(Failure) {
-        guard actor.link == nil, !entry.isSymlink else { throw refusal(.forbidden, item: entry.item) }
+        guard actor.link == nil, !entry.isSymlink else {
+            throw refusal(.forbidden, item: entry.item)
+        }
         guard mayBeBlocked, let version = entry.version else { return }
         let isOwn = version == session.version && session.replacesUntil != nil
         if !isOwn || entry.scan == .infected { _ = try readableVersion(version, of: entry.item) }
@@ -199,7 +205,8 @@ extension Transaction {
         _ revision: TextRevision, in session: EditingRow, of file: UInt64
     ) throws(Failure) {
         guard revision != session.latest, revision != session.oldest else { return }
-        guard try row(EditRow.self, at: keys.edit(file, revision.number))?.revision == revision else {
+        guard try row(EditRow.self, at: keys.edit(file, revision.number))?.revision == revision
+        else {
             throw refusal(.revisionGone)
         }
     }

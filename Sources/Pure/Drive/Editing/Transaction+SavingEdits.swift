@@ -66,7 +66,8 @@ extension Transaction {
         // The feed reports a trashed file's version when the file is restored.
         if walk.isInTree {
             changed.user = actor.user
-            changed.revision = try record(.content, walk.number, walk.item, version: changed.version)
+            changed.revision = try record(
+                .content, walk.number, walk.item, version: changed.version)
         }
         if isReplacement {
             try drop(version: previous, of: walk.number)
@@ -101,7 +102,8 @@ extension Transaction {
     func advanceJob(of file: UInt64, to due: UInt64) throws(Failure) {
         if let job = try job(.edit, file) {
             let isRunning =
-                job.lease != nil && job.due + limits.editing.quietTime > time + limits.jobs.leaseTime
+                job.lease != nil
+                && job.due + limits.editing.quietTime > time + limits.jobs.leaseTime
             guard job.due > max(due, time), !isRunning else { return }
         }
         try putJob(.edit, PutJob(subject: file, delay: due - min(due, time)))
@@ -115,7 +117,8 @@ extension Transaction {
             return try endSession(session, of: file)
         }
         // An overdue save has met an obstacle. The attempts become rarer, down to one an hour.
-        let delay = due > time ? due - time : min(time - due + JobLimits.second, 3_600 * JobLimits.second)
+        let delay =
+            due > time ? due - time : min(time - due + JobLimits.second, 3_600 * JobLimits.second)
         try putJob(.edit, PutJob(subject: file, delay: delay))
         try requeue(.edit)
     }

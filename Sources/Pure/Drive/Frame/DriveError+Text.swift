@@ -136,10 +136,13 @@ extension DriveError: CustomStringConvertible {
             "version \(value) of \(name) isn't in the quarantine; see `cairn admin quarantine list`"
         case .revisionGone: "the edits since this revision are no longer known; load the text again"
         case .editsPaused: "the latest edits of the file are being saved; try again in a moment"
-        case .editInvalid: "the edit doesn't fit the text, or inserts a NUL character; load the text again"
+        case .editInvalid:
+            "the edit doesn't fit the text, or inserts a NUL character; load the text again"
         case .editTooLarge: "an edit may insert 64 KiB, in at most 4,096 steps; send it in parts"
-        case .textTooLong: "the editor takes at most 1,048,576 characters; download the file to edit it"
-        case .tooManyEditors: "the file is open in \(limit) editors, which is the limit; try again later"
+        case .textTooLong:
+            "the editor takes at most 1,048,576 characters; download the file to edit it"
+        case .tooManyEditors:
+            "the file is open in \(limit) editors, which is the limit; try again later"
         case .notAFolder: "the item is a file; choose a folder"
         case .notAFile: "the item is a folder; choose a file"
         case .nameEmpty: "the name is empty; enter one"

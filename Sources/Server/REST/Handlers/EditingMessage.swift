@@ -8,7 +8,8 @@ enum EditingMessage: Sendable {
     case submit(EditRequest)
     case save
 
-    private static let limits = JSONLimits(byteCountMax: 160 << 10, depthMax: 4, valueCountMax: 10_000)
+    private static let limits = JSONLimits(
+        byteCountMax: 160 << 10, depthMax: 4, valueCountMax: 10_000)
 
     var type: String {
         switch self {
@@ -20,7 +21,8 @@ enum EditingMessage: Sendable {
     init?(_ text: String, from client: UInt64) {
         // Comparing a long run of combining marks is slow, so only inserted text may be long.
         guard let json = try? JSONValue(parsing: Array(text.utf8), limits: Self.limits),
-            case .object(let members) = json.content, members.allSatisfy({ $0.name.utf8.count <= 64 }),
+            case .object(let members) = json.content,
+            members.allSatisfy({ $0.name.utf8.count <= 64 }),
             let type = json["type"]?.shortString
         else { return nil }
         guard type != "save" else {
@@ -86,7 +88,10 @@ enum EditingMessage: Sendable {
         return object([
             ("type", .string("error")), ("request", .string(request)),
             ("code", .string(known.code)), ("message", .string(known.description)),
-            ("is_temporary", .boolean(known.kind == .unavailable || known.kind == .tooManyRequests)),
+            (
+                "is_temporary",
+                .boolean(known.kind == .unavailable || known.kind == .tooManyRequests)
+            ),
         ])
     }
 }

@@ -85,7 +85,11 @@ final class EditingSocket: WebSocketHandler, @unchecked Sendable {
             loop.run { [self] in
                 let outcome = socket?.send(message.text)
                 if outcome == .refused { socket?.abort() }
-                if outcome == .acceptedPause { pausedSenders.append(sender) } else { sender.resume() }
+                if outcome == .acceptedPause {
+                    pausedSenders.append(sender)
+                } else {
+                    sender.resume()
+                }
             }
         }
     }

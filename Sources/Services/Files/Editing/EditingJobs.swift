@@ -18,7 +18,8 @@ package struct EditingJobs: JobHandler {
             if try await files.edits(of: id, after: nil, job.owner).isSaveDue {
                 try await files.saveSession(of: id)
             }
-        } catch let error as DriveError where [.noItem, .locked, .editsPaused].contains(error.code) {
+        } catch let error as DriveError where [.noItem, .locked, .editsPaused].contains(error.code)
+        {
             // The edits wait until the file is restored or unlocked.
         }
         return JobResult([.editing(EditingChange(item: id.number, step: .tidy(TidyEditing())))])

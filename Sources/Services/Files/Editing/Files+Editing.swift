@@ -32,7 +32,8 @@ extension Files {
         async throws -> FairShare.Lease
     {
         let size = try await content(of: id, for: Caller(savingEditsIn: id.drive)).byteCount
-        let length = min(max(Int(clamping: size), Int(state.session.length)), EditingLimits.lengthMax)
+        let length = min(
+            max(Int(clamping: size), Int(state.session.length)), EditingLimits.lengthMax)
         return try await admission.memory.acquire(
             min(16 * length + 1, admission.memory.limits.perClient / 3), for: caller.client)
     }

@@ -33,7 +33,8 @@ extension Files {
 
     private func outcome(of state: EditsAnswer, _ id: ItemID) async throws -> SaveOutcome {
         let base: TextEdit.Text
-        do { base = try await savedText(of: id, state.session.version) } catch let error as DriveError
+        do { base = try await savedText(of: id, state.session.version) } catch let error
+            as DriveError
             where error.code == .noVersion && state.hasOutsideSave
         {
             // With unsaved edits, only an administrator can have deleted it, from the quarantine.
@@ -48,7 +49,8 @@ extension Files {
         return try await hashing.run(Int(id.number % 64)) { [outside] in
             let edit = try TextEdit(composing: state.edits)
             let edited = try edit.applied(toKnown: base)
-            if let outside, let merged = SaveOutcome(merging: outside, into: edited, edit, of: base) {
+            if let outside, let merged = SaveOutcome(merging: outside, into: edited, edit, of: base)
+            {
                 return merged
             }
             return SaveOutcome(

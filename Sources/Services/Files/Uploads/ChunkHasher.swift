@@ -23,7 +23,9 @@ package struct ChunkHasher: Sendable {
     }
 
     /// Runs other work that would block an event loop.
-    func run<Value: Sendable>(_ turn: Int, _ work: @Sendable () throws -> Value) async throws -> Value {
+    func run<Value: Sendable>(_ turn: Int, _ work: @Sendable () throws -> Value) async throws
+        -> Value
+    {
         try await workers[turn % workers.count].run(work)
     }
 
@@ -42,7 +44,9 @@ package struct ChunkHasher: Sendable {
 
         func add(_ bytes: ChunkBytes, to whole: FileHasher) { whole.add(bytes) }
 
-        func run<Value: Sendable>(_ work: @Sendable () throws -> Value) throws -> Value { try work() }
+        func run<Value: Sendable>(_ work: @Sendable () throws -> Value) throws -> Value {
+            try work()
+        }
     }
 }
 

@@ -82,7 +82,12 @@ export function clearSessionData() {
 export async function clearAccountData() {
     savePreference("folders", {});
     savePreference("push", null);
-    await Promise.all([clearSessionData(), clearSavedUploads(), clearDrafts(), endPush().catch(() => {})]);
+    await Promise.all([
+        clearSessionData(),
+        clearSavedUploads(),
+        clearDrafts(),
+        endPush().catch(() => {}),
+    ]);
     logoutChannel?.postMessage("");
 }
 

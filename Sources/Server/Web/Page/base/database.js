@@ -3,7 +3,8 @@
 export async function withObjectStore(databaseName, storeName, mode, run) {
     try {
         const opening = indexedDB.open(databaseName, 1);
-        opening.onupgradeneeded = () => opening.result.createObjectStore(storeName, { keyPath: "key" });
+        opening.onupgradeneeded = () =>
+            opening.result.createObjectStore(storeName, { keyPath: "key" });
         const database = await resultOf(opening);
         const request = run(database.transaction(storeName, mode).objectStore(storeName));
         database.close();

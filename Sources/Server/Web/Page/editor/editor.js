@@ -46,7 +46,16 @@ customElements.define(
             const client = randomClient();
             const owner = `${host.account}/${item.file_id}`;
             const draft = await takeDraft(
-                { key: client, owner, client, counter: 0, revision, confirmed: text, sent: null, queued: [] },
+                {
+                    key: client,
+                    owner,
+                    client,
+                    counter: 0,
+                    revision,
+                    confirmed: text,
+                    sent: null,
+                    queued: [],
+                },
                 this.#closed.promise,
             );
             Object.assign(this, { item, host });
@@ -60,7 +69,8 @@ customElements.define(
         }
 
         #build() {
-            const button = (title, onclick) => h("button.command", { type: "button", onclick }, title);
+            const button = (title, onclick) =>
+                h("button.command", { type: "button", onclick }, title);
             this.people = h("span.editor-people", {});
             this.status = h("span.editor-status", {});
             this.problem = h("span", { role: "alert" });
@@ -150,11 +160,20 @@ customElements.define(
                 this.#onsaved = null;
             }
             this.status.textContent = this.#statusText;
-            [this.banner.hidden, this.rescue.hidden, this.undo.hidden] = [!problem, !hasUnsent, !canEdit];
+            [this.banner.hidden, this.rescue.hidden, this.undo.hidden] = [
+                !problem,
+                !hasUnsent,
+                !canEdit,
+            ];
             if (this.problem.textContent !== (problem ?? "")) this.problem.textContent = problem;
-            this.source.mirror.setOption("readOnly", !canEdit || hasDiverged || Boolean(this.#finishing));
+            this.source.mirror.setOption(
+                "readOnly",
+                !canEdit || hasDiverged || Boolean(this.#finishing),
+            );
             this.source.showCursors(editors);
-            this.#showPeople([...new Map(editors.map((editor) => [editor.user_id, editor])).values()]);
+            this.#showPeople([
+                ...new Map(editors.map((editor) => [editor.user_id, editor])).values(),
+            ]);
             this.#refreshPreview();
         }
 
@@ -179,10 +198,14 @@ customElements.define(
         async #refreshPreview() {
             if (this.#isPreviewing) return;
             this.#isPreviewing = true;
-            while (this.isConnected && !this.preview.hidden && this.#previewed !== this.session.text) {
+            while (
+                this.isConnected && !this.preview.hidden && this.#previewed !== this.session.text
+            ) {
                 this.#previewed = this.session.text;
                 const article = await renderMarkdown(this.#previewed, new AbortController().signal);
-                this.preview.replaceChildren(article ?? h("p.markdown", {}, "No preview available."));
+                this.preview.replaceChildren(
+                    article ?? h("p.markdown", {}, "No preview available."),
+                );
                 await new Promise((resolve) => setTimeout(resolve, previewMilliseconds));
             }
             this.#isPreviewing = false;

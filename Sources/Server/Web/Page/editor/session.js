@@ -168,7 +168,9 @@ export class EditingSession {
                 if (draft.sent) [draft.sent, remote] = transformBoth(draft.sent, remote);
                 [draft.queued, remote] = transformBoth(draft.queued, remote);
                 shown = compose(shown, remote);
-            } else if (counter === draft.counter && JSON.stringify(steps) === JSON.stringify(draft.sent)) {
+            } else if (
+                counter === draft.counter && JSON.stringify(steps) === JSON.stringify(draft.sent)
+            ) {
                 [draft.sent, this.problem] = [null, null];
                 clearTimeout(this.#timers.retry);
             } else {
@@ -180,7 +182,11 @@ export class EditingSession {
         }
         this.#show(shown);
         [this.#editors, this.canEdit, this.#isSaved] = [editors ?? [], canEdit, isSaved];
-        this.#after("silence", draft.sent ? answerMilliseconds : silenceMilliseconds, this.#reconnect);
+        this.#after(
+            "silence",
+            draft.sent ? answerMilliseconds : silenceMilliseconds,
+            this.#reconnect,
+        );
         if (editors && !this.isConnected) {
             [this.isConnected, this.problem, this.#failureCount] = [true, null, 0];
             this.#sendEdit();
@@ -191,8 +197,12 @@ export class EditingSession {
 
     #fail(error) {
         if (["revision_gone", "edit_invalid"].includes(error.code)) return this.#reconnect(true);
-        if (!error.is_temporary || error.code === "cluster_read_only") this.problem = errorMessage(error);
-        if (error.request === "edit") this.#after("retry", this.problem ? 3000 : 300, this.#sendEdit);
+        if (!error.is_temporary || error.code === "cluster_read_only") {
+            this.problem = errorMessage(error);
+        }
+        if (error.request === "edit") {
+            this.#after("retry", this.problem ? 3000 : 300, this.#sendEdit);
+        }
         this.view.onchange();
     }
 

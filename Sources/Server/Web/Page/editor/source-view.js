@@ -58,7 +58,9 @@ export class SourceView {
         const half = session.text.codePointAt(index - 1) > 0xffff ? session.text[index - 1] : "";
         const from = this.#offsetOf(change.from) - half.length;
         const to = this.#offsetOf(change.to);
-        const lines = (half + change.text.join("\n")).toWellFormed().replaceAll("\0", "").split(/\r?\n/);
+        const lines = (half + change.text.join("\n")).toWellFormed().replaceAll("\0", "").split(
+            /\r?\n/,
+        );
         change.update(this.#placeOf(from), this.#placeOf(to), lines);
         const edit = normalize([from, from - to, lines.join(mirror.lineSeparator())]);
         this.#history.record(edit, session.text, /^[+*]/.test(change.origin));
@@ -105,7 +107,10 @@ export class SourceView {
             this.#marks = editors.flatMap((editor) => {
                 const { anchor, head, user_name: name } = editor;
                 const colour = colourOf(editor);
-                const widget = h(`span.other-cursor.${colour}`, { "data-name": name, "aria-hidden": true });
+                const widget = h(`span.other-cursor.${colour}`, {
+                    "data-name": name,
+                    "aria-hidden": true,
+                });
                 const [from, to] = [Math.min(anchor, head), Math.max(anchor, head)];
                 return [
                     mirror.setBookmark(this.#placeOf(head), { widget, insertLeft: true }),

@@ -112,7 +112,9 @@ class Reader {
     take(count = countOf(this.step)) {
         const step = this.rest.pop();
         if (step === undefined) return count;
-        const taken = isInsert(step) ? step.slice(0, indexAfter(step, count)) : Math.sign(step) * count;
+        const taken = isInsert(step)
+            ? step.slice(0, indexAfter(step, count))
+            : Math.sign(step) * count;
         const left = isInsert(step) ? step.slice(taken.length) : step - taken;
         if (left) this.rest.push(left);
         return taken;

@@ -375,7 +375,13 @@ function fillToolbar() {
                 "aria-haspopup": "menu",
                 onclick: (event) =>
                     openMenu(
-                        menuEntries(["newFolder", "newTextFile", "uploadFiles", "uploadFolder", "paste"]),
+                        menuEntries([
+                            "newFolder",
+                            "newTextFile",
+                            "uploadFiles",
+                            "uploadFolder",
+                            "paste",
+                        ]),
                         event.currentTarget,
                     ),
             },

@@ -94,7 +94,8 @@ customElements.define(
                 const [x, y] = [end.clientX - start.clientX, end.clientY - start.clientY];
                 start = null;
                 const isSwipe = Math.abs(x) > swipeMin && Math.abs(x) > 2 * Math.abs(y);
-                const isForStage = !target.closest("textarea, video, audio, .enlarged, cairn-editor") &&
+                const isForStage =
+                    !target.closest("textarea, video, audio, .enlarged, cairn-editor") &&
                     this.stage.scrollWidth <= this.stage.clientWidth;
                 if (isSwipe && isForStage && this.host.items.length > 1) this.#go(x < 0 ? 1 : -1);
             });
