@@ -102,7 +102,6 @@ def tables(results):
     speed = table(results, "Operations a second", lambda row, figures: number(figures["rate"]) + UNITS[row.unit])
     cpu = table(results, "Server CPU in µs per operation, MB or file", lambda _, figures: number(figures["cpu"] * 1e6))
     cpu.append(["peak memory of all processes", *(f"{each['peak'] / 1e6:,.0f} MB" for each in results["systems"].values())])
-    cpu.append(["CPU time that the host took away", *(f"{each['steal']:.0%}" for each in results["systems"].values())])
     latency = table(results, "Latency in ms: p50 / p99",
                     lambda _, figures: f"{number(figures['p50'] * 1e3)} / {number(figures['p99'] * 1e3)}",
                     [name for name, row in ROWS.items() if row.unit == "requests"])
@@ -113,11 +112,10 @@ def tables(results):
 
 
 def conditions(results):
-    runs = "one run" if results["runs"] == 1 else f"the median of {results['runs']} runs"
     scale = "" if results["scale"] == 1 else f" All sizes and numbers of files are scaled by {results['scale']}."
-    return (f"Measured on {results['date']}, in a checkout of {results['commit']}. Each figure is {runs}, with "
-            f"{results['seconds']:g} s for a row of requests.{scale} Servers and client shared {results['machine']}. "
-            f"The disk wrote {results['disk_rate'] / 1e6:,.0f} MB/s.")
+    return (f"Measured on {results['date']}, in a checkout of {results['commit']}. A row of requests is the median of "
+            f"{results['turns']} turns of {results['seconds']:g} s.{scale} Servers and client shared {results['machine']}. "
+            f"The disk wrote {results['disk_rate'] / 1e6:,.0f} MB/s, and the host took {results['steal']:.0%} of the CPU time.")
 
 
 def as_text(lines):

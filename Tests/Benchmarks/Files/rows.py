@@ -53,8 +53,8 @@ TREE_FILE_COUNT = 2400
 QUIET_CPU, INTERVAL = 0.12, 0.25
 
 
-class Turn:
-    """The measurements of one system, while no other runs."""
+class Session:
+    """The measurements of one running system."""
 
     def __init__(self, server, generator, seconds, scale):
         self.server, self.generator, self.seconds, self.scale = server, generator, seconds, scale
@@ -222,10 +222,10 @@ def measure_nodes(generator, seconds, scale):
     figures = {}
     for count in 3, 9:
         with Cairn(count, user_count=max(2, round(64 * min(1, scale)))) as cairn:
-            turn = Turn(cairn, generator, seconds, scale)
-            turn.writes(cairn.drives, 10_000, 64)  # This warms up all nodes.
-            turn.seconds *= 3
-            figures[str(count)] = turn.writes(cairn.drives, 10_000, 64) | {"users": len(cairn.drives)}
+            session = Session(cairn, generator, seconds, scale)
+            session.writes(cairn.drives, 10_000, 64)  # This warms up all nodes.
+            session.seconds *= 3
+            figures[str(count)] = session.writes(cairn.drives, 10_000, 64) | {"users": len(cairn.drives)}
     return figures
 
 
@@ -247,20 +247,20 @@ def measure_million(generator, seconds, scale):
     """
     figures, files = {}, []
     with Cairn(1) as cairn:
-        turn, drive = Turn(cairn, generator, seconds, scale), cairn.drives[0]
-        for name, folder_count in ("few", turn.scaled(10)), ("many", turn.scaled(1000, 2)):
+        session, drive = Session(cairn, generator, seconds, scale), cairn.drives[0]
+        for name, folder_count in ("few", session.scaled(10)), ("many", session.scaled(1000, 2)):
             with ThreadPoolExecutor(3) as threads:
                 for more in threads.map(lambda number: fill_folder(drive, number), range(len(files) // 1000, folder_count)):
                     files += more
-            turn.settle(cairn.deferral)
+            session.settle(cairn.deferral)
             # Each row draws its own sample, which is larger than the number of its requests if the drive allows.
             gets, stats = (random.sample(files, min(len(files), round(50_000 * seconds))) for _ in range(2))
             pages = [files[start:start + PAGE] for start in range(0, len(files), 1000)]
             figures[name] = {
                 "files": len(files),
-                "get": turn.reads([request("t", "GET", f"/api/v1/files/{file.id}/download", drive.headers, file.size,
+                "get": session.reads([request("t", "GET", f"/api/v1/files/{file.id}/download", drive.headers, file.size,
                                            texts=[file.name]) for file in gets], 16),
-                "stat": turn.reads([drive.stat(file) for file in stats], 16),
-                "list": turn.reads([drive.list(page[0].folder, [file.name for file in page]) for page in pages], 16),
-                "put": turn.writes([drive], 100, 16)}
+                "stat": session.reads([drive.stat(file) for file in stats], 16),
+                "list": session.reads([drive.list(page[0].folder, [file.name for file in page]) for page in pages], 16),
+                "put": session.writes([drive], 100, 16)}
     return figures

@@ -104,7 +104,7 @@ class Server(contextlib.ExitStack):
 
 
 class Peer(Server):
-    """A system that finds files by their paths. rclone copies trees through its S3 interface."""
+    """A system that finds files by their paths. Its ports begin at `base`. rclone copies trees over S3."""
 
     key, secret = "GK" + "0123456789ab" * 2, "0123456789abcdef" * 4
 
@@ -142,6 +142,7 @@ class Peer(Server):
 
 class SeaweedFS(Peer):
     name, program, package = "SeaweedFS", "weed", "seaweedfs"
+    base = PORT + 100
     setup = ("A master, three volume servers and a filer, with replication `002` and `fsync=true`. It syncs one of "
              "the three replicas. Its metadata has one replica and is not synced. It checks no permissions.")
 
@@ -149,17 +150,17 @@ class SeaweedFS(Peer):
         return re.search(r"\d+\.\d+", execute("weed", "version"))[0]
 
     def start(self):
-        self.ports, master = [PORT + 10], f"-master={HOST}:{PORT}"
-        self.spawn("weed", "master", f"-ip={HOST}", f"-port={PORT}", "-mdir=.", "-peers=none", "-telemetry=false",
+        self.ports, master = [self.base + 10], f"-master={HOST}:{self.base}"
+        self.spawn("weed", "master", f"-ip={HOST}", f"-port={self.base}", "-mdir=.", "-peers=none", "-telemetry=false",
                    "-defaultReplication=002")
-        self.retry(lambda: json.loads(self.ask("GET", "/cluster/status", port=PORT)).get("IsLeader"))
+        self.retry(lambda: json.loads(self.ask("GET", "/cluster/status", port=self.base)).get("IsLeader"))
         for number in 1, 2, 3:
             (self.folder / str(number)).mkdir()
-            self.spawn("weed", "volume", f"-ip={HOST}", f"-port={PORT + number}", f"-dir={number}", "-max=50", master)
-        self.retry(lambda: self.ask("GET", "/dir/status", port=PORT).count(b'"Url"') == 3)
+            self.spawn("weed", "volume", f"-ip={HOST}", f"-port={self.base + number}", f"-dir={number}", "-max=50", master)
+        self.retry(lambda: self.ask("GET", "/dir/status", port=self.base).count(b'"Url"') == 3)
         # A put can fail while the master creates volumes, so they are created first.
-        self.retry(lambda: self.ask("GET", "/vol/grow?count=6&replication=002", port=PORT))
-        self.spawn("weed", "filer", f"-ip={HOST}", f"-port={PORT + 10}", "-defaultReplicaPlacement=002",
+        self.retry(lambda: self.ask("GET", "/vol/grow?count=6&replication=002", port=self.base))
+        self.spawn("weed", "filer", f"-ip={HOST}", f"-port={self.base + 10}", "-defaultReplicaPlacement=002",
                    f"-localSocket={self.folder}/filer.socket", master)
         self.retry(lambda: self.ask("PUT", "/first", b"first"))
 
@@ -172,13 +173,13 @@ class SeaweedFS(Peer):
 
     def prepare_trees(self):
         """The S3 gateway starts only now, because it follows the filer's changes and so would slow the other rows."""
-        self.s3_port = PORT + 20
+        self.s3_port = self.base + 20
         subprocess.run(
-            ["weed", "shell", f"-master={HOST}:{PORT}"], env=self.environment, capture_output=True, check=True, timeout=60,
+            ["weed", "shell", f"-master={HOST}:{self.base}"], env=self.environment, capture_output=True, check=True, timeout=60,
             input=b"fs.configure -locationPrefix=/buckets/ -fsync -apply\ns3.bucket.create -name bench\n")
         self.environment |= {"AWS_ACCESS_KEY_ID": self.key, "AWS_SECRET_ACCESS_KEY": self.secret}
         self.spawn("weed", "s3", f"-ip.bind={HOST}", f"-port={self.s3_port}", "-port.iceberg=0",
-                   f"-filer={HOST}:{PORT + 10}", f"-localSocket={self.folder}/s3.socket")
+                   f"-filer={HOST}:{self.base + 10}", f"-localSocket={self.folder}/s3.socket")
         self.retry(lambda: self.ask("GET", "/status", port=self.s3_port))
         self.retry(lambda: self.ask("PUT", "/buckets/bench/first", b"first"))
 
@@ -213,6 +214,7 @@ class S3Server(Peer):
 
 class Garage(S3Server):
     name, program, package, share = "Garage", "garage", "garage", 0.125
+    base = PORT + 130
     setup = ("Three nodes with three replicas, `metadata_fsync` and `data_fsync`. It syncs content and metadata, "
              "and answers when two nodes have them. Requests are presigned. A preloaded library sets "
              "`TCP_NODELAY`, without which its requests stall for 40 ms.")
@@ -227,7 +229,7 @@ class Garage(S3Server):
         return self.execute("garage", "-c", self.folder / f"{number}.toml", *words)
 
     def start(self):
-        self.ports, library = [PORT + 10, PORT + 20, PORT + 30], self.folder / "nodelay.so"
+        self.ports, library = [self.base + 10, self.base + 20, self.base + 30], self.folder / "nodelay.so"
         execute("clang", "-shared", "-fPIC", "-o", library, Path(__file__).with_name("nodelay.c"))
         # By default Garage logs each request, which the other systems don't.
         self.environment |= {"RUST_LOG": "warn", "LD_PRELOAD": str(library)}
@@ -262,6 +264,7 @@ class Garage(S3Server):
 
 class MinIO(S3Server):
     name, program, package = "MinIO", "minio", "minio-server"
+    base = PORT + 170
     setup = ("One process with three folders and erasure code 2+1. It syncs all three parts, which are half the bytes "
              "of three replicas and cross no network. Requests are presigned.")
 
@@ -269,7 +272,7 @@ class MinIO(S3Server):
         return re.search(r"\d{4}-\d\d-\d\d", execute("minio", "--version"))[0]
 
     def start(self):
-        self.ports = [PORT + 10]
+        self.ports = [self.base + 10]
         # MINIO_CI_CD allows folders on the root file system.
         self.environment |= {"MINIO_ROOT_USER": self.key, "MINIO_ROOT_PASSWORD": self.secret, "MINIO_CI_CD": "1",
                              "MINIO_BROWSER": "off", "MINIO_UPDATE": "off"}
