@@ -4,6 +4,7 @@ import hashlib
 import http.client
 import json
 import os
+import secrets
 import shlex
 import shutil
 import ssl
@@ -115,6 +116,22 @@ class User:
                 yield from self.walk(item["file_id"], f"{here}/")
             else:
                 yield here, item["file_id"]
+
+
+def create_team(administrator, manager, **members):
+    """Promotes a user to administrator, and creates a team drive. `members` maps permissions to users."""
+    cluster("cairn", "admin", "user", "set", administrator.name, "--administrator")
+    team = administrator.api("POST", "teams", {"name": f"t{secrets.token_hex(4)}", "manager": manager.name})
+    for permission, user in members.items():
+        share = {"resource_id": team["root_folder_id"], "share_with": [user.name], "permission": permission}
+        manager.api("POST", "shares", share)
+    # A member's list of teams follows a moment later.
+    end = time.monotonic() + 60
+    for user in (manager, *members.values()):
+        while team["name"] not in [found["name"] for found in user.api("GET", "teams")["items"]]:
+            assert time.monotonic() < end
+            time.sleep(0.05)
+    return team["name"], team["root_folder_id"]
 
 
 class SmallCluster:

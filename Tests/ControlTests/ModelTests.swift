@@ -93,6 +93,7 @@ import Testing
     /// Other tests cover the errors that the workload rarely or never causes.
     @Test func `the workload covers every command and nearly every error`() throws {
         let rare: Set<ControlErrorCode> = [
+            .isTeam,  // `TeamTests` covers it.
             .accountContained, .administratorProtected,
             .malformed, .noCluster, .forbidden, .lastCertificate, .nodeRemoved, .roleMissing,
             .shardTooSmall, .tokenUsedUp, .tooManyNodes, .requestReused, .readLimit,

@@ -39,6 +39,7 @@ import Testing
         + "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4\"}"
     private static let account = #"POST admin/users {"name":"{name}"}"#
     private static let group = #"POST admin/groups {"name":"{name}"}"#
+    private static let team = #"POST teams {"name":"{name}","manager":"zoe"}"#
     private static let member = "admin/groups/{group_id}/members/{user_id}"
     private static let begin =
         #"POST files/upload/init {"name":"{name}","size":4,"chunk_hashes":["{hash}"]}"#
@@ -122,6 +123,16 @@ import Testing
             send: #"PATCH admin/users/{user_id} {"status":"disabled","reset_password":true}"#,
             between: #"PATCH admin/users/{user_id} {"status":"active"}"#),
         Case(send: group, between: "DELETE admin/groups/{group_id}"),
+        Case(send: team),
+        Case(
+            before: team, send: #"PATCH teams/{name} {"quota":5000000}"#,
+            between: #"PATCH teams/{name} {"quota":6000000}"#),
+        Case(before: team, send: "DELETE teams/{name}", between: "POST teams/{name}/restore"),
+        Case(
+            before: team, "DELETE teams/{name}", send: "POST teams/{name}/restore",
+            between: "DELETE teams/{name}"),
+        Case(before: team, account, send: #"POST teams/{name}/managers {"user":"{name}"}"#),
+        Case(send: "DELETE teams/{name}/trash"),
         Case(before: group, send: "DELETE admin/groups/{group_id}"),
         Case(before: group, send: "PUT " + member, between: "DELETE " + member),
         Case(before: group, "PUT " + member, send: "DELETE " + member, between: "PUT " + member),
@@ -342,6 +353,14 @@ import Testing
             try learn(file)
             values["version_id"] = try file.json["version"]?.integer.map { "\($0)" }
             for request in item.before { try run(request) }
+            if item.request.contains("teams/{name}/trash") {
+                // The new manager's notification arrives later, and must not count as a change.
+                try run(#"POST teams {"name":"{name}"}"#)
+                let end = Date() + 60
+                while try !send("GET notifications").body.contains(filled("{name}")) {
+                    try #require(Date() < end)
+                }
+            }
             if item.request.contains("{flow}") {
                 let url = "http://127.0.0.1:\(ports[0])/index.php/login/v2"
                 let flow = try APIClient.value(of: connection.send(.init("POST", url)))
@@ -421,7 +440,7 @@ import Testing
             try [
                 "activity?limit=1", "me", "me/tokens", "devices", "notifications",
                 "me/notification-settings", "me/push", "admin/users",
-                "admin/groups", "admin/domains",
+                "admin/groups", "admin/teams", "admin/domains",
             ].map { path in
                 let answer = try send("GET " + path)
                 #expect(answer.status == 200, "\(path): \(answer)")

@@ -117,6 +117,10 @@ import Testing
             DELETE me/tokens/{token_id}
             """
         ),
+        // The owner manages the team, and the three roles are its other members.
+        (viewers.union([.administrator]), "GET teams/{name}"),
+        (viewers, "GET teams/{name}/trash"),
+        ([.owner], "GET teams/{name}/audit\nDELETE teams/{name}/trash"),
         (
             [.administrator],
             """
@@ -127,6 +131,12 @@ import Testing
             POST admin/users {"name":"{name}"}
             PATCH admin/users/{user_id} {}
             GET admin/groups
+            GET admin/teams
+            POST teams {"name":"{name}"}
+            PATCH teams/{name} {"quota":1000000}
+            POST teams/{name}/managers {"user":"zoe"}
+            DELETE teams/{name}
+            POST teams/{name}/restore
             POST admin/groups {"name":"{name}"}
             PUT admin/groups/{group_id}/members/{user_id}
             DELETE admin/groups/{group_id}/members/{user_id}
@@ -165,6 +175,7 @@ import Testing
             DELETE trash
             GET shared-with-me
             GET shared-by-me
+            GET teams
             GET recent
             GET storage/advice
             GET starred
@@ -261,9 +272,13 @@ import Testing
             values["folder_id"] = try make("file_id", #"POST folders {"name":"shared"}"#)
             values["code"] = try make(
                 "short_code", #"POST shares/public {"resource_id":"{folder_id}"}"#)
+            try shareWithRoles("{folder_id}")
+        }
+
+        private func shareWithRoles(_ folder: String) throws {
             for role in ["viewer", "commenter", "editor"] {
                 let whom = #""share_with":["\#(role)"],"permission":"\#(role)""#
-                try send(#"POST shares {"resource_id":"{folder_id}",\#(whom)}"#, as: .owner)
+                try send(#"POST shares {"resource_id":"\#(folder)",\#(whom)}"#, as: .owner)
             }
         }
 
@@ -317,6 +332,10 @@ import Testing
                 let request = #"POST admin/groups {"name":"g\#(requestCount)"}"#
                 values["group_id"] = try make("group_id", request, as: .administrator)
                 try send("PUT admin/groups/{group_id}/members/{user_id}", as: .administrator)
+            }
+            if request.contains(" teams/{name}") {
+                let create = #"POST teams {"name":"{name}","manager":"owner"}"#
+                try shareWithRoles(make("root_folder_id", create, as: .administrator))
             }
             if request.hasPrefix("DELETE admin/domains") {
                 try send("PUT admin/domains/{name}", as: .administrator)

@@ -3,7 +3,7 @@ extension RESTService {
         [
             serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
             adviceRoutes, commentRoutes, transferRoutes, uploadRoutes, downloadRoutes,
-            sharingRoutes, feedRoutes, editingRoutes,
+            sharingRoutes, teamRoutes, feedRoutes, editingRoutes,
             searchRoutes, subtreeRoutes, commitRoutes, loginFlowRoutes, pageRoutes,
         ].flatMap(\.self))
 }

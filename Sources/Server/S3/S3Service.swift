@@ -60,7 +60,9 @@ package final class S3Service: ProtocolService {
                 credentials, needing: AuthRequirement(.apiToken, writes: !isRead),
                 firstRead: beginsWithQuery ? .ownDrive : nil)
         } handle: { caller, ticket in
-            try await run(operation, S3Call(request, origin, head, payload, caller, ticket))
+            let call = try S3Call(request, origin, head, payload, caller, ticket)
+            call.caller = try await files.caller(inBucket: head.bucket, caller)
+            return try await run(operation, call)
         }
     }
 

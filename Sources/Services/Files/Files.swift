@@ -152,7 +152,9 @@ package struct Files: Sendable {
     private func makeDrive(
         _ drive: DriveID, of caller: Caller, after error: DriveError
     ) async throws -> Bool {
-        guard error.code == .noDrive, drive == caller.drive, caller.account != .guest else {
+        guard error.code == .noDrive, drive == caller.drive, !caller.isInTeamDrive,
+            caller.account != .guest
+        else {
             return false
         }
         let create = CreateDrive(

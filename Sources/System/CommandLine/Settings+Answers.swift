@@ -25,6 +25,15 @@ extension Settings {
         guard ["y", "yes"].contains(readLine()?.lowercased() ?? "") else { throw Cancelled() }
     }
 
+    /// Prints the steps of a dry run.
+    package func plan(_ steps: [String]) {
+        say(
+            steps.joined(separator: "\n") + "\nDry run: nothing was changed.",
+            object([
+                ("steps", array(steps.map { JSONValue(.string($0)) })), ("done", .boolean(false)),
+            ]))
+    }
+
     /// Prints `text`, or `json` if `--json` is given.
     package func say(_ text: String, _ json: JSONValue) {
         let text = self[Terminal.json] ? json.text : text

@@ -62,15 +62,6 @@ struct AdminCommands {
 
 extension Settings {
     var isDryRun: Bool { self[AdminCommands.dryRun] }
-
-    /// Prints the steps of a dry run, one per line.
-    func plan(_ steps: [String]) {
-        say(
-            steps.joined(separator: "\n") + "\nDry run: nothing was changed.",
-            object([
-                ("steps", array(steps.map { JSONValue(.string($0)) })), ("done", .boolean(false)),
-            ]))
-    }
 }
 
 /// Formats a cluster timestamp for text and JSON output.

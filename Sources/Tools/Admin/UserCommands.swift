@@ -82,6 +82,7 @@ struct UserCommands {
                     arguments: [user],
                     sections: [
                         HelpSection("Options", [AdminCommands.dryRun, Terminal.yes]),
+                        HelpSection("Keeping the files", [toTeam, manager]),
                         ClusterConnectionFlags.section,
                     ], action: .userRemove),
                 Command(
@@ -148,7 +149,7 @@ struct UserCommands {
         case .userSet: try await set()
         case .userDisable: try await set(.disabled, "is disabled")
         case .userEnable: try await set(.active, "is enabled")
-        case .userRemove: try await set(.deleted, "is deleted")
+        case .userRemove: try await remove()
         case .userRevoke: try await revoke()
         case .userToken: try await makeToken(for: named().account)
         case .userTokens: try await listTokens()
@@ -183,7 +184,7 @@ struct UserCommands {
     }
 
     private func list() async throws {
-        let accounts = try await accounts()
+        let accounts = try await accounts().filter { $0.row.team == nil }
         var table = Table(["account", "name", "status", "administrator", "email", "created"])
         for item in accounts {
             table.add([
@@ -294,7 +295,7 @@ struct UserCommands {
         try await change(found, by: .updateAccount(update), "is changed")
     }
 
-    private func set(_ status: AccountStatus, _ text: String) async throws {
+    func set(_ status: AccountStatus, _ text: String) async throws {
         let found = try await named().account
         if status == .deleted, !settings.isDryRun {
             try settings.confirm("permanently deletes the account \(found.row.name) and its files")

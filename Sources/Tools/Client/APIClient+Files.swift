@@ -8,6 +8,15 @@ package func secondsText(_ time: String) -> String {
     return time[..<dot] + "Z"
 }
 
+extension API.IncomingShare {
+    /// The path by which commands find the item. It is the ID if the sharer isn't a user any more.
+    package var path: String {
+        if isTeam == true { return "team:\(name)" }
+        guard let user = sharedByUser, !user.hasPrefix("team:") else { return "id:\(id)" }
+        return "\(user):\(name)"
+    }
+}
+
 extension APIClient {
     /// Looks up the item at `path`, in any syntax that `RemotePath` accepts. Errors don't name the
     /// path; the caller adds it. A path inside a vault is refused before the server sees it.
@@ -25,6 +34,7 @@ extension APIClient {
         switch path.root {
         case .drive: break
         case .id(let id): get.id = id
+        case .shared(_, let name) where path.team != nil: get.id = try root(ofTeam: name)
         case .shared(let user, let name): get.id = try sharedItem(named: name, by: user).id
         case .link:
             guard let link else {
@@ -61,10 +71,36 @@ extension APIClient {
 
     /// The path `USER:NAME` of an item that is shared with the user.
     func sharedPath(of id: String) throws -> RemotePath? {
-        guard let item = try sharedItems().first(where: { $0.id == id }),
-            let user = item.json["shared_by_user"]?.string
-        else { return nil }
-        return RemotePath("\(user):\(item.name)")
+        try sharedItems().first { $0.id == id }.map { RemotePath($0.path) }
+    }
+
+    /// The name of the user's team whose drive has the item, if any.
+    package func team(ofItem id: String) throws -> String? {
+        let drive = id.prefix { $0 != "-" } + "-"
+        return try sharedItems().first { $0.isTeam == true && $0.id.hasPrefix(drive) }?.name
+    }
+
+    private func root(ofTeam name: String) throws -> String {
+        guard !name.isEmpty else {
+            throw Refused(
+                status: 400, code: "no_team", description: "write team:NAME; see `cairn team list`")
+        }
+        let team: API.Team
+        do { team = try call(API.GetTeam { $0.name = name }) } catch let error as Refused
+            where error.status == 404
+        {
+            // A user may be named "team".
+            guard let shared = try? sharedItem(named: name, by: "team") else { throw error }
+            return shared.id
+        }
+        guard team.role != nil else {
+            throw Refused(
+                status: 403, code: "forbidden",
+                description: team.deleted == nil
+                    ? "you aren't a member of this team; ask a manager, or see `cairn team appoint`"
+                    : "the team drive is deleted; `cairn team restore` brings it back")
+        }
+        return team.root
     }
 
     private func sharedItem(named name: String, by user: String) throws -> API.IncomingShare {

@@ -2,6 +2,7 @@
 ///
 ///     /photos/cat.jpg                  in the user's own drive; the first slash is optional
 ///     anna:photos/cat.jpg              in the folder `photos`, which anna shares with the user
+///     team:design/cat.jpg              in the team drive `design`
 ///     id:9e3779b97f4a7c15-17/cat.jpg   below the item with this ID
 ///     https://HOST/s/CODE/cat.jpg      below a public link
 ///
@@ -80,6 +81,11 @@ package struct RemotePath: Equatable, Sendable {
     /// public link.
     package var lastName: String? {
         if case .shared(_, let name) = root { names.last ?? name } else { names.last }
+    }
+
+    /// The name of the team drive that the path is in, if any.
+    package var team: String? {
+        if case .shared("team", let name) = root { name } else { nil }
     }
 
     package var text: String {

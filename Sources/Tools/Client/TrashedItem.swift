@@ -15,9 +15,18 @@ extension APIClient {
         try (list(API.ListTrash()) + list(API.ListSharedTrash())).map { RemoteItem($0) }
     }
 
-    /// The items of `trash`, with their paths.
-    package func trashedItems() throws -> [TrashedItem] {
-        let trashed = try trash()
+    /// The items of `trash`, and those of the teams that `paths` are in, with their paths.
+    package func trashedItems(near paths: [String] = []) throws -> [TrashedItem] {
+        var trashed = try trash()
+        var teams = Set(paths.compactMap { RemotePath($0).team })
+        for case .id(let id) in paths.map({ RemotePath($0).root }) {
+            if let team = try team(ofItem: id) { teams.insert(team) }
+        }
+        let own = Set(trashed.map(\.id))
+        for team in teams.sorted() {
+            trashed += try list(API.ListTeamTrash { $0.name = team })
+                .filter { !own.contains($0.id) }.map { RemoteItem($0) }
+        }
         guard !trashed.isEmpty else { return [] }
         let root = try item(at: "/").metadata
         var known: [String: RemotePath?] = [root.id: RemotePath("/")]

@@ -15,7 +15,7 @@ extension APITokenCommands {
             Command(
                 "create", summary: "Create an access key for an S3 client.",
                 discussion: "The key and its secret are printed once, and are valid until the key "
-                    + "is revoked. They give access to your own drive, through S3 only.",
+                    + "is revoked. They give access to your own and team drives, through S3 only.",
                 examples: [
                     Example(
                         "export $(cairn access-key create restic)",

@@ -9,6 +9,9 @@ struct AuditCommands {
         optional: "link", .string,
         help: "List the downloads through this link instead. `cairn shared --by-me` shows its ID.",
         reach: .flag)
+    private static let team = Key(
+        optional: "team", .string, help: "List the entries of a team drive that you manage.",
+        reach: .flag)
     private static let limit = Key(
         "limit", .integer(1...1_000_000), default: 50, help: "The maximum number of entries.",
         reach: .flag)
@@ -17,7 +20,7 @@ struct AuditCommands {
         Command<CommandAction>(
             "audit", summary: "List the changes of access and the deletions in your drive.",
             discussion: "The newest entry comes first. Only permanent deletions are listed.",
-            sections: [HelpSection("Options", [link, limit]), FileCommands.connection],
+            sections: [HelpSection("Options", [link, team, limit]), FileCommands.connection],
             action: CommandAction { try list($0) }
         ).listed(under: "Sharing commands")
     ]
@@ -28,6 +31,8 @@ struct AuditCommands {
         let found =
             if let id = settings[link] {
                 try client.list(API.ListLinkLog { $0.id = id }, limit: limit + 1)
+            } else if let name = settings[team] {
+                try client.list(API.ListTeamAuditTrail { $0.name = name }, limit: limit + 1)
             } else {
                 try client.list(API.ListAuditTrail(), limit: limit + 1)
             }

@@ -14,5 +14,6 @@ package let clientCommands: [Command<CommandAction>] = [
     SearchCommands.commands,
     AnnotationCommands.commands,
     SharingCommands.commands,
+    [TeamCommands.command.listed(under: "Sharing commands")],
     AuditCommands.commands,
 ].flatMap(\.self)

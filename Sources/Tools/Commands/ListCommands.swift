@@ -127,7 +127,7 @@ struct ListCommands {
             throw UsageError(description: "--trash doesn't work with links; log in instead")
         }
         // With `/` as the path, list the whole trash, including the items from shared folders.
-        let found = try client.trashedItems().filter { trashed in
+        let found = try client.trashedItems(near: paths).filter { trashed in
             folders.contains { $0 == RemotePath("/") || trashed.origin?.isAtOrBelow($0) == true }
         }
         var table =

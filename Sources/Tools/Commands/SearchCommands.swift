@@ -267,8 +267,13 @@ struct SearchCommands {
     private func lines(for items: [API.Item]) throws -> [String] {
         guard !items.isEmpty else { return [] }
         let ownDrive = try client.item(at: "/").id.prefix { $0 != "-" } + "-"
-        return items.map { item in
+        return try items.map { item in
             let path = item.path ?? item.name
+            if !item.id.hasPrefix(ownDrive), item.path != nil,
+                let team = try client.team(ofItem: item.id)
+            {
+                return Terminal.escaped("team:\(team)\(path)")
+            }
             let owner = item.ownerName ?? item.owner
             return Terminal.escaped(
                 item.id.hasPrefix(ownDrive)

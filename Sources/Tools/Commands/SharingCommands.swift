@@ -159,6 +159,10 @@ struct SharingCommands {
                     if expiry != nil || settings[Self.forever] { $0.expires = .some(expiry) }
                 })
         }
+        // Users who have revoked their own access can't list the shares any more.
+        if settings[Self.revoke] != nil, try client.itemIfExists(at: "id:\(item.id)") == nil {
+            return settings.sayDone("You no longer have access.")
+        }
         let access = try client.call(API.ListShares { $0.item = item.id })
         var table = Table(["who", "permission", "shared item", "expires", "id"])
         table.add([access.owner.name, "owner", item.name, "", ""])
@@ -189,7 +193,7 @@ struct SharingCommands {
 
     private func listShared() throws {
         let shares = try client.sharedItems()
-        let paths = shares.map { "\($0.sharedByUser ?? "?"):\($0.name)" }
+        let paths = shares.map(\.path)
         let counts = Dictionary(paths.map { ($0, 1) }, uniquingKeysWith: +)
         var table = Table(["path", "permission", "expires", "id"])
         var json: [JSONValue] = []

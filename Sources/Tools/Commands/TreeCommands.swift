@@ -271,7 +271,7 @@ struct TreeCommands {
     }
 
     func restore() throws {
-        var trash = try client.trashedItems()
+        var trash = try client.trashedItems(near: settings[Keys.trashedPaths])
         var operands = PathArgumentRunner(settings)
         for path in settings[Keys.trashedPaths] {
             try operands.attempt("restore \"\(path)\"") {

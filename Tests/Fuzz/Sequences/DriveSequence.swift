@@ -11,7 +11,8 @@ internal import Schema
 /// 5. The auditor finds no problem at the end.
 /// 6. A lease that has ended is never accepted again, so a job takes effect once.
 ///
-/// The first byte chooses the limits, the quota and the share of jobs, and the rest are `Step`s.
+/// The first byte chooses the limits, the quota, the share of jobs and whether the drive is a
+/// team's. The rest are `Step`s.
 /// Steps refer to the items, names, leases and cursors that the shard has returned so far.
 package struct DriveSequence {
     static let drive: UInt64 = 1
@@ -67,6 +68,12 @@ package struct DriveSequence {
                 let enable = JobCommandStep.enable(EnableJobs(isEnabled: true))
                 try sequence.apply(.job(JobCommand(drive: drive, kind: kind, step: enable)))
             }
+        }
+        if options >= 224 {
+            let team = SetTeam(
+                drive: drive, name: "a", firstManager: TeamManager(user: 20, drive: 2),
+                isClosed: false, changed: 1)
+            try sequence.apply(.setTeam(team))
         }
         for var step in Step.all(in: input.dropFirst()) { try sequence.take(&step) }
         let problems = try ConsistencyChecker.problems(

@@ -140,6 +140,7 @@ extension API {
         package var permission = SharePermission.read
         package var sharedBy = ""
         package var sharedByUser: String?
+        package var isTeam: Bool?
         package var shared = WallTime.zero
         package var expires: WallTime?
 
@@ -149,6 +150,7 @@ extension API {
             .required("permission", \.permission),
             .required("shared_by", \.sharedBy, "The sharer's display name."),
             .nullable("shared_by_user", \.sharedByUser, "The sharer's unique user name."),
+            .optional("is_team", \.isTeam, "The item is the root of the team drive `name`."),
             .required("shared_at", \.shared), .nullable("expires_at", \.expires),
         ]
     }

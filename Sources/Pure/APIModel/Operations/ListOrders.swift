@@ -13,6 +13,22 @@ extension API.ListSharedTrash: ListOperation {
     package static let order = API.ListOrder.items
 }
 
+extension API.ListTeams: ListOperation {
+    package static let order = API.ListOrder.fixed(.name, .asc, text: "by name")
+}
+
+extension API.ListAllTeams: ListOperation {
+    package static let order = API.ListOrder.fixed(.name, .asc, text: "by name")
+}
+
+extension API.ListTeamTrash: ListOperation {
+    package static let order = API.ListOrder.items
+}
+
+extension API.ListTeamAuditTrail: ListOperation {
+    package static let order = API.ListOrder.newestFirst
+}
+
 extension API.ListSharedWithMe: ListOperation {
     package static let order = API.ListOrder.sortable([.name, .time, .type])
 }

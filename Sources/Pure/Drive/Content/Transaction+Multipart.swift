@@ -11,9 +11,11 @@ internal import Schema
 // 4. Each change of the parts raises the upload's revision. A gateway lists the parts' chunks as a
 //    file's content, and the transaction that saves the file finishes that revision.
 // 5. When the upload ends, its quota and its name are freed at once. Its parts are swept later.
+// 6. The editors of a team drive have multipart uploads too. Each sees only their own.
 extension Transaction {
     func change(_ change: MultipartChange) throws(Failure) -> DriveResult {
-        guard isOwner else { throw refusal(.noDrive) }
+        guard isOwner || drive.team != nil else { throw refusal(.noDrive) }
+        if !isOwner { try require(.editor, on: walk(from: WellKnownItem.root)) }
         return switch change.step {
         case .begin(let begin): try self.begin(begin)
         case .put(let put): try putPart(put)
@@ -31,8 +33,9 @@ extension Transaction {
     }
 
     func multipartUpload(_ number: UInt64) throws(Failure) -> MultipartUpload {
-        guard isOwner, let manifest = try row(ManifestRow.self, at: keys.manifest(number)),
-            let mark = manifest.upload, let state = mark.multipart
+        guard isOwner || drive.team != nil,
+            let manifest = try row(ManifestRow.self, at: keys.manifest(number)),
+            let mark = manifest.upload, let state = mark.multipart, mark.user == actor.user
         else { throw refusal(.noUpload, value: number) }
         return MultipartUpload(number: number, manifest: manifest, mark: mark, state: state)
     }
@@ -121,7 +124,7 @@ extension Transaction {
         let upload = try multipartUpload(finish.upload)
         guard upload.state.revision == finish.revision else { throw refusal(.partsChanged) }
         let stored = upload.mark.byteCountReserved
-        abandon(stored - min(stored, finish.byteCountSaved), byOwner: true)
+        abandon(stored - min(stored, finish.byteCountSaved), byOwner: isOwningAccount)
         try end(finish.upload, upload.manifest, upload.mark, versionCount: 0, isSaved: true)
         return DriveResult(upload: finish.upload)
     }
@@ -139,7 +142,7 @@ extension Transaction {
         drive.byteCountReserved -= part.byteCount
         upload.state.fee -= part.fee
         replaceFee(part.fee, with: nil)
-        if isAbandoned { abandon(part.byteCount, byOwner: true) }
+        if isAbandoned { abandon(part.byteCount, byOwner: isOwningAccount) }
         try remove(part, at: key)
     }
 

@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// Queries about multipart uploads. Only the drive's owner has any.
+// Queries about multipart uploads. Only the drive's owner and a team's editors have any.
 extension Transaction {
     /// The number of the oldest multipart upload with this name.
     func multipartUpload(named name: String) throws(Failure) -> UInt64? {
@@ -16,7 +16,7 @@ extension Transaction {
     }
 
     func multiparts(_ query: MultipartsQuery) throws(Failure) -> MultipartsAnswer {
-        guard isOwner else { throw refusal(.noDrive) }
+        guard isOwner || drive.team != nil else { throw refusal(.noDrive) }
         var answer = MultipartsAnswer(hasMore: false)
         guard !query.prefix.contains(0) else { return answer }
         var start: ArraySlice<UInt8>?
@@ -39,6 +39,7 @@ extension Transaction {
             var reader = KeyReader(rest.drop { $0 != 0 }.dropFirst())
             guard let number = reader.ordered() else { throw damaged("a name", prefix + rest) }
             var manifest = try manifest(number)
+            guard manifest.upload?.user == actor.user else { return true }
             manifest.upload?.multipart?.headers = []
             manifest.upload?.draft = nil
             answer.uploads.append(UploadInfo(number: number, upload: manifest))

@@ -157,7 +157,8 @@ extension Transaction {
     }
 
     func cancel(_ cancel: CancelUpload) throws(Failure) -> DriveResult {
-        let (manifest, mark) = try upload(cancel.upload, orAnybodys: isOwner)
+        let (manifest, mark) = try upload(cancel.upload, orAnybodys: true)
+        guard isOwner || isActors(mark) else { throw refusal(.noUpload, value: cancel.upload) }
         try end(cancel.upload, manifest, mark, versionCount: 0, isSaved: cancel.isSaved == true)
         return DriveResult(upload: cancel.upload)
     }

@@ -4,7 +4,7 @@ internal import Schema
 
 extension Transaction {
     func objects(_ query: ObjectsQuery) throws(Failure) -> ObjectsAnswer {
-        guard isOwner else { throw refusal(.noDrive) }
+        guard isOwner || drive.team != nil && !query.folder.isEmpty else { throw refusal(.noDrive) }
         guard !query.folder.isEmpty else {
             return try ObjectListing.page(
                 query, of: entry(of: walk(from: WellKnownItem.root)), isObject: false, self)
@@ -95,6 +95,15 @@ private struct ObjectListing {
 
     /// Lists a child and everything below it. Returns false if the page has ended.
     private mutating func add(_ entry: EntryRow, key: [UInt8]) throws(Failure) -> Bool {
+        // Only a grant can hide a child of a visible folder: its own, or that of a copy's original.
+        if !rows.isOwner {
+            guard rows.hasPageBudget || !hasAdvanced else { return false }
+            let item = try rows.item(entry.item)
+            if item?.grantCount != nil || item?.accessOf != nil, try !rows.isVisible(entry.item) {
+                advance(to: key + (entry.kind == .folder ? Self.pastAll : [0]))
+                return true
+            }
+        }
         if let common = commonPrefix(of: key) {
             if !common.lexicographicallyPrecedes(position) {
                 guard !isFull else { return false }

@@ -57,8 +57,10 @@ extension Transaction {
     }
 
     func buildKeyIndex(_ build: BuildKeyIndex) throws(Failure) -> DriveResult {
-        let walk = try editableFolder(ItemReference(number: build.folder))
-        try require(.owner, on: walk)
+        // Every member of a team may list its bucket, and so needs the index.
+        let folder = ItemReference(number: build.folder)
+        let walk = try drive.team == nil ? editableFolder(folder) : shareable(folder)
+        if drive.team == nil { try require(.owner, on: walk) }
         let entry = try entry(of: walk)
         let shape = try folderShape(walk.number, entry)
         guard shape.childCount > limits.unorderedCountMax, !shape.isKeyIndexComplete else {

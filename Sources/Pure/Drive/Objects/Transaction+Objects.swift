@@ -33,10 +33,12 @@ extension EntryRow {
 //    was put under that key. So each folder has at least one key in or below it.
 // 3. A put creates the folders that its key needs. They are *implicit*, and go to the trash along
 //    with their last object. A folder stays if a user has shared or otherwise annotated it.
+// 4. A team drive is one bucket, whatever the first name of a path is. Its members use it with their
+//    rights. A hidden item looks missing, and its name can't be taken.
 extension Transaction {
     /// Refuses the path unless its bucket exists.
     func lookUpObject(at path: String) throws(Failure) -> ObjectLookup {
-        guard isOwner else { throw refusal(.noDrive) }
+        guard isOwner || drive.team != nil else { throw refusal(.noDrive) }
         let slash = UInt8(ascii: "/")
         let isFolder = path.utf8.last == slash
         let names = path.utf8.dropLast(isFolder ? 1 : 0).split(
@@ -44,9 +46,15 @@ extension Transaction {
         ).map { String(Substring($0)) }
         var lookup = ObjectLookup(found: [], missing: names[...], isFolder: isFolder)
         var folder = WellKnownItem.root
+        if drive.team != nil {
+            guard try isVisible(folder) else { throw refusal(.noBucket) }
+            lookup.found = [try entry(of: walk(from: folder))]
+            lookup.missing = lookup.missing.dropFirst()
+        }
         // Normalising a run of combining marks takes quadratic time, so the length is checked first.
         while let name = lookup.missing.first, name.utf8.count <= Limits.rawNameByteCountMax,
-            let entry = try child(of: folder, named: Names.normalized(name))
+            let entry = try child(of: folder, named: Names.normalized(name)),
+            try isVisible(entry.item)
         {
             lookup.found.append(entry)
             lookup.missing.removeFirst()
@@ -97,7 +105,12 @@ extension Transaction {
                 throw refusal(.changed, name: name)
             }
         }
-        return try walk(from: lookup.found[0].item)
+        // A member may be an editor only below the bucket.
+        for folder in lookup.found {
+            let walk = try walk(from: folder.item)
+            if try role(on: walk)?.includes(.editor) == true { return walk }
+        }
+        throw refusal(.forbidden, item: lookup.last.item)
     }
 
     func putFolderMarker(_ put: PutFolderMarker) throws(Failure) -> DriveResult {
@@ -121,6 +134,13 @@ extension Transaction {
         }
         let lookup = try lookUpObject(at: path)
         _ = try folderShape(lookup.last.item, lookup.last)
+        guard !isOwner else { return lookup }
+        try require(.editor, on: walk(from: lookup.last.item))
+        if let name = lookup.missing.first,
+            try child(of: lookup.last.item, named: checkedKeyPart(name)) != nil
+        {
+            throw refusal(.forbidden, item: lookup.last.item)
+        }
         return lookup
     }
 
@@ -167,6 +187,7 @@ extension Transaction {
     func delete(_ delete: DeleteObject) throws(Failure) -> DriveResult {
         let lookup = try lookUpObject(at: delete.path)
         guard let entry = lookup.object else { return DriveResult() }
+        if !isOwner { try require(.editor, on: walk(from: entry.item)) }
         guard delete.conditions.allSatisfy({ $0.holds(for: entry) }) else {
             throw refusal(.changed, item: entry.item)
         }
@@ -175,6 +196,7 @@ extension Transaction {
         var top = entry
         for folder in lookup.found.dropFirst().dropLast().reversed() {
             guard try goesWithLastChild(folder) else { break }
+            if !isOwner, try role(on: walk(from: folder.item))?.includes(.editor) != true { break }
             top = folder
         }
         _ = try trash(TrashItem(item: ItemReference(number: top.item)))
@@ -197,6 +219,7 @@ extension Transaction {
     func delete(_ delete: DeleteBucket) throws(Failure) -> DriveResult {
         let lookup = try lookUpObject(at: delete.name)
         guard lookup.found.count == 1, lookup.missing.isEmpty else { throw refusal(.noBucket) }
+        guard drive.team == nil else { throw refusal(.forbidden) }
         var (waiting, folderCount) = (lookup.found, 0)
         while let entry = waiting.popLast() {
             folderCount += Int(entry.folder?.childCount ?? 0)

@@ -86,6 +86,7 @@ extension RESTService {
             (described.id, described.name) = ("\(share.item)", share.name)
             described.kind = share.isFolder ? .folder : .file
             described.permission = API.SharePermission(share.role)
+            if share.isTeam { described.isTeam = true }
             described.sharedBy = await directory.name(of: share.sharedBy)
             described.sharedByUser = await directory.userName(of: share.sharedBy)
             (described.shared, described.expires) = (share.shared, share.expires)
@@ -180,7 +181,7 @@ extension ShareAccess {
 }
 
 extension API.SharePermission {
-    fileprivate init(_ role: Role) { self.init(.role(role)) }
+    init(_ role: Role) { self.init(.role(role)) }
 
     fileprivate init(_ access: ShareAccess) {
         self =
@@ -222,7 +223,7 @@ extension API.Share {
 }
 
 extension API.AuditEvent {
-    fileprivate init(_ event: AuditEvent) {
+    init(_ event: AuditEvent) {
         self.init()
         action =
             switch event.action {

@@ -7,6 +7,8 @@ final class S3Call {
     let request: Request
     let origin: RequestOrigin
     let ticket: AdmissionTicket
+    /// The caller in their own drive, and in the drive of the request's bucket.
+    let signer: Caller
     var caller: Caller
     let head: RequestHead
     let payload: Payload
@@ -26,6 +28,7 @@ final class S3Call {
         self.origin = origin
         self.head = head
         self.payload = payload
+        signer = caller
         self.caller = caller
         self.ticket = ticket
         var headers = head.headers

@@ -32,7 +32,7 @@ extension S3Error {
 
     private static func code(of error: HTTPError) -> Code? {
         switch error.code {
-        case "no_bucket": .noSuchBucket
+        case "no_bucket", "no_drive": .noSuchBucket
         case "bucket_not_empty": .bucketNotEmpty
         case "key_too_long": .keyTooLong
         case "headers_too_large": .metadataTooLarge

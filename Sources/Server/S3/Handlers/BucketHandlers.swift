@@ -7,7 +7,7 @@ internal import XML
 extension S3Service {
     func listBuckets(_ call: S3Call) async throws -> Response {
         let prefix = call.parameter("prefix") ?? ""
-        let buckets = try await files.buckets(for: call.caller).filter {
+        let buckets = try await files.bucketsWithTeams(for: call.caller).filter {
             !reservedBuckets.contains($0.name)
         }
         return .xml("ListAllMyBucketsResult") { xml in
@@ -43,7 +43,8 @@ extension S3Service {
             }
             throw try await bucketExists(call)
                 ? S3Error(.bucketAlreadyOwnedByYou, "you already have a bucket with that name")
-                : S3Error(.nameConflict, "a top-level file has that name; choose another")
+                : S3Error(
+                    .nameConflict, "a top-level file or a team drive has that name; choose another")
         }
         return Response()
     }

@@ -121,7 +121,8 @@ extension S3Service {
 
     private func sourceObject(of call: S3Call) async throws -> StoredObject {
         let (bucket, key) = try call.copySource()
-        let object = try await files.object(ObjectKey(bucket: bucket, key: key), for: call.caller)
+        let caller = try await files.caller(inBucket: bucket, call.signer)
+        let object = try await files.object(ObjectKey(bucket: bucket, key: key), for: caller)
         let conditions = ObjectConditions(of: call, prefix: "x-amz-copy-source-")
         guard conditions.isExpected(object.info), conditions.isModified(object.info) else {
             throw S3Error.conditionFailed

@@ -26,7 +26,8 @@ extension Files {
         } catch let error as DriveError where error.code == .forbidden && error.operation == 1 {
             throw ServiceError(
                 .forbidden, "forbidden",
-                "only the drive's owner can delete permanently; move the item to the trash instead")
+                "only the drive's owner or managers can delete permanently; move the item to the trash instead"
+            )
         }
     }
 
@@ -122,10 +123,12 @@ extension Files {
     /// The maximum number of drives that are queried for one page of trashed items.
     private static let trashedDriveCountMax = 16
 
-    private func trashed(
-        in drive: DriveID, after position: [UInt8]?, countMax: Int, _ caller: Caller
+    func trashed(
+        in drive: DriveID, after position: [UInt8]?, countMax: Int, includesOthers: Bool = false,
+        _ caller: Caller
     ) async throws -> ListAnswer {
-        let question = TrashedQuery(countMax: UInt32(clamping: countMax), cursor: position)
+        var question = TrashedQuery(countMax: UInt32(clamping: countMax), cursor: position)
+        if includesOthers { question.includesOthers = true }
         do {
             guard case .list(let answer) = try await query(.trashed(question), in: drive, caller)
             else { throw ServiceError.unexpectedAnswer }

@@ -32,7 +32,9 @@ extension Files {
             answer = try await save(copy)
         } else {
             // The owner of the source may have stated a false checksum for several chunks.
-            if file.drive != caller.drive, page.pageCount > 1 || page.fileChunks.count > 1 {
+            if file.drive != caller.drive || caller.isInTeamDrive,
+                page.pageCount > 1 || page.fileChunks.count > 1
+            {
                 copy.checksum = nil
             }
             var begin = file.beginning

@@ -101,6 +101,7 @@ extension Files {
                 code: .nameTooLong, value: UInt64(name.utf8.count),
                 limit: UInt64(Limits.nameByteCountMax))
         }
+        guard !caller.isInTeamDrive else { throw DriveError(code: .nameTaken, name: name) }
         _ = try await createFolder(name, in: .root(of: caller.drive), for: caller)
     }
 

@@ -69,6 +69,10 @@ extension Files {
             throw ServiceError(
                 .notFound, "no_link", "this share isn't a link; only links have a log")
         }
+        var caller = caller
+        if id.item.drive != caller.drive, try await driveRow(id.item.drive, as: caller) != nil {
+            caller = caller.working(in: id.item.drive)  // The caller manages this team drive.
+        }
         guard id.item.drive == caller.drive else {
             throw ServiceError(
                 .forbidden, "forbidden", "only the owner of the drive can read a link's log")

@@ -10,6 +10,8 @@ package struct IncomingShare: Sendable {
     package let item: ItemID
     package let name: String
     package let isFolder: Bool
+    /// The item is the root of a team drive, and `name` is the team's.
+    package let isTeam: Bool
     package let role: Role
     package let sharedBy: AccountID
     package let shared: WallTime
@@ -19,6 +21,7 @@ package struct IncomingShare: Sendable {
         item = ItemID(drive: DriveID(rawValue: found.drive), number: found.item)
         name = found.shared.name
         isFolder = found.shared.kind == .folder
+        isTeam = found.shared.isTeam == true
         role = Role(found.shared.role)
         sharedBy = AccountID(rawValue: found.shared.grantedBy)
         shared = WallTime(stored: found.shared.granted)

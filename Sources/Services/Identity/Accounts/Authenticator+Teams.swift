@@ -8,6 +8,7 @@ package struct Team: Sendable {
     package let id: AccountID
     package let name: String
     package let quota: UInt64
+    package let created: WallTime
     /// When the team was deleted, if it can still be restored.
     package let deleted: WallTime?
 
@@ -20,6 +21,7 @@ package struct Team: Sendable {
         id = AccountID(rawValue: info.account)
         self.name = name
         quota = info.row.byteCountMax ?? defaultQuota
+        created = WallTime(stored: info.row.created)
         deleted = info.row.status == .active ? nil : WallTime(stored: mark.changed)
     }
 

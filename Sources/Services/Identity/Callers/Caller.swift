@@ -24,8 +24,10 @@ package struct Caller: Sendable {
     package let account: AccountID
     package let name: String
     /// The account's own drive, and its quota in bytes. Both are 0 for a guest.
-    package let drive: DriveID
+    package private(set) var drive: DriveID
     package let quota: UInt64
+    /// Whether `drive` is a team drive, which the request uses in place of the account's own.
+    package private(set) var isInTeamDrive = false
     package internal(set) var isAdministrator = false
     package internal(set) var isReadOnly = false
     package internal(set) var token: Token?
@@ -70,6 +72,13 @@ package struct Caller: Sendable {
         actor.domain = answer.domain
         actor.scan = answer.scan
         actor.address = address
+    }
+
+    /// The caller for a request about a team's trash, audit trail or bucket. It has the same rights.
+    package func working(in teamDrive: DriveID) -> Caller {
+        var caller = self
+        (caller.drive, caller.isInTeamDrive) = (teamDrive, true)
+        return caller
     }
 
     package func requireAdministrator() throws {

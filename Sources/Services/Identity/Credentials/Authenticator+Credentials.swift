@@ -125,7 +125,7 @@ extension Authenticator {
 
     // MARK: Confirmation
 
-    func confirm(_ confirmation: Confirmation, for caller: Caller) async throws {
+    package func confirm(_ confirmation: Confirmation, for caller: Caller) async throws {
         let session = try caller.session()
         if let password = confirmation.password {
             _ = try await check(Attempt(password: password, code: confirmation.code), for: caller)

@@ -9,7 +9,10 @@ const messagePrefixes = {
     shared: ({ user_name }) => `${user_name} shared `,
     commented: ({ user_name }) => `${user_name} commented on `,
     conflict: () => "Two versions were saved at the same time. The conflicted copy is ",
-    quota: () => "Your storage is 90% full. Empty the trash to free up space.",
+    quota: ({ file_id }) =>
+        file_id
+            ? "A team drive is 90% full: "
+            : "Your storage is 90% full. Empty the trash to free up space.",
     // Show the username too, because anyone can choose any display name.
     access_requested: ({ user_name, share_with: name = user_name }) =>
         `${user_name}${name === user_name ? "" : ` (${name})`} requested access to `,

@@ -13,6 +13,7 @@ import { defineCommands, listShortcuts } from "../base/commands.js";
 import { h } from "../base/dom.js";
 import { countText, itemsText } from "../base/format.js";
 import { pickFolder } from "./folder-picker.js";
+import { placeKinds } from "../navigation/places.js";
 import { pickFiles } from "../uploads/collect-files.js";
 import { showError, showToast, undoLast } from "../base/toasts.js";
 import { api, downloadURL, scanRefusal, zipURL } from "../api/client.js";
@@ -228,7 +229,7 @@ export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
                     } will be deleted forever, including all versions. This can't be undone.`,
                     "Empty trash",
                     async () => {
-                        await api("DELETE", "trash");
+                        await api("DELETE", placeKinds.trash.path(state.place));
                         state.listing.refresh();
                     },
                 ),

@@ -3,7 +3,7 @@ import { h, icon, iconButton, setAttributes } from "../base/dom.js";
 import { errorMessage } from "../api/request.js";
 import { isEnabled, menuEntries, run, titleOf } from "../base/commands.js";
 import { countText } from "../base/format.js";
-import { isOwn, isRoot, listingOf, pathTo } from "./folder-cache.js";
+import { isOwn, isRoot, isTeamRoot, listingOf, pathTo } from "./folder-cache.js";
 import { savedOrder, savedView, saveFolderPreferences } from "./folder-cache.js";
 import { showDetails } from "./details.js";
 import {
@@ -199,6 +199,10 @@ function showList(scrollTop) {
 
 // MARK: Breadcrumbs, empty state and toolbar
 
+function listStep(kind) {
+    return { name: placeKinds[kind].title, url: urlOf({ kind }) };
+}
+
 async function showBreadcrumbs(place) {
     const kind = placeKinds[place.kind];
     const isGuest = Boolean(state.guest);
@@ -233,6 +237,7 @@ async function showBreadcrumbs(place) {
         ));
     };
     update({ permission: "owner" });
+    if (place.team) return show([listStep("teams"), { name: `Trash of ${place.team}` }]);
     if (place.kind !== "folder" || isRoot(place.id) || place.id === state.guest?.file_id) {
         return show([top]);
     }
@@ -245,7 +250,7 @@ async function showBreadcrumbs(place) {
         } else if (!await isOwn(place.id)) {
             const { permissions } = await api("GET", `files/${place.id}`);
             if (state.place !== place) return;
-            top = { name: placeKinds.shared.title, url: "/drive/shared" };
+            top = listStep(path.some(isTeamRoot) ? "teams" : "shared");
             update({ permission: permissions.at(-1) });
             showToolbar();
         }

@@ -23,7 +23,11 @@ export function listingOf(place) {
         const load = async (query) => {
             const url = `${path}${path.includes("?") ? "&" : "?"}${query}`;
             const response = await (place.kind === "photos" ? api("GET", url) : loadFullPage(url));
-            if (place.kind === "trash" && !response.has_more) {
+            if (place.team) {
+                // Only managers can delete permanently.
+                const { permission } = await api("GET", `teams/${place.team}`);
+                for (const item of response.items) item.isInOwnersTrash = permission !== "owner";
+            } else if (place.kind === "trash" && !response.has_more) {
                 response.items = response.items.concat(await sharedTrash());
             }
             if (place.kind === "folder" && response.has_more) {
@@ -41,7 +45,7 @@ export function listingOf(place) {
         const List = place.kind === "photos" ? PhotoListing : Listing;
         listing = place.kind === "search"
             ? new SearchListing(load, place.isTyped)
-            : new List(load, kind.isOrdered ? savedOrder(place) : null);
+            : new List(load, kind.isOrdered && !place.team ? savedOrder(place) : null);
     }
     cachedListings.set(url, listing);
     if (cachedListings.size > listingCountMax) {
@@ -121,7 +125,12 @@ export async function isOwn(id) {
     return id.split("-")[0] === rootID.split("-")[0];
 }
 
-// Returns a folder's ancestors and the folder itself, from the top down, without the root.
+// The root of a team drive has the team's name.
+export function isTeamRoot(folder) {
+    return folder.is_team || (folder.parent_folder_id === null && folder.name !== "root");
+}
+
+// Returns a folder's ancestors and the folder itself, from the top down, without a user's root.
 export async function pathTo(id) {
     const path = [];
     while (id && !isRoot(id)) {
@@ -134,7 +143,7 @@ export async function pathTo(id) {
             }
         }
         const folder = cachedFolders.get(id);
-        if (folder.parent_folder_id === null) break;
+        if (folder.parent_folder_id === null && !isTeamRoot(folder)) break;
         path.unshift(folder);
         id = folder.parent_folder_id;
     }

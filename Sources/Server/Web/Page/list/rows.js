@@ -95,6 +95,7 @@ function subtitle(item) {
         return h("span.path.shared-with", { title: text }, text);
     }
     if (item.isInOwnersTrash) return h("span.path", {}, `Owned by ${item.owner_name}`);
+    if (item.is_team) return h("span.path", {}, "Team drive");
     if (item.shared_by) return h("span.path.shared-with", {}, `Shared by ${item.shared_by}`);
     if (!item.path || !state.user) return null;
     const folders = item.path.split("/").slice(1, -1);

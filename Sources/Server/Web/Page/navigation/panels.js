@@ -7,12 +7,14 @@ import { placeKinds } from "./places.js";
 import { api } from "../api/client.js";
 import { applyTheme, refreshUser } from "./sidebar.js";
 import { loadPreference, savePreference, state } from "../base/state.js";
+import { openSharing } from "../sharing/share-dialog.js";
 import { view } from "../viewer/open-viewer.js";
 
 export const panelView = h("div.panel-view", { hidden: true, role: "region", tabindex: "-1" });
 const loaders = {
     settings: () => import("../account/settings.js"),
     admin: () => import("../admin/admin.js"),
+    teams: () => import("../teams/teams.js"),
     notifications: () => import("../account/notifications.js"),
     storage: () => import("../account/storage.js"),
 };
@@ -88,6 +90,8 @@ export async function showPanel(place) {
         api,
         showToast,
         showError,
+        go: goToPlace,
+        openSharing,
         openItem: openByID,
         refreshUser: refreshUser,
         theme: loadPreference("theme", "system"),

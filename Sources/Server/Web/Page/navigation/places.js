@@ -71,7 +71,7 @@ export const placeKinds = {
     trash: {
         title: "Trash",
         icon: "trash",
-        path: () => "trash",
+        path: ({ team }) => (team ? `teams/${team}/trash` : "trash"),
         isOrdered: true,
         time: "trashed_at",
         timeTitle: "Deleted",
@@ -89,6 +89,7 @@ export const placeKinds = {
         timeTitle: "Modified",
         empty: ["No results", "Try other words, or remove a filter."],
     },
+    teams: { title: "Team drives", icon: "team", route: "GET teams" },
     notifications: { title: "Notifications", icon: "bell", route: "GET notifications" },
     storage: { title: "Storage", icon: "server", route: "GET storage/advice" },
     settings: { title: "Settings", icon: "settings" },
@@ -100,6 +101,7 @@ const searchParameters = new Set([
     ...["modified_by", "modified_after", "modified_before"],
 ]);
 const folderPattern = /^\/drive\/folder\/([^/]+)$/;
+const teamTrashPattern = /^\/drive\/teams\/(\w[\w.-]*)\/trash$/;
 const linkPattern = /^\/s\/([^/]+)(?:\/folder\/([^/]+))?$/;
 
 // /drive/folder/ID → { kind: "folder", id: ID }; /s/CODE → { kind: "folder", id: null, code: CODE }
@@ -109,6 +111,8 @@ export function placeOf(location) {
     if (link) return { kind: "folder", id: link[2] ?? null, code: link[1] };
     const folder = folderPattern.exec(path);
     if (folder) return { kind: "folder", id: folder[1] };
+    const team = teamTrashPattern.exec(path)?.[1];
+    if (team) return { kind: "trash", team };
     const kind = path.split("/")[2];
     if (kind === "search") return { kind, query: searchQueryOf(location) };
     if (kind in placeKinds && kind !== "folder") return { kind };
@@ -123,6 +127,7 @@ function searchQueryOf(location) {
 
 export function urlOf(place) {
     if (place.code) return `/s/${place.code}${place.id ? `/folder/${place.id}` : ""}`;
+    if (place.team) return `/drive/teams/${place.team}/trash`;
     if (place.kind === "search") return `/drive/search?${place.query}`;
     if (place.kind !== "folder") return `/drive/${place.kind}`;
     return place.id === "root" ? "/drive" : `/drive/folder/${place.id}`;

@@ -37,6 +37,7 @@ sidebar.addEventListener("click", (event) => {
 
 const listedKinds = [
     "folder",
+    "teams",
     "photos",
     "recent",
     "starred",
@@ -50,8 +51,9 @@ const listedKinds = [
 let placesKey = "";
 
 export function showPlaces() {
+    const current = state.place.team ? "teams" : state.place.kind;
     const key = [
-        state.place.kind,
+        current,
         ...listedKinds.filter((kind) => hasRoute(placeKinds[kind].route)),
     ].join();
     if (key === placesKey) return;
@@ -59,7 +61,7 @@ export function showPlaces() {
     placeLinks.replaceChildren(
         ...listedKinds.filter((kind) => hasRoute(placeKinds[kind].route)).map((kind) => {
             const place = kind === "folder" ? { kind, id: "root" } : { kind };
-            const isCurrent = state.place.kind === kind;
+            const isCurrent = current === kind;
             const drop = { folder: "root", trash: "trash" }[kind];
             return h(
                 "li",

@@ -17,6 +17,13 @@ import { showUploadLimits, uploadLimitFields, uploadLimits, uploadNotes } from "
 const assignablePermissions = ["write", "comment", "read"];
 const expiryOptions = { "Never": 0, "In 1 day": 1, "In 7 days": 7, "In 30 days": 30 };
 
+// The shares of a team drive's root are its members, and its owners are called managers.
+function rolesOf(item) {
+    return item.is_team
+        ? [[...assignablePermissions, "owner"], { ...roleNames, owner: "Manager" }]
+        : [assignablePermissions, roleNames];
+}
+
 function expiryAfter(days) {
     return Number(days) ? new Date(Date.now() + days * 86_400_000).toISOString() : null;
 }
@@ -231,7 +238,8 @@ export function openSharing(item) {
             summary.textContent = errorMessage(error);
         }
     };
-    openDialog(`Share “${item.name}”`, [
+    show();
+    return openDialog(`${item.is_team ? "Members of" : "Share"} “${item.name}”`, [
         peopleForm(item, show),
         summary,
         list,
@@ -251,10 +259,10 @@ export function openSharing(item) {
             ),
         ),
     ], "sharing");
-    show();
 }
 
 function peopleForm(item, onshared) {
+    const [permissions, names] = rolesOf(item);
     const suggestions = h("datalist", { id: "people" });
     const name = h("input", {
         name: "name",
@@ -270,8 +278,8 @@ function peopleForm(item, onshared) {
             .catch(
                 () => ({ items: [] }),
             );
-        const names = [...items.map((user) => user.name), ...groups];
-        suggestions.replaceChildren(...names.map((value) => h("option", { value })));
+        const found = [...items.map((user) => user.name), ...groups];
+        suggestions.replaceChildren(...found.map((value) => h("option", { value })));
     });
     return form(
         [h(
@@ -282,7 +290,7 @@ function peopleForm(item, onshared) {
             h(
                 "select",
                 { name: "permission", "aria-label": "Role" },
-                assignablePermissions.map((value) => h("option", { value }, roleNames[value])),
+                permissions.map((value) => h("option", { value }, names[value])),
             ),
         )],
         "Share",
@@ -300,6 +308,7 @@ function peopleForm(item, onshared) {
 }
 
 function shareRow(share, item, isOwnDrive, onchanged) {
+    const [permissions, names] = rolesOf(item);
     const isInherited = share.resource_id !== item.file_id;
     const isLink = share.kind === "link";
     const change = async (method, body, path = `shares/${share.share_id}`) => {
@@ -332,8 +341,8 @@ function shareRow(share, item, isOwnDrive, onchanged) {
             }, "shares"),
     }));
     const changes = [
-        ...assignablePermissions.map((permission) => ({
-            title: roleNames[permission],
+        ...(isLink ? assignablePermissions : permissions).map((permission) => ({
+            title: names[permission],
             isChecked: share.permission === permission,
             run: () => change("PATCH", { permission }),
         })),
@@ -379,15 +388,15 @@ function shareRow(share, item, isOwnDrive, onchanged) {
             ? h("span.avatar", {}, icon("link"))
             : h("span.avatar", { "aria-hidden": "true" }, [...share.name][0].toUpperCase()),
         h("div", {}, h("p", {}, name), notes && h("p.hint", {}, notes)),
-        isInherited && isLink ? h("span.hint", {}, roleNames[share.permission]) : h(
+        isInherited && isLink ? h("span.hint", {}, names[share.permission]) : h(
             "button.command",
             {
                 type: "button",
                 "aria-haspopup": "menu",
-                "aria-label": `${name}: ${roleNames[share.permission]}. Change access`,
+                "aria-label": `${name}: ${names[share.permission]}. Change access`,
                 onclick: openPermissions,
             },
-            roleNames[share.permission],
+            names[share.permission],
             icon("down"),
         ),
     );

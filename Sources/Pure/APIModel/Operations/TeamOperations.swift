@@ -1,0 +1,165 @@
+package import World
+
+// Team drives. Their members are the shares of the root folder, and managers have `owner`.
+extension API {
+    package struct Team: APIObject {
+        package var name = ""
+        package var root = ""
+        package var role: SharePermission?
+        package var managers: [String] = []
+        package var quota = 0
+        package var used = 0
+        package var deleted: WallTime?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("name", \.name), .required("root_folder_id", \.root),
+            .nullable("permission", \.role, "`owner` for a manager; null if you aren't a member."),
+            .required("managers", \.managers, "Their user names."),
+            .required("quota", \.quota), .required("used", \.used),
+            .nullable("deleted_at", \.deleted),
+        ]
+    }
+
+    package struct ListTeams: APIOperation {
+        package typealias Output = ResultPage<Team>
+        package static let definition = OperationDefinition(
+            .get, "teams", "List your team drives.", access: .read)
+
+        package init() {}
+        package static let fields: [Field<Self>] = []
+    }
+
+    package struct ListAllTeams: APIOperation {
+        package typealias Output = ResultPage<Team>
+        package static let definition = OperationDefinition(
+            .get, "admin/teams", "List all team drives, including those that can be restored.",
+            access: .administrator)
+
+        package init() {}
+        package static let fields: [Field<Self>] = []
+    }
+
+    package struct GetTeam: APIOperation {
+        package typealias Output = Team
+        package static let definition = OperationDefinition(
+            .get, "teams/{name}", "Get a team drive.", access: .read)
+
+        package var name = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("name", \.name)]
+    }
+
+    package struct CreateTeam: APIOperation {
+        package typealias Output = Team
+        package static let definition = OperationDefinition(
+            .post, "teams", "Create a team drive.", access: .administrator, status: 201)
+
+        package var name = ""
+        package var manager: String?
+        package var quota: Int?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("name", \.name),
+            .optional("manager", \.manager, "A user's name. Defaults to you."),
+            .optional("quota", \.quota),
+        ]
+    }
+
+    package struct UpdateTeam: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .patch, "teams/{name}", "Set a team drive's quota.", access: .administrator)
+
+        package var name = ""
+        package var quota = 0
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .path("name", \.name), .required("quota", \.quota),
+        ]
+    }
+
+    package struct DeleteTeam: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .delete, "teams/{name}",
+            "Delete a team drive. It can be restored for `teams.restore-time`.",
+            access: .administrator)
+
+        package var name = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("name", \.name)]
+    }
+
+    package struct RestoreTeam: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .post, "teams/{name}/restore", "Restore a deleted team drive.", access: .administrator)
+
+        package var name = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("name", \.name)]
+    }
+
+    package struct AppointManager: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .post, "teams/{name}/managers",
+            "Appoint a manager, and notify all managers. Needs a session with a recent login, "
+                + "or `current_password`.", access: .administrator)
+
+        package var name = ""
+        package var user = ""
+        package var confirmation = Confirmation()
+
+        package init() {}
+        package static let fields: [Field<Self>] =
+            [.path("name", \.name), .required("user", \.user)]
+            + Field.embedding(\.confirmation, Confirmation.fields)
+    }
+
+    package struct ListTeamTrash: PagedOperation {
+        package typealias Output = ResultPage<Item>
+        package static let definition = OperationDefinition(
+            .get, "teams/{name}/trash", "List the items in a team's trash that you can restore.",
+            access: .read)
+
+        package var name = ""
+        package var paging = Paging()
+
+        package init() {}
+        package static let fields: [Field<Self>] =
+            [.path("name", \.name)] + Field.embedding(\.paging, Paging.fields)
+    }
+
+    package struct EmptyTeamTrash: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .delete, "teams/{name}/trash", "Empty the trash of a team that you manage.",
+            access: .write)
+
+        package var name = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("name", \.name)]
+    }
+
+    package struct ListTeamAuditTrail: PagedOperation {
+        package typealias Output = ResultPage<AuditEvent>
+        package static let definition = OperationDefinition(
+            .get, "teams/{name}/audit",
+            "List the audit trail of a team that you manage, newest first.", access: .read)
+
+        package var name = ""
+        package var paging = Paging()
+
+        package init() {}
+        package static let fields: [Field<Self>] =
+            [.path("name", \.name)] + Field.embedding(\.paging, Paging.fields)
+    }
+}

@@ -1,0 +1,159 @@
+internal import APIModel
+internal import Client
+internal import CommandLine
+internal import JSON
+internal import World
+
+/// `cairn team`: manages team drives. Their members are managed with `cairn share`.
+struct TeamCommands {
+    static let name = Key(
+        required: "name", .string, help: "The team's name: lowercase letters, digits and hyphens.")
+    private static let user = Key(
+        required: "manager", .string, help: "The new manager's user name.")
+    private static let manager = Key(
+        optional: "manager", .string, help: "The first manager. Defaults to you.", reach: .flag)
+    private static let quota = Key(
+        optional: "quota", .byteCount(0...1 << 60),
+        help: "The storage quota. Defaults to the setting `account.quota`.", reach: .flag)
+    private static let newQuota = Key(
+        required: "quota", .byteCount(0...1 << 60), help: "The storage quota.", reach: .flag)
+    private static let all = Key(
+        flag: "all", help: "List all team drives, including deleted ones. For administrators.")
+
+    static let command: Command<CommandAction> = {
+        let (dryRun, connection) = (FileCommands.dryRun, FileCommands.connection)
+        let options = HelpSection("Options", [dryRun])
+        return Command(
+            group: "team", summary: "Manage team drives, which belong to a team instead of a user.",
+            commands: [
+                Command(
+                    "list", summary: "List your team drives.",
+                    discussion: "Other commands take their paths, as in `cairn ls team:design`.",
+                    sections: [HelpSection("Options", [all]), connection],
+                    action: CommandAction { try TeamCommands($0).list() }),
+                Command(
+                    "create", summary: "Create a team drive. For administrators.",
+                    discussion:
+                        "Its manager adds members with `cairn share team:NAME --with USER`.",
+                    examples: [
+                        Example(
+                            "cairn team create design --manager anna --quota 1TB",
+                            "Creates team:design.")
+                    ], arguments: [name],
+                    sections: [HelpSection("Options", [manager, quota, dryRun]), connection],
+                    action: CommandAction { try TeamCommands($0).create() }),
+                Command(
+                    "set", summary: "Change a team drive's quota. For administrators.",
+                    arguments: [name],
+                    sections: [HelpSection("Options", [newQuota, dryRun]), connection],
+                    action: CommandAction { try TeamCommands($0).setQuota() }),
+                Command(
+                    "appoint", summary: "Make a user a manager. For administrators.",
+                    discussion: "All managers are notified, and the team's audit trail records it.",
+                    arguments: [name, user],
+                    sections: [options, APITokenCommands.confirmation, connection],
+                    action: CommandAction { try TeamCommands($0).appoint() }),
+                Command(
+                    "delete", summary: "Delete a team drive. For administrators.",
+                    discussion: "Its members and links lose access at once. It can be restored for "
+                        + "30 days, or as the setting `teams.restore-time` says.",
+                    arguments: [name], sections: [options, connection],
+                    action: CommandAction { try TeamCommands($0).delete() }),
+                Command(
+                    "restore", summary: "Restore a deleted team drive. For administrators.",
+                    arguments: [name], sections: [options, connection],
+                    action: CommandAction { try TeamCommands($0).restore() }),
+                Command(
+                    "empty-trash", summary: "Empty a team drive's trash. For its managers.",
+                    arguments: [name], sections: [options, connection],
+                    action: CommandAction { try TeamCommands($0).emptyTrash() }),
+            ])
+    }()
+
+    let settings: Settings
+    let client: APIClient
+
+    init(_ settings: Settings) throws {
+        self.settings = settings
+        client = try FileCommands.client(settings)
+    }
+
+    /// The team's name, which may be written as `team:NAME`.
+    var name: String { String(settings[Self.name].trimmingPrefix("team:")) }
+
+    private func list() throws {
+        let teams =
+            try settings[Self.all] ? client.call(API.ListAllTeams()) : client.call(API.ListTeams())
+        var table = Table(["path", "your role", "used", "quota", "managers", "deleted"])
+        for team in teams.items {
+            table.add([
+                "team:\(team.name)", team.role == .owner ? "manager" : team.role?.roleName ?? "-",
+                shortByteCount(team.used), shortByteCount(team.quota),
+                team.managers.joined(separator: ", "), team.deleted?.text ?? "",
+            ])
+        }
+        settings.say(table.text, teams.json)
+    }
+
+    private func create() throws {
+        guard !settings[FileCommands.dryRun] else {
+            let names = try client.call(API.ListAllTeams()).items.map(\.name)
+            guard !names.contains(name) else {
+                throw FileCommandError("team:\(name) exists already; choose another name")
+            }
+            return settings.plan(["create team:\(name)"])
+        }
+        let team = try client.call(
+            API.CreateTeam {
+                ($0.name, $0.manager, $0.quota) = (
+                    name, settings[Self.manager], settings[Self.quota]
+                )
+            })
+        settings.say(
+            Terminal.escaped("Created team:\(team.name). Its manager adds members with ")
+                + "`cairn share team:\(name) --with USER --permission write`.", team.json)
+    }
+
+    private func setQuota() throws {
+        let quota = settings[Self.newQuota]
+        guard try proceed(to: "set the quota of team:\(name) to \(shortByteCount(quota))") else {
+            return
+        }
+        try client.call(API.UpdateTeam { ($0.name, $0.quota) = (name, quota) })
+        settings.sayDone()
+    }
+
+    private func appoint() throws {
+        let user = settings[Self.user]
+        guard try proceed(to: "make \(user) a manager of team:\(name)") else { return }
+        _ = try APITokenCommands(settings).call(
+            API.AppointManager { ($0.name, $0.user) = (name, user) }, confirming: \.confirmation)
+        settings.sayDone("\(user) is a manager of team:\(name).")
+    }
+
+    private func delete() throws {
+        guard try proceed(to: "delete team:\(name)") else { return }
+        try client.call(API.DeleteTeam { $0.name = name })
+        settings.sayDone("Deleted team:\(name). `cairn team restore \(name)` brings it back.")
+    }
+
+    private func restore() throws {
+        guard try proceed(to: "restore team:\(name)") else { return }
+        try client.call(API.RestoreTeam { $0.name = name })
+        settings.sayDone("Restored team:\(name).")
+    }
+
+    private func emptyTrash() throws {
+        guard try proceed(to: "empty the trash of team:\(name)") else { return }
+        try client.call(API.EmptyTeamTrash { $0.name = name })
+        settings.sayDone()
+    }
+
+    /// Returns false in a dry run, which checks that the team exists and prints the step.
+    private func proceed(to step: String) throws -> Bool {
+        guard settings[FileCommands.dryRun] else { return true }
+        _ = try client.call(API.GetTeam { $0.name = name })
+        settings.plan([step])
+        return false
+    }
+}
