@@ -88,7 +88,7 @@ let package = Package(
                 "Embeddings", "Encryption", "JSON",
                 "NativeClient", "Outbound", "Placement", "Platform", "Raft", "Replication",
                 "Requests",
-                "Schema", "World",
+                "Schema", "Usage", "World",
             ]),
         module(
             "BackupDriver", in: "Tools",
@@ -140,7 +140,7 @@ let package = Package(
                 "Accounts", "Backup", "Chunks", "Cluster", "Control", "Crypto", "Drive",
                 "Encryption", "Journal",
                 "JSON", "KeyValue", "NativeClient", "Placement", "Platform", "Raft", "Replication",
-                "Requests", "RocksDB", "Schema", "Storage", "Telemetry", "World",
+                "Requests", "RocksDB", "Schema", "Storage", "Telemetry", "Usage", "World",
             ]),
 
         module(
@@ -160,7 +160,7 @@ let package = Package(
             "REST", in: "Server",
             uses: [
                 "APIModel", "Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "JSON",
-                "TextMerge", "Thumbnails", "World",
+                "TextMerge", "Thumbnails", "Usage", "World",
             ]),
         module(
             "DAV", in: "Server",
@@ -219,6 +219,7 @@ let package = Package(
                 "Control", "Drive", "KeyValue", "Placement", "Raft", "Replication", "Requests",
                 "Schema", "World",
             ]),
+        module("Usage", in: "Services", uses: ["Cluster", "Control", "JSON", "Schema", "World"]),
         module(
             "Replication", in: "Services",
             uses: ["Coding", "Crypto", "Journal", "KeyValue", "Raft", "Schema", "World"]),

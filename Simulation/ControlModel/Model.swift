@@ -178,6 +178,7 @@ package struct Model {
         case .createClusterKey(let command): create(command)
         case .changeAlerts, .containAccount, .provision: throw Refusal(.malformed)  // never sent here
         case .raiseVersion(let command): try raise(command)
+        case .recordUsage: throw Refusal(.malformed)  // never sent here
         case .putSetting(let command): try put(command)
         case .resetSetting(let command): try reset(command)
         case .sweep: sweep()

@@ -69,6 +69,9 @@
 
     package mutating func writeNull() { append(literal: "null") }
 
+    /// Writes a value that another writer has produced.
+    package mutating func write(json bytes: [UInt8]) { append(bytes.span) }
+
     package mutating func write(_ flag: Bool) { append(literal: flag ? "true" : "false") }
 
     package mutating func write(_ number: Int) {

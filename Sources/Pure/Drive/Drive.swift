@@ -502,7 +502,7 @@ extension Transaction {
     {
         switch question {
         case .stat(let query): .stat(try stat(query))
-        case .list(let query): .list(try list(query))
+        case .list(let query): .list(try conditionalList(query))
         case .browse(let query): .browse(try browse(query))
         case .lookUp(let query): .lookUp(try lookUp(query))
         case .object(let query): .manifest(try object(query))
@@ -534,6 +534,7 @@ extension Transaction {
         case .searchScope(let query): .searchScope(try searchScope(query))
         case .checkHits(let query): .checkHits(try checkHits(query))
         case .fileUsage(let query): .fileUsage(try fileUsage(query))
+        case .audience(let query): .audience(try audience(query))
         case .stars(let query): .found(try stars(query))
         case .shared(let query): .shared(try shared(query))
         case .shares(let query): .shares(try shares(query))

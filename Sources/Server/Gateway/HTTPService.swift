@@ -31,6 +31,7 @@ package final class HTTPService: Sendable {
     private let backups: BackupScheduler
     private let backupTasks: [Task<Void, Never>]
     private let sampling: Task<Void, Never>
+    private let usage: (recorder: UsageRecorder, task: Task<Void, Never>)
     private let proxyWatching: Task<Void, Never>
 
     package init(
@@ -96,6 +97,8 @@ package final class HTTPService: Sendable {
         proxyWatching = Task {
             await ProxySettingsWatcher.run(authenticator, node.replicas, servers)
         }
+        let recorder = UsageRecorder(node, files.downloadCounter, log.logger(for: "usage"))
+        usage = (recorder, Task { await recorder.run() })
         sampling = Task {
             repeat {
                 await history.sampleSpace(of: node)
@@ -163,6 +166,8 @@ package final class HTTPService: Sendable {
 
     /// Gives up the running jobs and backups. That takes commands, so the node must still be running.
     package func stopJobs() async {
+        usage.task.cancel()
+        await usage.recorder.finish()
         await jobs.stop()
         await backups.stop()
         for task in backupTasks { task.cancel() }

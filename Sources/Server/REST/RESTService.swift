@@ -36,6 +36,7 @@ package final class RESTService: Sendable {
     let files: Files
     let admitter: RequestAdmitter
     let thumbnails: Thumbnails
+    let listingPages = ListingPageCache()
     let node: Node
 
     var authenticator: Authenticator { admitter.authenticator }

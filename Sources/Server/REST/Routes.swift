@@ -2,7 +2,7 @@ extension RESTService {
     static let router = Router(
         [
             serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
-            adviceRoutes, commentRoutes, transferRoutes, uploadRoutes, downloadRoutes,
+            adviceRoutes, usageRoutes, commentRoutes, transferRoutes, uploadRoutes, downloadRoutes,
             sharingRoutes, teamRoutes, feedRoutes, editingRoutes,
             searchRoutes, subtreeRoutes, commitRoutes, loginFlowRoutes, pageRoutes,
         ].flatMap(\.self))

@@ -49,6 +49,7 @@ package struct Files: Sendable {
     let storage: StorageClient
     let hashing: ChunkHasher
     let credit = UploadCredit()
+    package let downloadCounter = DownloadCounter()
     let folderSizes = FolderSizeCache()
     let adviceAdmission = AdviceAdmission()
     let indexLayout = CurrentIndexLayout()
@@ -58,6 +59,7 @@ package struct Files: Sendable {
     package var embedder: (any QueryEmbedder)?
     let authenticator: Authenticator
     let notifier: DriveChangeNotifier
+    let fanOut: FeedFanOut
     package var clock: any Clock
     /// The cluster's epoch, which changes when the cluster is restored from a backup.
     package let epoch: UInt64
@@ -75,6 +77,7 @@ package struct Files: Sendable {
         self.hashing = hashing
         self.authenticator = authenticator
         self.notifier = notifier
+        fanOut = FeedFanOut(groups, authenticator, notifier)
         self.clock = clock
         self.epoch = epoch
         self.settings = settings

@@ -23,7 +23,7 @@ struct AdminCommands {
             BackupCommands.export, RecoverCommand.command, JobCommands.command,
             QuarantineCommands.command,
             SearchIndexCommands.command, EmbeddingsCommands.command, MailCommands.command,
-        ] + StorageCommands.commands)
+        ] + StorageCommands.commands + UsageCommands.commands)
 
     let settings: Settings
     let cluster: ClusterConnection

@@ -28,6 +28,7 @@ package enum AdminSubcommand: Sendable {
     case quarantineList, quarantineRelease, quarantineDelete, quarantineRescan
     case searchStatus, searchRebuild
     case embeddingsSet, embeddingsShow, embeddingsOff
+    case usage, forecast, shardHot
     case recoverQuorum
     case kvGet, kvPut, kvDelete, kvCompareAndSet, kvRange
     case placementSimulate
@@ -86,6 +87,9 @@ package enum AdminSubcommand: Sendable {
         case .embeddingsSet: try await EmbeddingsCommands(admin: AdminCommands(settings)).set()
         case .embeddingsShow: try await EmbeddingsCommands(admin: AdminCommands(settings)).show()
         case .embeddingsOff: try await EmbeddingsCommands(admin: AdminCommands(settings)).turnOff()
+        case .usage: try await UsageCommands(admin: AdminCommands(settings)).usage()
+        case .forecast: try await UsageCommands(admin: AdminCommands(settings)).forecast()
+        case .shardHot: try await HotDrivesCommand(admin: AdminCommands(settings)).run()
         case .recoverQuorum: try await RecoverCommand(settings).run()
         case .kvGet, .kvPut, .kvDelete, .kvCompareAndSet, .kvRange:
             try await KeyValueCommands(settings).run(self)

@@ -6,6 +6,7 @@ internal import struct CommandLine.Refusal
 internal import Outbound
 internal import Platform
 internal import Schema
+internal import Usage
 internal import World
 
 /// Describes how a flag's value is parsed and printed. The alias avoids a clash with
@@ -200,6 +201,9 @@ extension Setting {
         }
         if name == Self.mailSender.name, MailAddress(text) == nil {
             throw Refusal("must be an address, such as cairn@example.org")
+        }
+        if name == Self.costPerGigabyteMonth.name, Price(text) == nil {
+            throw Refusal("must be a number with at most six decimals, such as 0.02")
         }
         if name == Self.trustedProxies.name, IPNetwork.list(text) == nil {
             throw Refusal("must be IP addresses or networks, such as 127.0.0.1,10.0.0.0/8")

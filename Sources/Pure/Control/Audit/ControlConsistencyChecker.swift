@@ -41,6 +41,7 @@ package final class ControlConsistencyChecker {
         try auditShards()
         try auditMoves()
         try auditPlacement()
+        try auditUsage()
         try auditAccounts()
         try auditGroups()
         try auditTrail()
@@ -93,6 +94,15 @@ package final class ControlConsistencyChecker {
         try rows.forEach(in: table) { (number, row: Row) throws(Failure) in
             expect(number < next, "\(table) \(number) was never given")
             try body(number, row)
+        }
+    }
+
+    private func auditUsage() throws(Failure) {
+        try forEach(.usage) { (key, _: UsageRow) throws(Failure) in
+            expect(key.count == 16, "a usage row without a day and an account: \(key)")
+        }
+        try rows.forEach(in: .clusterUsage) { (day, row: ClusterUsageRow) throws(Failure) in
+            expect(day == row.day, "the usage of day \(row.day) is stored under day \(day)")
         }
     }
 

@@ -89,7 +89,7 @@ package struct Setting: Sendable {
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
         auditTime, backupFullInterval, backupGrace, backupInterval, backupKeepDaily,
         backupKeepHourly, backupKeepLast, backupKeepMonthly, backupLeaseTime, backupVerifyInterval,
-        readOnlyReason, clusterTitle, trustedProxies, clusterURL,
+        readOnlyReason, clusterTitle, trustedProxies, clusterURL, costCurrency, costPerGigabyteMonth,
         embeddingsAPIKey, embeddingsDimensions,
         embeddingsSimilarityMin, embeddingsModel, embeddingsQueryRate, embeddingsQueryTime,
         embeddingsURL, garbageCollectionInterval,
@@ -99,7 +99,7 @@ package struct Setting: Sendable {
         searchEnabled,
         searchLanguage, automaticShards,
         replicaCount, replicaCountPerNode, shardSettleTime, concurrentMovesMax,
-        teamRestoreTime, thumbnailsInAdvance, manualUpgrades,
+        teamRestoreTime, thumbnailsInAdvance, manualUpgrades, downloadAlertSize, usageInterval,
     ]
 
     static let lockTime = Setting(
@@ -167,6 +167,12 @@ package struct Setting: Sendable {
     package static let clusterURL = Setting(
         "cluster.url", .text(byteCountMax: 255, default: ""),
         "The public address of the web page, such as https://cairn.example.org.")
+    package static let costCurrency = Setting(
+        "cost.currency", .text(byteCountMax: 8, default: "USD"), since: FormatVersion.teams,
+        "The currency in usage reports.")
+    package static let costPerGigabyteMonth = Setting(
+        "cost.per-gb-month", .text(byteCountMax: 16, default: "0"), since: FormatVersion.teams,
+        "The price of storing 1 GB for a month, such as 0.02, for usage reports.")
     package static let embeddingsAPIKey = Setting(
         "embeddings.api-key", .text(byteCountMax: 1_024, default: ""), since: searchVersion,
         isSecret: true, "The key for the embeddings server.")
@@ -273,6 +279,13 @@ package struct Setting: Sendable {
     package static let thumbnailsInAdvance = Setting(
         "thumbnails.pregenerate", .flag(default: true), since: FormatVersion.jobs,
         "Whether images and videos get a thumbnail after their upload, and not only on request.")
+    static let downloadAlertSize = Setting(
+        "usage.download-alert", .byteCount(1...1 << 60, default: 5_000_000_000),
+        since: FormatVersion.teams,
+        "An account's downloads in a day raise an alert above this size and ten times its median.")
+    static let usageInterval = Setting(
+        "usage.interval", .duration(second...12 * hour, default: hour), since: FormatVersion.teams,
+        "The time between two measurements of all drives. The last one of each day is kept.")
     package static let manualUpgrades = Setting(
         "upgrade.manual", .flag(default: false),
         "Whether the format version is raised only by `cairn admin upgrade finish`, instead of "

@@ -14,7 +14,7 @@ extension Transaction {
         let account = try actingAccount()
         switch command {
         case .initCluster, .restoreCluster, .sweep, .registerNode, .reportNode, .advanceMove,
-            .confirmPartitions, .createClusterKey,
+            .confirmPartitions, .recordUsage, .createClusterKey,
             .finishPlacement, .useSecondFactor, .useRecoveryCode, .recordLogin:
             throw refusal(.forbidden, actor)
         case .changeAccount(let change): for part in change.parts { try authorise(part) }

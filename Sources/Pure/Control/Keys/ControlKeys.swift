@@ -40,6 +40,8 @@ internal import Schema
 ///    41  answered         | time | actor | id (16) → nothing
 ///    42  cluster key                          → ClusterKeyRow
 ///    43  self-service     | audit sequence    → nothing
+///   105  usage            | day | account     → UsageRow
+///   106  cluster usage    | day               → ClusterUsageRow
 ///   110  backup schedule                      → BackupScheduleRow
 ///   120  alert            | kind (1) | sequence → AlertRow
 ///   121  alert log                            → AlertLogRow
@@ -84,6 +86,8 @@ enum ControlKeys {
         case answered = 41
         case clusterKey = 42
         case selfService = 43
+        case usage = 105
+        case clusterUsage = 106
         case backupSchedule = 110
         case alert = 120
         case alertLog = 121
@@ -160,6 +164,11 @@ enum ControlKeys {
 
     static func domain(_ name: String) -> [UInt8] { key(.domain, name) }
 
+    static func usage(on day: UInt32) -> [UInt8] { key(.usage, UInt64(day)) }
+    static func usage(of account: UInt64, on day: UInt32) -> [UInt8] {
+        usage(on: day) + [UInt8](fixed: account)
+    }
+    static func clusterUsage(on day: UInt32) -> [UInt8] { key(.clusterUsage, UInt64(day)) }
     static func setting(_ name: String) -> [UInt8] { key(.setting, name) }
 
     static func audit(_ sequence: UInt64) -> [UInt8] { key(.audit, sequence) }

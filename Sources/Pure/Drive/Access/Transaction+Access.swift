@@ -62,7 +62,7 @@ extension Transaction {
             throw damaged("a child", keys.item(child))
         }
         // Only a denying grant can hide a child of a visible folder.
-        if folder.isInTree, item.grantCount == nil, item.accessOf == nil { return true }
+        if folder.isInTree, item.inheritsAllRights { return true }
         let step = AncestorWalk.Step(number: child, item: item)
         return try role(on: AncestorWalk(steps: [step] + folder.steps)) != nil
     }

@@ -207,7 +207,7 @@ extension Transaction {
 
     /// The change as the actor may see it. An item that the actor has lost access to appears as
     /// gone; other invisible items give nil.
-    private func visibleChange(_ change: ChangeRow) throws(Failure) -> ChangeRow? {
+    func visibleChange(_ change: ChangeRow) throws(Failure) -> ChangeRow? {
         guard !isOwner else { return try shown(change) }
         let item = try self.item(change.item)
         if item != nil, try isVisible(change.item) { return try shown(change) }

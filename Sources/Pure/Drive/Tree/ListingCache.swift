@@ -5,19 +5,21 @@ internal import Schema
 struct FolderListingPage {
     var children: [(name: NameKey, entry: EntryRow)] = []
     var hasMore = false
+    /// Set once a gateway has asked for the page's fingerprint.
+    var summary: PageSummary?
 }
 
 /// The first page of recently listed folders. A scan of the store costs more than all else in a
 /// listing.
 ///
 /// A page depends only on its folder's entries, and is removed when a command changes any of them.
-/// Permissions and stars aren't cached here.
+/// No actor's permissions or stars are cached here.
 struct ListingCache {
     struct Listing {
         let order: ListOrder
         let isDescending: Bool
         let countMax: Int
-        let page: FolderListingPage
+        var page: FolderListingPage
         /// The number of rows that were read for the page. A hit counts as many.
         let readRowCount: Int
     }

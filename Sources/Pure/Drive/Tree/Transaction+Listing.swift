@@ -171,7 +171,7 @@ extension Transaction {
 
     /// Whether the drive may have items that are hidden from the actor. Only a denying grant hides
     /// a child of a visible folder, and never from the owner.
-    private func mayHaveHiddenItems() throws(Failure) -> Bool {
+    func mayHaveHiddenItems() throws(Failure) -> Bool {
         guard !isOwner else { return false }
         guard drive.grantCount ?? 0 <= limits.pageCountMax else { return true }
         let prefix = keys.table(.grant)
@@ -184,7 +184,7 @@ extension Transaction {
     }
 
     /// Like `storedPage`, but takes a folder's first page from the cache if it can.
-    private func cachedPage(_ query: ListQuery, countMax: Int) throws(Failure) -> FolderListingPage
+    func cachedPage(_ query: ListQuery, countMax: Int) throws(Failure) -> FolderListingPage
     {
         guard let ancestors, query.cursor == nil, query.offset == 0, changes.isEmpty else {
             return try storedPage(query, after: query.cursor?[...], countMax: countMax)

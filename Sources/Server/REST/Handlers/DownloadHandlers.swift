@@ -87,7 +87,7 @@ extension RESTService {
                 } else if let content {
                     try await writer.write(archive.begin(header))
                     var checksum = CRC32()
-                    try await files.read(content, 0..<content.byteCount, for: caller) {
+                    try await files.download(treeFile: content, for: caller) {
                         buffer, range in
                         buffer.withBytes { checksum.update($0.extracting(range)) }
                         try await writer.write(buffer, range)

@@ -1,12 +1,15 @@
 internal import APIModel
 internal import Files
 internal import HTTP
+internal import Identity
+internal import JSON
+internal import World
 
 // Handlers for files, folders and the trash.
 extension RESTService {
     static let itemRoutes = [
         Route(findItem), Route(getItem), Route(responding: updateItem), Route(createFolder),
-        Route(listFolder), Route(breakLocks),
+        Route(responding: listFolder), Route(breakLocks),
         Route(deleteItem), Route(restoreItem), Route(listTrash), Route(listSharedTrash),
         Route(emptyTrash),
     ]
@@ -60,15 +63,43 @@ extension RESTService {
                 mode: input.mode?.bits, for: call.caller), call)
     }
 
-    private func listFolder(_ input: API.ListFolder, _ call: APICall) async throws
-        -> API.ResultPage<API.Item>
-    {
+    private func listFolder(_ input: API.ListFolder, _ call: APICall) async throws -> Response {
+        let folder = try call.item(input.id)
+        if folder.drive != call.caller.drive, let page = try await cachedPage(folder, input, call) {
+            return .json(page)
+        }
         var page = await describe(
             try await files.list(
-                call.item(input.id), by: ItemOrder(input.sorting), PageRequest(input.paging),
+                folder, by: ItemOrder(input.sorting), PageRequest(input.paging),
                 pageNumber: input.page ?? 1, for: call.caller), call)
         page.page = input.page
-        return page
+        return .json(page)
+    }
+
+    /// Returns nil unless the request is for a first page that was recently requested.
+    private func cachedPage(_ folder: ItemID, _ input: API.ListFolder, _ call: APICall) async throws
+        -> CachedListing?
+    {
+        let key = ListingPageCache.Key(
+            folder: folder, order: ItemOrder(input.sorting), limit: input.paging.limit,
+            isForGuest: call.caller.account == .guest)
+        guard input.paging.cursor == nil, input.page == nil,
+            let known = listingPages.variants(of: key, at: files.clock.now())
+        else { return nil }
+        let (page, fingerprint) = try await files.firstPage(
+            of: folder, by: key.order, limit: key.limit, unless: known.map(\.fingerprint),
+            for: call.caller)
+        if let hit = known.first(where: { $0.fingerprint == fingerprint }) {
+            return CachedListing(items: hit.items, total: page.total, cursor: page.cursor)
+        }
+        let described = await describe(page, call)
+        var writer = JSONWriter()
+        described.items.write(to: &writer)
+        let items = writer.bytes
+        if let fingerprint {
+            listingPages.add(.init(fingerprint: fingerprint, items: items), for: key)
+        }
+        return CachedListing(items: items, total: page.total, cursor: page.cursor)
     }
 
     private func breakLocks(_ input: API.BreakLocks, _ call: APICall) async throws -> API.NoContent
@@ -118,6 +149,28 @@ extension RESTService {
     private func emptyTrash(_: API.EmptyTrash, _ call: APICall) async throws -> API.NoContent {
         try await files.emptyTrash(for: call.caller)
         return API.NoContent()
+    }
+}
+
+/// An `API.ResultPage` whose items are already JSON. Each caller gets a cursor of their own.
+private struct CachedListing: JSONWritable {
+    let items: [UInt8]
+    let total: Int?
+    let cursor: String?
+
+    func write(to writer: inout JSONWriter) {
+        writer.beginObject()
+        writer.beginMember(literal: "items")
+        writer.write(json: items)
+        if let total {
+            writer.beginMember(literal: "total")
+            writer.write(total)
+        }
+        writer.beginMember(literal: "has_more")
+        writer.write(cursor != nil)
+        writer.beginMember(literal: "cursor")
+        if let cursor { writer.write(cursor) } else { writer.writeNull() }
+        writer.endObject()
     }
 }
 

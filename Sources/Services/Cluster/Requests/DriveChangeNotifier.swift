@@ -68,10 +68,6 @@ package final class DriveChangeNotifier: Sendable {
         for listener in state.withLock({ $0.generalListeners }) { listener.tell(nil) }
     }
 
-    package func listenerCount(of drive: UInt64) -> Int {
-        state.withLock { $0.listeners[drive]?.count ?? 0 }
-    }
-
     /// Calls `tell` on any thread, after changes that this node has seen. The closure must return
     /// quickly.
     package func listen(to drive: UInt64, _ tell: @escaping @Sendable () -> Void) -> Subscription {

@@ -70,16 +70,42 @@ package struct HotDrive: Equatable, Sendable {
     package let rate: Int
     package let shardRate: Int
 
+    /// The drives that some gateway has reported as the busiest of their shard, busiest first.
+    package static func busiest(in loads: [ShardLoad]) -> [HotDrive] {
+        Dictionary(grouping: loads, by: \.shard).flatMap { shard, loads in
+            let total = loads.reduce(0) { $0 + Int($1.rate) }
+            var rates: [UInt64: Int] = [:]
+            for load in loads { rates[load.drive, default: 0] += Int(load.driveRate) }
+            return rates.map { HotDrive(drive: $0, shard: shard, rate: $1, shardRate: total) }
+        }
+        .filter { $0.rate > 0 }
+        .sorted { ($1.rate, $0.drive, $0.shard) < ($0.rate, $1.drive, $1.shard) }
+    }
+
+    package enum Remedy: Equatable, Sendable {
+        /// The shard isn't busy.
+        case notNeeded
+        case move(to: UInt64)
+        /// Only a move to a new shard would help.
+        case addShard
+        /// The drive has nearly all of its shard's load, or too little of it.
+        case noMove
+    }
+
+    /// Finds a move that lowers the load of the busier shard by at least a tenth.
+    package func remedy(among shards: [UInt64], _ loads: [ShardLoad]) -> Remedy {
+        guard shardRate >= Self.busyRate else { return .notNeeded }
+        func helps(_ other: Int) -> Bool { 10 * max(shardRate - rate, other + rate) <= 9 * shardRate }
+        let others = shards.filter { $0 != shard }.map { other -> (Int, UInt64) in
+            (loads.filter { $0.shard == other }.reduce(0) { $0 + Int($1.rate) }, other)
+        }
+        if let (rate, idlest) = others.min(by: <), helps(rate) { return .move(to: idlest) }
+        return helps(0) ? .addShard : .noMove
+    }
+
     /// Finds the hot drives in the reports of all gateways, sorted by shard.
     package static func all(in loads: [ShardLoad]) -> [HotDrive] {
-        Dictionary(grouping: loads, by: \.shard).sorted { $0.key < $1.key }
-            .compactMap { shard, loads in
-                let total = loads.reduce(0) { $0 + Int($1.rate) }
-                var rates: [UInt64: Int] = [:]
-                for load in loads { rates[load.drive, default: 0] += Int(load.driveRate) }
-                guard total >= busyRate, let hot = rates.first(where: { 2 * $0.value > total })
-                else { return nil }
-                return HotDrive(drive: hot.key, shard: shard, rate: hot.value, shardRate: total)
-            }
+        busiest(in: loads).filter { $0.shardRate >= busyRate && 2 * $0.rate > $0.shardRate }
+            .sorted { $0.shard < $1.shard }
     }
 }

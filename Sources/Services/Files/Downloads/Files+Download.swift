@@ -26,7 +26,17 @@ extension Files {
         if download.range.lowerBound == 0 || caller.link?.hasDownloadLimit == true {
             try await countDownload(of: content.id.number, in: content.id.drive, caller)
         }
+        download.beginCounting()
         return download
+    }
+
+    /// Passes a file of a tree to `receive`, after `startDownload(of:for:)`.
+    package func download(
+        treeFile content: FileContent, for caller: Caller, _ receive: Download.Receiver
+    ) async throws {
+        let download = Download(content, 0..<content.byteCount, self, caller)
+        download.beginCounting()
+        try await download.read(receive)
     }
 
     /// Passes the bytes of `range` to `receive`, in order, without counting against a link's
@@ -103,6 +113,7 @@ package final class Download {
     private var chunks: ArraySlice<FileChunk> = []
     private var earlyPages: [(page: ManifestAnswer, memory: FairShare.Lease)] = []
     private var reads: [ChunkRead] = []
+    private var isCounted = false
 
     init(_ content: FileContent, _ range: Range<UInt64>, _ files: Files, _ caller: Caller) {
         self.content = content
@@ -117,6 +128,18 @@ package final class Download {
     /// so it doesn't count against the client's memory allowance.
     package var inlineBytes: [UInt8]? {
         content.firstPage.data.map { Array($0[Int(range.lowerBound)..<Int(range.upperBound)]) }
+    }
+
+    /// Chunks count only as they are sent, because media players abandon most of their requests.
+    fileprivate func beginCounting() {
+        isCounted = true
+        count(content.firstPage.data == nil ? 0 : range.count, isStart: true)
+    }
+
+    private func count(_ byteCount: Int, isStart: Bool) {
+        files.noteDownload(
+            of: content.id, version: content.version, byteCount: byteCount, isStart: isStart,
+            by: caller)
     }
 
     /// Passes the bytes to `receive`, in order.
@@ -143,6 +166,7 @@ package final class Download {
                     startRead(of: chunk, memory)
                 }
                 let bytes = try await reads[0].bytes()
+                if isCounted { count(bytes.range.count, isStart: false) }
                 try await receive(bytes.buffer, bytes.range)
                 reads.removeFirst().memory?.release()
             }

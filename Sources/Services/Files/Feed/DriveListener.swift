@@ -1,16 +1,28 @@
-internal import Cluster
+internal import Drive
 internal import Identity
+internal import Schema
 internal import Synchronization
 internal import World
 
 /// Lets one task sleep until a drive changes. It counts against the caller's limit on watchers
 /// (`Admission.watchers`).
 final class DriveListener: Sendable {
+    /// What `FeedFanOut` needs to read a drive's feed for a listener.
+    struct Wait {
+        let listener: DriveListener
+        let caller: WaitingCaller
+        let position: FeedPosition
+    }
+
     private struct State {
-        var subscriptions: [DriveID: DriveChangeNotifier.Subscription] = [:]
+        var subscriptions: [DriveID: FeedFanOut.Subscription] = [:]
         var changed: Set<DriveID> = []
         /// The drives that have applied a command since the last call of `takeNotification`.
         var notified: Set<DriveID> = []
+        var caller: WaitingCaller?
+        /// How far the feeds of other users' drives have been read for the caller.
+        var positions: [DriveID: FeedPosition] = [:]
+        var hasVisibleChange = false
         var isDue = false
         var isCancelled = false
         /// The times of the last two returns from `next()`, the earlier one first, for rate
@@ -21,7 +33,9 @@ final class DriveListener: Sendable {
         var timer: (any LaneTimer)?
     }
 
-    private let notifier: DriveChangeNotifier
+    private let fanOut: FeedFanOut
+    /// Whether the listener needs the changes, and not only the fact that there are some.
+    private let wantsChanges: Bool
     private let lane: any Lane
     private let lease: FairShare.Lease
     private let state = Mutex(State())
@@ -29,8 +43,9 @@ final class DriveListener: Sendable {
     /// `next` returns at most twice in this time, which bounds the work that a busy drive causes.
     private static let interval = Duration.milliseconds(200)
 
-    init(_ files: Files, for caller: Caller) async throws {
-        notifier = files.notifier
+    init(_ files: Files, for caller: Caller, wantsChanges: Bool = true) async throws {
+        fanOut = files.fanOut
+        self.wantsChanges = wantsChanges
         lane = files.admission.watchers.lane
         lease = try await files.admission.watchers.acquire(for: caller.client)
     }
@@ -46,21 +61,62 @@ final class DriveListener: Sendable {
     /// reports it at once. With `isBehind`, `next()` reports all drives at once.
     func listen(to drives: [DriveID], isBehind: Bool = false) {
         let old = state.withLock { $0.subscriptions }
-        var new: [DriveID: DriveChangeNotifier.Subscription] = [:]
+        var new: [DriveID: FeedFanOut.Subscription] = [:]
         for drive in drives {
-            new[drive] =
-                old[drive]
-                ?? notifier.listen(to: drive.rawValue) { [weak self] in
-                    self?.wake {
-                        $0.changed.insert(drive)
-                        $0.notified.insert(drive)
-                    }
-                }
+            new[drive] = old[drive] ?? fanOut.subscribe(self, to: drive)
         }
         state.withLock {
             $0.subscriptions = new
             $0.changed.formUnion(drives.filter { isBehind || old[$0] == nil })
         }
+    }
+
+    /// Lets `FeedFanOut` read on from these positions. Every command in the caller's own drive must
+    /// wake the listener, since it may have added a share or a notification.
+    func setPositions(_ entries: [FeedCursor.Entry], for caller: Caller) {
+        state.withLock { state in
+            (state.caller, state.positions) = (WaitingCaller(caller), [:])
+            for entry in entries where entry.drive != caller.drive {
+                state.positions[entry.drive] = entry.position
+            }
+        }
+    }
+
+    var positions: [DriveID: FeedPosition] { state.withLock { $0.positions } }
+
+    func wait(in drive: DriveID) -> Wait? {
+        state.withLock { state in
+            guard let caller = state.caller, let position = state.positions[drive] else {
+                return nil
+            }
+            return Wait(listener: self, caller: caller, position: position)
+        }
+    }
+
+    func notify(of drive: DriveID) {
+        wake {
+            $0.changed.insert(drive)
+            $0.notified.insert(drive)
+        }
+    }
+
+    /// Takes the result of a read by `FeedFanOut`.
+    func notify(
+        of drive: DriveID, _ visibility: ChangeVisibility, from start: FeedPosition,
+        to end: FeedPosition
+    ) {
+        guard visibility == .hidden || visibility == .visible && !wantsChanges else {
+            return notify(of: drive)
+        }
+        wake {
+            if $0.positions[drive] == start { $0.positions[drive] = end }
+            if visibility == .visible { $0.hasVisibleChange = true }
+        }
+    }
+
+    /// Whether `FeedFanOut` has found a change that the caller can see, since the last call.
+    func takeVisibleChange() -> Bool {
+        state.withLock { exchange(&$0.hasVisibleChange, with: false) }
     }
 
     /// Makes `next` return nil once, after `delay`.
@@ -104,7 +160,7 @@ final class DriveListener: Sendable {
     private func wake(after change: (inout State) -> Void) {
         let sleeper = state.withLock { state in
             change(&state)
-            let isOver = state.isDue || state.isCancelled || !state.changed.isEmpty
+            let isOver = state.isDue || state.isCancelled || !state.changed.isEmpty || state.hasVisibleChange
             return isOver ? state.sleeper.take() : nil
         }
         sleeper?.resume()

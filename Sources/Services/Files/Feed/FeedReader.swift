@@ -77,6 +77,13 @@ struct FeedReader: Sendable {
         }
     }
 
+    /// Skips the changes that `FeedFanOut` has dealt with.
+    mutating func skip(to positions: [DriveID: FeedPosition]) {
+        for (place, entry) in cursor.entries.enumerated() {
+            if let position = positions[entry.drive] { cursor.entries[place].position = position }
+        }
+    }
+
     /// Reads the next changes. If `changed` is given, only those drives can have new changes.
     mutating func read(changed: Set<DriveID>? = nil) async throws {
         (changes, hasMore, sparePageCount) = ([], false, 16)

@@ -1,4 +1,3 @@
-internal import Cluster
 package import Identity
 internal import Schema
 internal import World
@@ -26,10 +25,12 @@ extension Files {
         var listenerCount = 0
         // Changes that the caller can't see never end the wait, however many there are.
         while reader.changes.isEmpty {
+            listener.setPositions(reader.cursor.entries, for: reader.caller)
             listener.listen(to: reader.watchedDrives, isBehind: reader.hasMore)
-            listenerCount = notifier.listenerCount(of: (request.drive ?? caller.drive).rawValue)
+            listenerCount = fanOut.listenerCount(of: request.drive ?? caller.drive)
             let changed = try await listener.next()
             reader.caller = try await renewal()
+            reader.skip(to: listener.positions)
             try await reader.read(changed: changed)
             if changed == nil { break }
         }
@@ -37,7 +38,7 @@ extension Files {
         // A change wakes all clients of a drive together. A random backoff spreads their next
         // requests to about a hundred per second.
         if let drive = reader.changes.first?.item.drive {
-            listenerCount = max(listenerCount, notifier.listenerCount(of: drive.rawValue))
+            listenerCount = max(listenerCount, fanOut.listenerCount(of: drive))
         }
         page.backoff = Int(authenticator.random.next() % UInt64(min(listenerCount / 100, 60) + 1))
         return page
@@ -61,7 +62,7 @@ extension Files {
     package func watchChanges(
         in drive: DriveID?, for caller: Caller, renewal: @escaping CallerRenewal
     ) async throws -> ChangeWatcher {
-        let listener = try await DriveListener(self, for: caller)
+        let listener = try await DriveListener(self, for: caller, wantsChanges: false)
         let reader = try await FeedReader(
             self, ChangesRequest(from: .now, drive: drive), for: caller)
         return ChangeWatcher(reader, listener, renewal)
@@ -102,6 +103,7 @@ package struct ChangeWatcher: Sendable {
         self.reader = reader
         self.listener = listener
         self.renewal = renewal
+        listener.setPositions(reader.cursor.entries, for: reader.caller)
         listener.listen(to: reader.watchedDrives)
         listener.setTimeout(Self.checkInterval)
     }
@@ -111,12 +113,16 @@ package struct ChangeWatcher: Sendable {
     package mutating func next() async throws {
         while true {
             let changed = try await listener.next()
+            let isVisible = listener.takeVisibleChange()
+            if isVisible, changed?.isEmpty == true { return }
             let isOwn = listener.takeNotification(of: reader.caller.drive)
             if changed == nil { listener.setTimeout(Self.checkInterval) }
             reader.caller = try await renewal()
+            reader.skip(to: listener.positions)
             try await reader.read(changed: changed)
+            listener.setPositions(reader.cursor.entries, for: reader.caller)
             listener.listen(to: reader.watchedDrives, isBehind: reader.hasMore)
-            if isOwn || !reader.changes.isEmpty { return }
+            if isOwn || isVisible || !reader.changes.isEmpty { return }
         }
     }
 }

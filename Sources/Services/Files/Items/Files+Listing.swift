@@ -3,7 +3,7 @@ package import Identity
 internal import Schema
 
 /// The order of a folder's listing.
-package struct ItemOrder: Sendable {
+package struct ItemOrder: Hashable, Sendable {
     package enum Key: Sendable { case name, size, time, type }
 
     package var key: Key
@@ -32,8 +32,7 @@ extension Files {
         _ folder: ItemID, by order: ItemOrder = ItemOrder(), _ page: PageRequest = PageRequest(),
         pageNumber: Int = 1, for caller: Caller
     ) async throws -> ResultPage<Item> {
-        let scope = CursorScope(
-            "list", [folder, order.stored.rawValue, order.isDescending], for: caller)
+        let scope = Self.scope(of: folder, order, caller)
         guard page.cursor == nil || pageNumber == 1 else { throw DriveError(code: .cursorInvalid) }
         let question = ListQuery(
             folder: folder.number, order: order.stored, isDescending: order.isDescending,
@@ -45,6 +44,32 @@ extension Files {
             elements: answer.items.map { Item($0, in: folder.drive) },
             cursor: try await cursor(at: answer.cursor, in: scope),
             total: answer.visibleCount.map { Int($0) })
+    }
+
+    /// Lists a folder's first page, but leaves out its items if its fingerprint is one of `known`.
+    /// The fingerprint is nil if the page can't be cached.
+    package func firstPage(
+        of folder: ItemID, by order: ItemOrder, limit: Int, unless known: [[UInt8]],
+        for caller: Caller
+    ) async throws -> (page: ResultPage<Item>, fingerprint: [UInt8]?) {
+        var question = ListQuery(
+            folder: folder.number, order: order.stored, isDescending: order.isDescending,
+            countMax: UInt32(clamping: limit))
+        if (try? await authenticator.requireFormatVersion(FormatVersion.teams)) != nil {
+            question.knownFingerprints = Array(known.joined())
+        }
+        let answer = try await list(question, skipping: 0, in: folder.drive, caller)
+        let page = ResultPage(
+            elements: answer.items.map { Item($0, in: folder.drive) },
+            cursor: try await cursor(at: answer.cursor, in: Self.scope(of: folder, order, caller)),
+            total: answer.visibleCount.map { Int($0) })
+        return (page, answer.fingerprint?.array)
+    }
+
+    private static func scope(of folder: ItemID, _ order: ItemOrder, _ caller: Caller)
+        -> CursorScope
+    {
+        CursorScope("list", [folder, order.stored.rawValue, order.isDescending], for: caller)
     }
 
     /// Lists a folder from an offset. It skips entries with several bounded queries, each of which

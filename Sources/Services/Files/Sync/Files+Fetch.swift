@@ -75,6 +75,11 @@ extension Files {
             await read(reads, of: ranges, into: &fetched.results, caller)
             waiting = unfinished.filter { (try? fetched.results[$0.index].get()) != nil }
         }
+        for case (let range, .success(let bytes)) in zip(ranges, fetched.results) {
+            noteDownload(
+                of: range.file, version: range.version, byteCount: bytes.count, isStart: true,
+                by: caller)
+        }
         return fetched
     }
 

@@ -77,6 +77,8 @@ extension Files {
             listener.setTimeout(wait * Int(900 + authenticator.random.next() % 101) / 1_000)
             var isOver = false
             while answer.isEmpty, !isOver {
+                let end = FeedCursor.Entry(drive: folder.drive, position: answer.cursor.head)
+                listener.setPositions([end], for: caller)
                 listener.listen(to: [folder.drive], isBehind: answer.hasMore)
                 isOver = try await listener.next() == nil
                 if let renewal { caller = try await renewal() }

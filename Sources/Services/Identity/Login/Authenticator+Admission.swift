@@ -79,7 +79,7 @@ extension Authenticator {
     }
 
     /// Looks up a token in the control group, and updates the cache.
-    private func owner(of hash: FixedBytes<32>, after point: ReadPoint?) async throws
+    func owner(of hash: FixedBytes<32>, after point: ReadPoint?) async throws
         -> (caller: Caller, expires: UInt64?)?
     {
         guard let found = try await account(AccountQuery(token: hash), after: point),

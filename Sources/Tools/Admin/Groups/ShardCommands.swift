@@ -27,6 +27,7 @@ struct ShardCommands {
             Command(
                 "list", summary: "List the shards, their slots, members and moves.",
                 sections: [ClusterConnectionFlags.section], action: .shardList),
+            HotDrivesCommand.command,
             Command(
                 "add", summary: "Create an empty shard.",
                 discussion: "The shard starts on the node with the fewest replicas, grows to "

@@ -102,12 +102,7 @@ extension ClusterStatus {
     {
         var drives: [(load: HotDrive, owner: String?)] = []
         for hot in HotDrive.all(in: nodes.flatMap { $0.report?.loads ?? [] }) {
-            let query = AccountQuery(account: SharedWithMeDrives.account(ofDrive: hot.drive))
-            var owner: String?
-            if case .account(let found)? = try? await cluster.ask(.account(query)) {
-                owner = found.account.row.name
-            }
-            drives.append((hot, owner))
+            drives.append((hot, await cluster.ownerName(of: hot)))
         }
         return drives
     }
@@ -140,7 +135,8 @@ extension ClusterStatus {
             + hotDrives.map { hot, owner in
                 "Hot drive: \(String(hot.drive, radix: 16))\(owner.map { " (user \($0))" } ?? "") "
                     + "gets \(hot.rate) of the \(hot.shardRate) requests per second of shard "
-                    + "\(hot.shard). The setting `requests.per-minute-account` limits every user."
+                    + "\(hot.shard). The setting `requests.per-minute-account` limits every user. "
+ + "See `cairn admin shard hot`."
             }
     }
 

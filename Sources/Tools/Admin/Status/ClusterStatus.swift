@@ -93,6 +93,7 @@ struct ClusterStatus: Sendable {
     /// Only `cairn admin status` asks the shards for their jobs.
     var jobs: [JobSummary] = []
     var infectedCount: UInt64 = 0
+    var forecastWarning: String?
 
     static func take(_ cluster: ClusterConnection, withMetrics: Bool = false) async throws -> Self {
         var triesLeft = 5
@@ -295,6 +296,9 @@ struct ClusterStatus: Sendable {
             }
         }
         advice += storage.advice + encryptionAdvice
+        if let forecastWarning {
+            advice.append("\(forecastWarning): add disk space; see `cairn admin forecast`")
+        }
         advice += (backups?.problems ?? []).map { Terminal.escaped($0) }
         advice += jobs.flatMap(\.advice)
         if infectedCount > 0 {

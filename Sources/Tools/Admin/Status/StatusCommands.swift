@@ -4,6 +4,7 @@ internal import CommandLine
 internal import Control
 internal import Schema
 internal import Platform
+internal import Usage
 internal import World
 
 /// Shows the cluster on one screen, once or repeatedly.
@@ -32,6 +33,7 @@ struct StatusCommands {
         var look = try await ClusterStatus.takeAfterReplicaCheck(admin.cluster)
         // A cluster in trouble might not answer, and its jobs matter least.
         if look.isServing {
+            look.forecastWarning = (try? await Forecast(from: admin.cluster))?.warning
             look.jobs = (try? await JobSummary.all(in: look, isComplete: false)) ?? []
             // Counting reads the row of every drive, so it is done only while scanning is on.
             if case .settings(let settings)? = try? await admin.cluster.control(

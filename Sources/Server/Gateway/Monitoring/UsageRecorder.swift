@@ -1,0 +1,70 @@
+internal import Cluster
+internal import Files
+internal import Node
+internal import Schema
+internal import Telemetry
+
+/// Stores a gateway's download counts. On the control group's leader, it also measures the drives.
+actor UsageRecorder {
+    private let node: NodeServer
+    private let downloads: DownloadCounter
+    private let logger: Logger
+
+    /// Each write to the control group invalidates all gateways' token caches, so they are rare.
+    private static let intervalMax = Duration.seconds(60)
+
+    init(_ node: NodeServer, _ downloads: DownloadCounter, _ logger: Logger) {
+        self.node = node
+        self.downloads = downloads
+        self.logger = logger
+    }
+
+    /// Runs until it is cancelled.
+    func run() async {
+        var last = ContinuousClock.now
+        var (schedule, index) = (nil as ClusterUsageAnswer?, nil as UInt64?)
+        while (try? await Task.sleep(for: .seconds(2))) != nil {
+            if case let current = await node.replicas.controlIndex,
+                current != index || schedule == nil
+            {
+                (schedule, index) = (await node.usageSchedule(), current)
+            }
+            guard let schedule,
+                ContinuousClock.now - last >= min(.nanoseconds(schedule.interval), Self.intervalMax)
+            else { continue }
+            await storeDownloads()
+            if await node.leadsControlGroup, await node.replicas.client.timeAgreed() >= schedule.due
+            {
+                do { try await node.measureUsage() } catch {
+                    logger.warning("usage was not measured", ["reason": .text("\(error)")])
+                }
+            }
+            last = .now
+        }
+    }
+
+    /// Stores the last counts, unless that would delay the node's exit.
+    func finish() async {
+        guard await node.usageSchedule() != nil else { return }
+        await withTaskGroup { tasks in
+            tasks.addTask { await self.storeDownloads() }
+            tasks.addTask { try? await Task.sleep(for: .milliseconds(500)) }
+            _ = await tasks.next()
+            tasks.cancelAll()
+        }
+    }
+
+    private func storeDownloads() async {
+        var rest = downloads.take()[...]
+        defer { downloads.putBack(rest) }
+        while case let batch = rest.prefix(100), !batch.isEmpty {
+            rest = rest.dropFirst(batch.count)
+            let record = RecordUsage(step: .downloads(AddDownloads(accounts: Array(batch))))
+            do { try await LocalControlClient(node.replicas).command(.recordUsage(record)) } catch {
+                // A batch that may have been stored is dropped, so that nothing counts twice.
+                if (error as? Failure)?.outcome == .notDone { return downloads.putBack(batch) }
+                return logger.warning("downloads may be uncounted", ["reason": .text("\(error)")])
+            }
+        }
+    }
+}
