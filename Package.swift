@@ -442,7 +442,7 @@ let package = Package(
         tests(of: "Coding"),
         tests(
             of: "Control",
-            uses: ["CommandSequences", "ControlModel", "KeyValue", "RocksDB", "Schema"]),
+            uses: ["Cluster", "CommandSequences", "ControlModel", "KeyValue", "RocksDB", "Schema", "Usage"]),
         tests(of: "Crypto", uses: ["COpenSSL", "World"]),
         tests(
             of: "Drive",

@@ -26,6 +26,22 @@ import World
         #expect(load.loads(in: slots, at: start + .seconds(21)).isEmpty)
     }
 
+    @Test func `a move is advised only if it relieves a busy shard`() {
+        func remedy(_ rate: UInt32, of total: UInt32, other: UInt32) -> HotDrive.Remedy? {
+            let loads = [
+                ShardLoad(shard: 2, rate: 5_000, drive: 7, driveRate: 1),
+                ShardLoad(shard: 1, rate: total, drive: 8, driveRate: rate),
+                ShardLoad(shard: 3, rate: other, drive: 9, driveRate: 0),
+            ]
+            return HotDrive.busiest(in: loads).first?.remedy(among: [1, 2, 3], loads)
+        }
+        #expect(remedy(100, of: 199, other: 0) == .notNeeded)
+        #expect(remedy(600, of: 1_000, other: 300) == .move(to: 3))
+        #expect(remedy(600, of: 1_000, other: 301) == .addShard)
+        #expect(remedy(950, of: 1_000, other: 0) == .noMove)
+        #expect(remedy(50, of: 1_000, other: 0) == .noMove)
+    }
+
     @Test func `a drive is hot only by the sum over all gateways`() {
         func load(_ drive: UInt64) -> ShardLoad {
             ShardLoad(shard: 1, rate: 150, drive: drive, driveRate: 140)

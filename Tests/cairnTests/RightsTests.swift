@@ -126,6 +126,9 @@ import Testing
             """
             GET admin/status
             GET admin/history
+            GET admin/usage
+            GET admin/usage/export
+            GET admin/forecast
             GET admin/jobs
             GET admin/users
             POST admin/users {"name":"{name}"}

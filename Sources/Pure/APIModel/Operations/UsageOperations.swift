@@ -28,7 +28,7 @@ extension API {
     }
 
     package struct ExportUsageReport: APIOperation {
-        package typealias Output = NoContent
+        package typealias Output = Bytes
         package static let definition = OperationDefinition(
             .get, "admin/usage/export", "Download all rows of a usage report as CSV.",
             access: .administrator)

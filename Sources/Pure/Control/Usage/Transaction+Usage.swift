@@ -7,7 +7,7 @@ package import Schema
 // 2. Rows are kept for `ClusterUsageRow.dayCountMax` days. Each command removes more expired rows
 //    than it can add.
 // 3. A day's downloads are unusual above `usage.download-alert` and ten times the account's median.
-//    Only the command that passes this limit reports it.
+//    Only the command that passes this limit raises an alert.
 // 4. Rows have no names, so an erased account leaves only numbers. They aren't in the audit trail.
 extension Transaction {
     private static let removedUsageCountMax = 200
@@ -21,7 +21,7 @@ extension Transaction {
         try removeExpiredRows(of: .clusterUsage)
         switch command.step {
         case .sizes(let sizes): try recordSizes(sizes)
-        case .downloads(let downloads): return try addDownloads(downloads)
+        case .downloads(let downloads): try addDownloads(downloads)
         case .cluster(var new):
             try requireRecent(new.day)
             let key = ControlKeys.clusterUsage(on: new.day)
@@ -52,8 +52,7 @@ extension Transaction {
         }
     }
 
-    private func addDownloads(_ downloads: AddDownloads) throws(Failure) -> ControlAnswer {
-        var answer = ControlAnswer()
+    private func addDownloads(_ downloads: AddDownloads) throws(Failure) {
         let alertSize = try number(of: .downloadAlertSize)
         for item in downloads.accounts {
             let key = ControlKeys.usage(of: item.account, on: today)
@@ -64,10 +63,12 @@ extension Transaction {
             guard new.downloadedByteCount > alertSize else { continue }
             let limit = max(alertSize, 10 * min(try medianDownloads(of: item.account), .max / 10))
             if old.downloadedByteCount <= limit, limit < new.downloadedByteCount {
-                answer.unusualDownloads.append(AccountUsage(account: item.account, row: new))
+                var alert = Alert(kind: .unusualDownloads, time: time, account: item.account)
+                alert.count = new.downloadedByteCount
+                alert.since = UInt64(today) * ClusterUsageRow.dayLength
+                try raise(alert)
             }
         }
-        return answer
     }
 
     /// Days without downloads are left out. Otherwise a weekly backup would always be unusual.

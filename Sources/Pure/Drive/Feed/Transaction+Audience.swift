@@ -23,6 +23,7 @@ extension Transaction {
     private static let subjectCountMax = 16
 
     func audience(_ query: AudienceQuery) throws(Failure) -> AudienceAnswer {
+        guard drive.team?.isClosed != true else { throw refusal(.noDrive) }
         var answer = AudienceAnswer(head: try feedHead(), visibilities: [])
         guard let after = query.after else { return answer }
         try requireHistory(after)

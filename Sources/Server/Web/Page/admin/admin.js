@@ -10,6 +10,7 @@ import { activityCharts } from "./activity-charts.js";
 import { backgroundJobs } from "./background-jobs.js";
 import { renderClusterStatus } from "./cluster-status.js";
 import { table } from "./table.js";
+import { usageSections } from "./usage.js";
 
 // Creates a button for a table row. `subject` completes its label for screen readers.
 function rowButton(title, subject, onclick) {
@@ -78,6 +79,7 @@ customElements.define(
             this.charts = activityCharts((...request) => this.host.api(...request));
             this.jobs = backgroundJobs((...request) => this.host.api(...request));
             this.replaceChildren(this.status, this.charts.element, this.jobs.element, this.lists);
+            this.append(usageSections((...request) => this.host.api(...request)));
             this.#load();
             this.#timer = setInterval(() => {
                 if (!document.hidden) this.#loadStatus();
