@@ -442,7 +442,10 @@ let package = Package(
         tests(of: "Coding"),
         tests(
             of: "Control",
-            uses: ["Cluster", "CommandSequences", "ControlModel", "KeyValue", "RocksDB", "Schema", "Usage"]),
+            uses: [
+                "Cluster", "CommandSequences", "ControlModel", "KeyValue", "RocksDB", "Schema",
+                "Usage",
+            ]),
         tests(of: "Crypto", uses: ["COpenSSL", "World"]),
         tests(
             of: "Drive",

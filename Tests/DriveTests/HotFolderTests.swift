@@ -1,4 +1,5 @@
 import Drive
+import DriveModel
 import Schema
 import Testing
 
@@ -20,9 +21,13 @@ import Testing
         try grant(folder, domain, .viewer)
     }
 
-    private mutating func grant(_ item: UInt64, _ principal: Principal, _ role: AccessRole, seconds: UInt64? = nil) throws {
+    private mutating func grant(
+        _ item: UInt64, _ principal: Principal, _ role: AccessRole, seconds: UInt64? = nil
+    ) throws {
         let expires = seconds.map { shard.time + $0 * Shard.second }
-        try shard.done(.grantAccess(GrantAccess(item: .item(item), principal: principal, role: role, expires: expires)))
+        _ = try shard.done(
+            .grantAccess(
+                GrantAccess(item: .item(item), principal: principal, role: role, expires: expires)))
     }
 
     // MARK: Listeners
@@ -33,30 +38,46 @@ import Testing
         return answer
     }
 
-    private mutating func visibilities(of actions: [DriveOperationAction]) throws -> [ChangeVisibility]? {
+    private mutating func visibilities(of actions: [DriveOperationAction]) throws
+        -> [ChangeVisibility]?
+    {
         let start = try audience(after: nil)?.head
-        for action in actions { try shard.done(action) }
-        return try audience(after: start)?.visibilities.compactMap { ChangeVisibility(rawValue: $0) }
+        for action in actions { _ = try shard.done(action) }
+        return try audience(after: start)?.visibilities.compactMap {
+            ChangeVisibility(rawValue: $0)
+        }
     }
 
     @Test mutating func `each listener is checked with its own rights`() throws {
         let inner = try shard.folder("inner", in: folder)
         try grant(inner, Principal(kind: .user, number: ben.user), .denied)
         #expect(try visibilities(of: []) == [.hidden, .hidden, .hidden])
-        #expect(try visibilities(of: (0..<40).map { .make("private \($0)") }) == [.hidden, .hidden, .hidden])
+        #expect(
+            try visibilities(of: (0..<40).map { .make("private \($0)") }) == [
+                .hidden, .hidden, .hidden,
+            ])
         #expect(try visibilities(of: [.make("c", in: inner)]) == [.visible, .hidden, .hidden])
-        #expect(try visibilities(of: [.make("d", in: inner), .make("d", in: folder)]) == [.visible, .visible, .hidden])
+        #expect(
+            try visibilities(of: [.make("d", in: inner), .make("d", in: folder)]) == [
+                .visible, .visible, .hidden,
+            ])
     }
 
     @Test mutating func `a loss of access is never hidden`() throws {
-        #expect(try visibilities(of: [.move(file, to: WellKnownItem.root)]) == [.visible, .visible, .unknown])
+        #expect(
+            try visibilities(of: [.move(file, to: WellKnownItem.root)]) == [
+                .visible, .visible, .unknown,
+            ])
         let revoke = RevokeAccess(item: .item(folder), principal: domain)
         #expect(try visibilities(of: [.revokeAccess(revoke)]) == [.unknown, .unknown, .unknown])
     }
 
     @Test mutating func `changes that weren't examined are never hidden`() throws {
         let folders = try (0..<20).map { try shard.folder("private \($0)") } + [folder]
-        #expect(try visibilities(of: folders.map { .make("c", in: $0) }) == [.unknown, .unknown, .unknown])
+        #expect(
+            try visibilities(of: folders.map { .make("c", in: $0) }) == [
+                .unknown, .unknown, .unknown,
+            ])
     }
 
     @Test func `a position from another history is refused`() throws {
@@ -88,10 +109,13 @@ import Testing
     }
 
     @Test mutating func `actors with the same view share a page, until it changes`() throws {
-        #expect(try [isCached(for: anna), isCached(for: ben), isCached(for: stranger)] == [false, true, false])
-        try shard.done(.make("private"))
+        #expect(
+            try [isCached(for: anna), isCached(for: ben), isCached(for: stranger)] == [
+                false, true, false,
+            ])
+        _ = try shard.done(.make("private"))
         #expect(try isCached(for: ben))
-        try shard.done(.rename(file, "a2"))
+        _ = try shard.done(.rename(file, "a2"))
         #expect(try [isCached(for: anna), isCached(for: ben)] == [false, true])
         var scanned = anna
         scanned.scan = ScanPolicy(byteCountMax: 1)
@@ -117,7 +141,10 @@ import Testing
 
     @Test mutating func `stars are not shared through cached pages`() throws {
         shard.actor = anna
-        try shard.done(.setStar(SetStar(item: .item(file), isStarred: true)))
-        #expect(try [isCached(for: anna), isCached(for: ben), isCached(for: anna)] == [false, false, true])
+        _ = try shard.done(.setStar(SetStar(item: .item(file), isStarred: true)))
+        #expect(
+            try [isCached(for: anna), isCached(for: ben), isCached(for: anna)] == [
+                false, false, true,
+            ])
     }
 }

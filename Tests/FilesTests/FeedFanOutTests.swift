@@ -23,11 +23,15 @@ import World
     init() throws {
         let node = try VirtualFiles()
         _ = try node.addUser("root")
-        try node.command(.reportNode(ReportNode(node: 1, incarnation: 1, versionMin: 1, versionMax: FormatVersion.teams)))
+        try node.command(
+            .reportNode(
+                ReportNode(node: 1, incarnation: 1, versionMin: 1, versionMax: FormatVersion.teams))
+        )
         try node.command(.raiseVersion(RaiseVersion(version: FormatVersion.teams)))
         try node.command(.createGroup(CreateGroup(name: "staff", notes: "")))
         let directory = try #require(node.authenticator).directory
-        staff = try #require(try node.run { _ in try await directory.principal("group:staff") }.0.number)
+        staff = try #require(
+            try node.run { _ in try await directory.principal("group:staff") }.0.number)
         let anna = try node.addUser("anna")
         folder = try node.run {
             let folder = try await $0.createFolder("news", in: .root(of: anna.drive), for: anna).id
@@ -42,19 +46,25 @@ import World
     private func addWatchers(_ name: String, expires: UInt64? = nil) throws -> UInt64 {
         let account = try node.addUser(name).account.rawValue
         let authenticator = try #require(node.authenticator)
-        let token = BearerToken(secret: authenticator.random.bytes(count: 32))
-        try node.command(.addMembers(AddMembers(group: staff, accounts: [AccountNumber(account: account)])))
-        try node.command(.createAccountToken(CreateAccountToken(
-            account: account, kind: .program, hash: try #require(token.hash), name: "test", expires: expires, isReadOnly: true)))
+        let token = BearerToken(text: name)
+        try node.command(
+            .addMembers(AddMembers(group: staff, accounts: [AccountNumber(account: account)])))
+        try node.command(
+            .createAccountToken(
+                CreateAccountToken(
+                    account: account, kind: .program, hash: token.hash, name: "test",
+                    expires: expires, isReadOnly: true)))
         let renewal: CallerRenewal = { [counts] in
             counts.renewed += 1
             var credentials = Credentials(from: "test")
             credentials.token = token.text
-            return try await authenticator.renew(credentials, needing: AuthRequirement(.apiToken, writes: false))
+            return try await authenticator.renew(
+                credentials, needing: AuthRequirement(.apiToken, writes: false))
         }
         for _ in 0..<50 {
             _ = try node.begin { [counts, anna] in
-                var watcher = try await $0.watchChanges(in: anna.drive, for: renewal(), renewal: renewal)
+                var watcher = try await $0.watchChanges(
+                    in: anna.drive, for: renewal(), renewal: renewal)
                 while (try? await watcher.next()) != nil { counts.told += 1 }
                 counts.ended += 1
             }
@@ -64,8 +74,12 @@ import World
         return account
     }
 
-    private func change(_ name: String, in parent: ItemID? = nil, wait: Duration = .seconds(1)) throws {
-        try node.run { [anna, folder] in try await $0.createFolder(name, in: parent ?? folder, for: anna) }
+    private func change(_ name: String, in parent: ItemID? = nil, wait: Duration = .seconds(1))
+        throws
+    {
+        try node.run { [anna, folder] in
+            try await $0.createFolder(name, in: parent ?? folder, for: anna)
+        }
         node.simulator.run(for: wait)
     }
 
@@ -87,7 +101,9 @@ import World
         try change("a")
         #expect(counts.told == 150)
         try node.command(.revokeSessions(RevokeSessions(account: revoked)))
-        try node.command(.removeMembers(RemoveMembers(group: staff, accounts: [AccountNumber(account: removed)])))
+        try node.command(
+            .removeMembers(RemoveMembers(group: staff, accounts: [AccountNumber(account: removed)]))
+        )
         try change("b", wait: .seconds(30))
         #expect(counts.told == 200 && counts.ended == 100)
         try change("c")

@@ -367,7 +367,7 @@ void   cairn__control_error__init
   static const Cairn__ControlError init_value = CAIRN__CONTROL_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[62] =
+static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[63] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1113,8 +1113,20 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    640,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, record_usage),
+    &cairn__record_usage__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_command__number_ranges[7 + 1] =
+static const ProtobufCIntRange cairn__control_command__number_ranges[8 + 1] =
 {
   { 1, 0 },
   { 60, 50 },
@@ -1123,17 +1135,18 @@ static const ProtobufCIntRange cairn__control_command__number_ranges[7 + 1] =
   { 110, 56 },
   { 500, 57 },
   { 620, 59 },
-  { 0, 62 }
+  { 640, 62 },
+  { 0, 63 }
 };
 const ProtobufCMessageDescriptor cairn__control_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlCommand),
-  62,
+  63,
   cairn__control_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  7,  cairn__control_command__number_ranges,
+  8,  cairn__control_command__number_ranges,
   (ProtobufCMessageInit) cairn__control_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

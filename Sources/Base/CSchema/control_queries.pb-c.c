@@ -343,7 +343,7 @@ void   cairn__control_due_answer__init
   static const Cairn__ControlDueAnswer init_value = CAIRN__CONTROL_DUE_ANSWER__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[27] =
+static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[29] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -669,29 +669,54 @@ static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[27
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    640,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQuery, question_case),
+    offsetof(Cairn__ControlQuery, usage),
+    &cairn__usage_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    641,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQuery, question_case),
+    offsetof(Cairn__ControlQuery, cluster_usage),
+    &cairn__cluster_usage_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_query__number_ranges[5 + 1] =
+static const ProtobufCIntRange cairn__control_query__number_ranges[6 + 1] =
 {
   { 1, 0 },
   { 30, 22 },
   { 100, 23 },
   { 110, 24 },
   { 620, 25 },
-  { 0, 27 }
+  { 640, 27 },
+  { 0, 29 }
 };
 const ProtobufCMessageDescriptor cairn__control_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQuery),
-  27,
+  29,
   cairn__control_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  5,  cairn__control_query__number_ranges,
+  6,  cairn__control_query__number_ranges,
   (ProtobufCMessageInit) cairn__control_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[24] =
+static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[26] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -981,25 +1006,50 @@ static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descrip
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    640,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQueryAnswer, answer_case),
+    offsetof(Cairn__ControlQueryAnswer, usage),
+    &cairn__usage_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    641,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQueryAnswer, answer_case),
+    offsetof(Cairn__ControlQueryAnswer, cluster_usage),
+    &cairn__cluster_usage_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_query_answer__number_ranges[5 + 1] =
+static const ProtobufCIntRange cairn__control_query_answer__number_ranges[6 + 1] =
 {
   { 1, 0 },
   { 30, 19 },
   { 100, 20 },
   { 110, 21 },
   { 620, 22 },
-  { 0, 24 }
+  { 640, 24 },
+  { 0, 26 }
 };
 const ProtobufCMessageDescriptor cairn__control_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQueryAnswer),
-  24,
+  26,
   cairn__control_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  5,  cairn__control_query_answer__number_ranges,
+  6,  cairn__control_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__control_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

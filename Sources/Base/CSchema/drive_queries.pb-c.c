@@ -241,6 +241,18 @@ void   cairn__changes_query__init
   static const Cairn__ChangesQuery init_value = CAIRN__CHANGES_QUERY__INIT;
   *message = init_value;
 }
+void   cairn__audience_query__init
+                     (Cairn__AudienceQuery         *message)
+{
+  static const Cairn__AudienceQuery init_value = CAIRN__AUDIENCE_QUERY__INIT;
+  *message = init_value;
+}
+void   cairn__audience_answer__init
+                     (Cairn__AudienceAnswer         *message)
+{
+  static const Cairn__AudienceAnswer init_value = CAIRN__AUDIENCE_ANSWER__INIT;
+  *message = init_value;
+}
 void   cairn__changes_answer__init
                      (Cairn__ChangesAnswer         *message)
 {
@@ -1430,7 +1442,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[43] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[44] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1948,8 +1960,20 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[43] 
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    640,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, audience),
+    &cairn__audience_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[14 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[15 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
@@ -1965,21 +1989,22 @@ static const ProtobufCIntRange cairn__drive_query__number_ranges[14 + 1] =
   { 330, 36 },
   { 430, 38 },
   { 580, 42 },
-  { 0, 43 }
+  { 640, 43 },
+  { 0, 44 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  43,
+  44,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  14,  cairn__drive_query__number_ranges,
+  15,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[37] =
+static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[38] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2425,8 +2450,20 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    640,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQueryAnswer, answer_case),
+    offsetof(Cairn__DriveQueryAnswer, audience),
+    &cairn__audience_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[12 + 1] =
+static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[13 + 1] =
 {
   { 1, 0 },
   { 20, 15 },
@@ -2440,17 +2477,18 @@ static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[12 + 1] 
   { 331, 31 },
   { 430, 32 },
   { 580, 36 },
-  { 0, 37 }
+  { 640, 37 },
+  { 0, 38 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQueryAnswer),
-  37,
+  38,
   cairn__drive_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  12,  cairn__drive_query_answer__number_ranges,
+  13,  cairn__drive_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3018,7 +3056,7 @@ const ProtobufCMessageDescriptor cairn__item_info__descriptor =
   (ProtobufCMessageInit) cairn__item_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__list_query__field_descriptors[7] =
+static const ProtobufCFieldDescriptor cairn__list_query__field_descriptors[8] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3104,25 +3142,38 @@ static const ProtobufCFieldDescriptor cairn__list_query__field_descriptors[7] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    640,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__ListQuery, has_known_fingerprints),
+    offsetof(Cairn__ListQuery, known_fingerprints),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__list_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__list_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 640, 7 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor cairn__list_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ListQuery),
-  7,
+  8,
   cairn__list_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__list_query__number_ranges,
+  2,  cairn__list_query__number_ranges,
   (ProtobufCMessageInit) cairn__list_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__list_answer__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__list_answer__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3172,22 +3223,35 @@ static const ProtobufCFieldDescriptor cairn__list_answer__field_descriptors[4] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    640,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__ListAnswer, has_fingerprint),
+    offsetof(Cairn__ListAnswer, fingerprint),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__list_answer__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__list_answer__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 110, 3 },
-  { 0, 4 }
+  { 640, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__list_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ListAnswer),
-  4,
+  5,
   cairn__list_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__list_answer__number_ranges,
+  3,  cairn__list_answer__number_ranges,
   (ProtobufCMessageInit) cairn__list_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3995,6 +4059,94 @@ const ProtobufCMessageDescriptor cairn__changes_query__descriptor =
   NULL, /* CODE_SIZE */
   2,  cairn__changes_query__number_ranges,
   (ProtobufCMessageInit) cairn__changes_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__audience_query__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AudienceQuery, after),
+    &cairn__feed_position__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__AudienceQuery, n_actors),
+    offsetof(Cairn__AudienceQuery, actors),
+    &cairn__actor__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__audience_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__audience_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__AudienceQuery),
+  2,
+  cairn__audience_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__audience_query__number_ranges,
+  (ProtobufCMessageInit) cairn__audience_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__audience_answer__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AudienceAnswer, head),
+    &cairn__feed_position__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AudienceAnswer, visibilities),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__audience_answer__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__audience_answer__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__AudienceAnswer),
+  2,
+  cairn__audience_answer__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__audience_answer__number_ranges,
+  (ProtobufCMessageInit) cairn__audience_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__changes_answer__field_descriptors[4] =

@@ -19,6 +19,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "control_rows.pb-c.h"
 #include "provisioning.pb-c.h"
 #include "scan.pb-c.h"
+#include "usage.pb-c.h"
 
 typedef struct Cairn__ControlCommand Cairn__ControlCommand;
 typedef struct Cairn__ControlRequest Cairn__ControlRequest;
@@ -187,6 +188,7 @@ typedef enum {
   CAIRN__CONTROL_COMMAND__BODY_PUT_SETTING = 5,
   CAIRN__CONTROL_COMMAND__BODY_RESET_SETTING = 6,
   CAIRN__CONTROL_COMMAND__BODY_SWEEP = 7,
+  CAIRN__CONTROL_COMMAND__BODY_RECORD_USAGE = 640,
   CAIRN__CONTROL_COMMAND__BODY_REGISTER_NODE = 8,
   CAIRN__CONTROL_COMMAND__BODY_UPDATE_NODE = 9,
   CAIRN__CONTROL_COMMAND__BODY_REPORT_NODE = 10,
@@ -272,6 +274,7 @@ struct  Cairn__ControlCommand
     Cairn__PutSetting *put_setting;
     Cairn__ResetSetting *reset_setting;
     Cairn__SweepControl *sweep;
+    Cairn__RecordUsage *record_usage;
     Cairn__RegisterNode *register_node;
     Cairn__UpdateNode *update_node;
     Cairn__ReportNode *report_node;

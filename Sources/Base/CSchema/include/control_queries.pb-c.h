@@ -20,6 +20,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "control_rows.pb-c.h"
 #include "provisioning.pb-c.h"
 #include "scan.pb-c.h"
+#include "usage.pb-c.h"
 
 typedef struct Cairn__ControlQuery Cairn__ControlQuery;
 typedef struct Cairn__ControlQueryAnswer Cairn__ControlQueryAnswer;
@@ -95,6 +96,8 @@ typedef enum {
   CAIRN__CONTROL_QUERY__QUESTION_SLOTS = 8,
   CAIRN__CONTROL_QUERY__QUESTION_MOVES = 9,
   CAIRN__CONTROL_QUERY__QUESTION_PLACEMENT = 10,
+  CAIRN__CONTROL_QUERY__QUESTION_USAGE = 640,
+  CAIRN__CONTROL_QUERY__QUESTION_CLUSTER_USAGE = 641,
   CAIRN__CONTROL_QUERY__QUESTION_ACCOUNTS = 11,
   CAIRN__CONTROL_QUERY__QUESTION_ACCOUNT = 12,
   CAIRN__CONTROL_QUERY__QUESTION_CREDENTIALS = 13,
@@ -137,6 +140,8 @@ struct  Cairn__ControlQuery
     Cairn__SlotsQuery *slots;
     Cairn__MovesQuery *moves;
     Cairn__PlacementQuery *placement;
+    Cairn__UsageQuery *usage;
+    Cairn__ClusterUsageQuery *cluster_usage;
     Cairn__AccountsQuery *accounts;
     Cairn__AccountQuery *account;
     Cairn__CredentialsQuery *credentials;
@@ -172,6 +177,8 @@ typedef enum {
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_SLOTS = 7,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_MOVES = 8,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_PLACEMENT = 9,
+  CAIRN__CONTROL_QUERY_ANSWER__ANSWER_USAGE = 640,
+  CAIRN__CONTROL_QUERY_ANSWER__ANSWER_CLUSTER_USAGE = 641,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_ACCOUNTS = 10,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_ACCOUNT = 11,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_CREDENTIALS = 12,
@@ -204,6 +211,8 @@ struct  Cairn__ControlQueryAnswer
     Cairn__SlotsAnswer *slots;
     Cairn__MovesAnswer *moves;
     Cairn__PlacementAnswer *placement;
+    Cairn__UsageAnswer *usage;
+    Cairn__ClusterUsageAnswer *cluster_usage;
     Cairn__AccountsAnswer *accounts;
     Cairn__AccountAnswer *account;
     Cairn__CredentialsAnswer *credentials;

@@ -58,6 +58,8 @@ typedef struct Cairn__ObjectsAnswer Cairn__ObjectsAnswer;
 typedef struct Cairn__ListedObject Cairn__ListedObject;
 typedef struct Cairn__TrashedQuery Cairn__TrashedQuery;
 typedef struct Cairn__ChangesQuery Cairn__ChangesQuery;
+typedef struct Cairn__AudienceQuery Cairn__AudienceQuery;
+typedef struct Cairn__AudienceAnswer Cairn__AudienceAnswer;
 typedef struct Cairn__ChangesAnswer Cairn__ChangesAnswer;
 typedef struct Cairn__Change Cairn__Change;
 typedef struct Cairn__FolderCursor Cairn__FolderCursor;
@@ -427,6 +429,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_OBJECT = 330,
   CAIRN__DRIVE_QUERY__QUESTION_OBJECTS = 331,
   CAIRN__DRIVE_QUERY__QUESTION_CHANGES = 6,
+  CAIRN__DRIVE_QUERY__QUESTION_AUDIENCE = 640,
   CAIRN__DRIVE_QUERY__QUESTION_DRIVE_STAT = 7,
   CAIRN__DRIVE_QUERY__QUESTION_VERSIONS = 8,
   CAIRN__DRIVE_QUERY__QUESTION_VECTORS = 75,
@@ -485,6 +488,7 @@ struct  Cairn__DriveQuery
     Cairn__ObjectQuery *object;
     Cairn__ObjectsQuery *objects;
     Cairn__ChangesQuery *changes;
+    Cairn__AudienceQuery *audience;
     Cairn__DriveStatQuery *drive_stat;
     Cairn__VersionsQuery *versions;
     Cairn__VectorsQuery *vectors;
@@ -536,6 +540,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_LOOK_UP = 301,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_OBJECTS = 331,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_CHANGES = 4,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_AUDIENCE = 640,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_DRIVE_STAT = 5,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_VERSIONS = 6,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_VECTORS = 75,
@@ -581,6 +586,7 @@ struct  Cairn__DriveQueryAnswer
     Cairn__LookUpAnswer *look_up;
     Cairn__ObjectsAnswer *objects;
     Cairn__ChangesAnswer *changes;
+    Cairn__AudienceAnswer *audience;
     Cairn__DriveStatAnswer *drive_stat;
     Cairn__VersionsAnswer *versions;
     Cairn__VectorsAnswer *vectors;
@@ -846,10 +852,16 @@ struct  Cairn__ListQuery
    */
   protobuf_c_boolean has_skipped_count;
   uint32_t skipped_count;
+  /*
+   * Requests the page's fingerprint. These are the fingerprints of the pages that the gateway has
+   * cached, 32 bytes each. From format version 6 on. At most 256 bytes.
+   */
+  protobuf_c_boolean has_known_fingerprints;
+  ProtobufCBinaryData known_fingerprints;
 };
 #define CAIRN__LIST_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__list_query__descriptor) \
-    , 0, CAIRN__LIST_ORDER__LIST_ORDER_NAME, 0, 0, 0, {0,NULL}, 0, 0, 0, 0 }
+    , 0, CAIRN__LIST_ORDER__LIST_ORDER_NAME, 0, 0, 0, {0,NULL}, 0, 0, 0, 0, 0, {0,NULL} }
 
 
 struct  Cairn__ListAnswer
@@ -874,10 +886,16 @@ struct  Cairn__ListAnswer
    */
   protobuf_c_boolean has_visible_count;
   uint32_t visible_count;
+  /*
+   * Identifies `items`, which are left out if the gateway knows them. Absent if the page can't be
+   * cached. Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_fingerprint;
+  ProtobufCBinaryData fingerprint;
 };
 #define CAIRN__LIST_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__list_answer__descriptor) \
-    , 0,NULL, 0, {0,NULL}, 0, 0, 0 }
+    , 0,NULL, 0, {0,NULL}, 0, 0, 0, 0, {0,NULL} }
 
 
 /*
@@ -1187,6 +1205,45 @@ struct  Cairn__ChangesQuery
 #define CAIRN__CHANGES_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__changes_query__descriptor) \
     , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+
+
+/*
+ * Asks which of a gateway's listeners can see the changes after a position. The query's own actor is
+ * ignored. From format version 6 on.
+ */
+struct  Cairn__AudienceQuery
+{
+  ProtobufCMessage base;
+  /*
+   * If absent, the answer has only the end of the feed.
+   */
+  Cairn__FeedPosition *after;
+  /*
+   * At most 250 items.
+   */
+  size_t n_actors;
+  Cairn__Actor **actors;
+};
+#define CAIRN__AUDIENCE_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__audience_query__descriptor) \
+    , NULL, 0,NULL }
+
+
+struct  Cairn__AudienceAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * The end of the feed.
+   */
+  Cairn__FeedPosition *head;
+  /*
+   * A `ChangeVisibility` for each actor. At most 250 bytes.
+   */
+  ProtobufCBinaryData visibilities;
+};
+#define CAIRN__AUDIENCE_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__audience_answer__descriptor) \
+    , NULL, {0,NULL} }
 
 
 struct  Cairn__ChangesAnswer
@@ -2952,6 +3009,12 @@ void   cairn__trashed_query__init
 /* Cairn__ChangesQuery methods */
 void   cairn__changes_query__init
                      (Cairn__ChangesQuery         *message);
+/* Cairn__AudienceQuery methods */
+void   cairn__audience_query__init
+                     (Cairn__AudienceQuery         *message);
+/* Cairn__AudienceAnswer methods */
+void   cairn__audience_answer__init
+                     (Cairn__AudienceAnswer         *message);
 /* Cairn__ChangesAnswer methods */
 void   cairn__changes_answer__init
                      (Cairn__ChangesAnswer         *message);
@@ -3308,6 +3371,12 @@ typedef void (*Cairn__TrashedQuery_Closure)
 typedef void (*Cairn__ChangesQuery_Closure)
                  (const Cairn__ChangesQuery *message,
                   void *closure_data);
+typedef void (*Cairn__AudienceQuery_Closure)
+                 (const Cairn__AudienceQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__AudienceAnswer_Closure)
+                 (const Cairn__AudienceAnswer *message,
+                  void *closure_data);
 typedef void (*Cairn__ChangesAnswer_Closure)
                  (const Cairn__ChangesAnswer *message,
                   void *closure_data);
@@ -3591,6 +3660,8 @@ extern const ProtobufCMessageDescriptor cairn__objects_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__listed_object__descriptor;
 extern const ProtobufCMessageDescriptor cairn__trashed_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__changes_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__audience_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__audience_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__changes_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__change__descriptor;
 extern const ProtobufCMessageDescriptor cairn__folder_cursor__descriptor;

@@ -102,6 +102,7 @@ package enum ControlCommandBody: Equatable, Sendable {
     case putSetting(PutSetting)
     case resetSetting(ResetSetting)
     case sweep(SweepControl)
+    case recordUsage(RecordUsage)
     case registerNode(RegisterNode)
     case updateNode(UpdateNode)
     case reportNode(ReportNode)
@@ -204,6 +205,8 @@ package struct ControlCommand: Message {
             body = unsafe try .resetSetting(ResetSetting(Native(c.pointee.reset_setting)))
         case 7:
             body = unsafe try .sweep(SweepControl(Native(c.pointee.sweep)))
+        case 640:
+            body = unsafe try .recordUsage(RecordUsage(Native(c.pointee.record_usage)))
         case 8:
             body = unsafe try .registerNode(RegisterNode(Native(c.pointee.register_node)))
         case 9:
@@ -353,6 +356,9 @@ package struct ControlCommand: Message {
         case .sweep(let value):
             unsafe c.pointee.body_case = .init(rawValue: 7)
             unsafe c.pointee.sweep = try value.fill(arena).bound(to: Cairn__SweepControl.self)
+        case .recordUsage(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 640)
+            unsafe c.pointee.record_usage = try value.fill(arena).bound(to: Cairn__RecordUsage.self)
         case .registerNode(let value):
             unsafe c.pointee.body_case = .init(rawValue: 8)
             unsafe c.pointee.register_node = try value.fill(arena).bound(

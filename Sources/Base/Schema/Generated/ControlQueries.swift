@@ -13,6 +13,8 @@ package enum ControlQueryQuestion: Equatable, Sendable {
     case slots(SlotsQuery)
     case moves(MovesQuery)
     case placement(PlacementQuery)
+    case usage(UsageQuery)
+    case clusterUsage(ClusterUsageQuery)
     case accounts(AccountsQuery)
     case account(AccountQuery)
     case credentials(CredentialsQuery)
@@ -68,6 +70,10 @@ package struct ControlQuery: Message {
             question = unsafe try .moves(MovesQuery(Native(c.pointee.moves)))
         case 10:
             question = unsafe try .placement(PlacementQuery(Native(c.pointee.placement)))
+        case 640:
+            question = unsafe try .usage(UsageQuery(Native(c.pointee.usage)))
+        case 641:
+            question = unsafe try .clusterUsage(ClusterUsageQuery(Native(c.pointee.cluster_usage)))
         case 11:
             question = unsafe try .accounts(AccountsQuery(Native(c.pointee.accounts)))
         case 12:
@@ -139,6 +145,13 @@ package struct ControlQuery: Message {
         case .placement(let value):
             unsafe c.pointee.question_case = .init(rawValue: 10)
             unsafe c.pointee.placement = try value.fill(arena).bound(to: Cairn__PlacementQuery.self)
+        case .usage(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 640)
+            unsafe c.pointee.usage = try value.fill(arena).bound(to: Cairn__UsageQuery.self)
+        case .clusterUsage(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 641)
+            unsafe c.pointee.cluster_usage = try value.fill(arena).bound(
+                to: Cairn__ClusterUsageQuery.self)
         case .accounts(let value):
             unsafe c.pointee.question_case = .init(rawValue: 11)
             unsafe c.pointee.accounts = try value.fill(arena).bound(to: Cairn__AccountsQuery.self)
@@ -211,6 +224,8 @@ package enum ControlQueryAnswerAnswer: Equatable, Sendable {
     case slots(SlotsAnswer)
     case moves(MovesAnswer)
     case placement(PlacementAnswer)
+    case usage(UsageAnswer)
+    case clusterUsage(ClusterUsageAnswer)
     case accounts(AccountsAnswer)
     case account(AccountAnswer)
     case credentials(CredentialsAnswer)
@@ -258,6 +273,10 @@ package struct ControlQueryAnswer: Message {
             answer = unsafe try .moves(MovesAnswer(Native(c.pointee.moves)))
         case 9:
             answer = unsafe try .placement(PlacementAnswer(Native(c.pointee.placement)))
+        case 640:
+            answer = unsafe try .usage(UsageAnswer(Native(c.pointee.usage)))
+        case 641:
+            answer = unsafe try .clusterUsage(ClusterUsageAnswer(Native(c.pointee.cluster_usage)))
         case 10:
             answer = unsafe try .accounts(AccountsAnswer(Native(c.pointee.accounts)))
         case 11:
@@ -325,6 +344,13 @@ package struct ControlQueryAnswer: Message {
             unsafe c.pointee.answer_case = .init(rawValue: 9)
             unsafe c.pointee.placement = try value.fill(arena).bound(
                 to: Cairn__PlacementAnswer.self)
+        case .usage(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 640)
+            unsafe c.pointee.usage = try value.fill(arena).bound(to: Cairn__UsageAnswer.self)
+        case .clusterUsage(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 641)
+            unsafe c.pointee.cluster_usage = try value.fill(arena).bound(
+                to: Cairn__ClusterUsageAnswer.self)
         case .accounts(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 10)
             unsafe c.pointee.accounts = try value.fill(arena).bound(to: Cairn__AccountsAnswer.self)

@@ -515,6 +515,7 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case object(ObjectQuery)
     case objects(ObjectsQuery)
     case changes(ChangesQuery)
+    case audience(AudienceQuery)
     case driveStat(DriveStatQuery)
     case versions(VersionsQuery)
     case vectors(VectorsQuery)
@@ -590,6 +591,8 @@ package struct DriveQuery: Message {
             question = unsafe try .objects(ObjectsQuery(Native(c.pointee.objects)))
         case 6:
             question = unsafe try .changes(ChangesQuery(Native(c.pointee.changes)))
+        case 640:
+            question = unsafe try .audience(AudienceQuery(Native(c.pointee.audience)))
         case 7:
             question = unsafe try .driveStat(DriveStatQuery(Native(c.pointee.drive_stat)))
         case 8:
@@ -689,6 +692,9 @@ package struct DriveQuery: Message {
         case .changes(let value):
             unsafe c.pointee.question_case = .init(rawValue: 6)
             unsafe c.pointee.changes = try value.fill(arena).bound(to: Cairn__ChangesQuery.self)
+        case .audience(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 640)
+            unsafe c.pointee.audience = try value.fill(arena).bound(to: Cairn__AudienceQuery.self)
         case .driveStat(let value):
             unsafe c.pointee.question_case = .init(rawValue: 7)
             unsafe c.pointee.drive_stat = try value.fill(arena).bound(
@@ -807,6 +813,7 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case lookUp(LookUpAnswer)
     case objects(ObjectsAnswer)
     case changes(ChangesAnswer)
+    case audience(AudienceAnswer)
     case driveStat(DriveStatAnswer)
     case versions(VersionsAnswer)
     case vectors(VectorsAnswer)
@@ -865,6 +872,8 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .objects(ObjectsAnswer(Native(c.pointee.objects)))
         case 4:
             answer = unsafe try .changes(ChangesAnswer(Native(c.pointee.changes)))
+        case 640:
+            answer = unsafe try .audience(AudienceAnswer(Native(c.pointee.audience)))
         case 5:
             answer = unsafe try .driveStat(DriveStatAnswer(Native(c.pointee.drive_stat)))
         case 6:
@@ -954,6 +963,9 @@ package struct DriveQueryAnswer: Message {
         case .changes(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 4)
             unsafe c.pointee.changes = try value.fill(arena).bound(to: Cairn__ChangesAnswer.self)
+        case .audience(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 640)
+            unsafe c.pointee.audience = try value.fill(arena).bound(to: Cairn__AudienceAnswer.self)
         case .driveStat(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 5)
             unsafe c.pointee.drive_stat = try value.fill(arena).bound(
@@ -1461,10 +1473,14 @@ package struct ListQuery: Message {
     /// An offset: the number of entries to skip after the cursor, including those that the actor may
     /// not see. Counts above `Limits.skippedCountMax` are lowered to it.
     package var skippedCount: UInt32?
+    /// Requests the page's fingerprint. These are the fingerprints of the pages that the gateway has
+    /// cached, 32 bytes each. From format version 6 on. At most 256 bytes.
+    package var knownFingerprints: [UInt8]?
 
     package init(
         folder: UInt64, order: ListOrder, isDescending: Bool, countMax: UInt32,
-        cursor: [UInt8]? = nil, wantsChanges: Bool? = nil, skippedCount: UInt32? = nil
+        cursor: [UInt8]? = nil, wantsChanges: Bool? = nil, skippedCount: UInt32? = nil,
+        knownFingerprints: [UInt8]? = nil
     ) {
         self.folder = folder
         self.order = order
@@ -1473,6 +1489,7 @@ package struct ListQuery: Message {
         self.cursor = cursor
         self.wantsChanges = wantsChanges
         self.skippedCount = skippedCount
+        self.knownFingerprints = knownFingerprints
     }
 
     package static let layout = unsafe Layout(cairn__list_query__init)
@@ -1488,6 +1505,10 @@ package struct ListQuery: Message {
             ? readBytes(c.pointee.cursor, max: 1024, "ListQuery.cursor") : nil
         wantsChanges = unsafe c.pointee.has_wants_changes != 0 ? c.pointee.wants_changes != 0 : nil
         skippedCount = unsafe c.pointee.has_skipped_count != 0 ? c.pointee.skipped_count : nil
+        knownFingerprints =
+            unsafe try c.pointee.has_known_fingerprints != 0
+            ? readBytes(c.pointee.known_fingerprints, max: 256, "ListQuery.known_fingerprints")
+            : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1508,6 +1529,11 @@ package struct ListQuery: Message {
             unsafe c.pointee.has_skipped_count = 1
             unsafe c.pointee.skipped_count = skippedCount
         }
+        if let knownFingerprints {
+            unsafe c.pointee.has_known_fingerprints = 1
+            unsafe c.pointee.known_fingerprints = try arena.bytes(
+                knownFingerprints, max: 256, "ListQuery.known_fingerprints")
+        }
         return unsafe Native(c)
     }
 }
@@ -1521,15 +1547,19 @@ package struct ListAnswer: Message {
     package var childCount: UInt32
     /// The number of children that the actor may see, if it is known.
     package var visibleCount: UInt32?
+    /// Identifies `items`, which are left out if the gateway knows them. Absent if the page can't be
+    /// cached. Exactly 32 bytes.
+    package var fingerprint: FixedBytes<32>?
 
     package init(
         items: [ItemInfo] = [], cursor: [UInt8]? = nil, childCount: UInt32,
-        visibleCount: UInt32? = nil
+        visibleCount: UInt32? = nil, fingerprint: FixedBytes<32>? = nil
     ) {
         self.items = items
         self.cursor = cursor
         self.childCount = childCount
         self.visibleCount = visibleCount
+        self.fingerprint = fingerprint
     }
 
     package static let layout = unsafe Layout(cairn__list_answer__init)
@@ -1544,6 +1574,9 @@ package struct ListAnswer: Message {
             ? readBytes(c.pointee.cursor, max: 1024, "ListAnswer.cursor") : nil
         childCount = unsafe c.pointee.child_count
         visibleCount = unsafe c.pointee.has_visible_count != 0 ? c.pointee.visible_count : nil
+        fingerprint =
+            unsafe try c.pointee.has_fingerprint != 0
+            ? readFixedBytes(c.pointee.fingerprint, "ListAnswer.fingerprint") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1560,6 +1593,10 @@ package struct ListAnswer: Message {
         if let visibleCount {
             unsafe c.pointee.has_visible_count = 1
             unsafe c.pointee.visible_count = visibleCount
+        }
+        if let fingerprint {
+            unsafe c.pointee.has_fingerprint = 1
+            unsafe c.pointee.fingerprint = try arena.bytes(fingerprint, "ListAnswer.fingerprint")
         }
         return unsafe Native(c)
     }
@@ -2130,6 +2167,70 @@ package struct ChangesQuery: Message {
             unsafe c.pointee.has_wants_paths = 1
             unsafe c.pointee.wants_paths = wantsPaths ? 1 : 0
         }
+        return unsafe Native(c)
+    }
+}
+
+/// Asks which of a gateway's listeners can see the changes after a position. The query's own actor is
+/// ignored. From format version 6 on.
+package struct AudienceQuery: Message {
+    /// If absent, the answer has only the end of the feed.
+    package var after: FeedPosition?
+    /// At most 250 items.
+    package var actors: [Actor]
+
+    package init(after: FeedPosition? = nil, actors: [Actor] = []) {
+        self.after = after
+        self.actors = actors
+    }
+
+    package static let layout = unsafe Layout(cairn__audience_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__AudienceQuery.self)
+        after = unsafe try c.pointee.after != nil ? FeedPosition(Native(c.pointee.after)) : nil
+        actors = unsafe try readList(
+            c.pointee.actors, count: c.pointee.n_actors, max: 250, "AudienceQuery.actors"
+        ) { item throws(SchemaError) in unsafe try Actor(Native(item)) }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__audience_query__init, for: "AudienceQuery")
+        if let after {
+            unsafe c.pointee.after = try after.fill(arena).bound(to: Cairn__FeedPosition.self)
+        }
+        unsafe (c.pointee.actors, c.pointee.n_actors) = try arena.list(
+            actors, max: 250, "AudienceQuery.actors"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__Actor.self) }
+        return unsafe Native(c)
+    }
+}
+
+package struct AudienceAnswer: Message {
+    /// The end of the feed.
+    package var head: FeedPosition
+    /// A `ChangeVisibility` for each actor. At most 250 bytes.
+    package var visibilities: [UInt8]
+
+    package init(head: FeedPosition, visibilities: [UInt8]) {
+        self.head = head
+        self.visibilities = visibilities
+    }
+
+    package static let layout = unsafe Layout(cairn__audience_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__AudienceAnswer.self)
+        head = unsafe try FeedPosition(Native(c.pointee.head))
+        visibilities = unsafe try readBytes(
+            c.pointee.visibilities, max: 250, "AudienceAnswer.visibilities")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__audience_answer__init, for: "AudienceAnswer")
+        unsafe c.pointee.head = try head.fill(arena).bound(to: Cairn__FeedPosition.self)
+        unsafe c.pointee.visibilities = try arena.bytes(
+            visibilities, max: 250, "AudienceAnswer.visibilities")
         return unsafe Native(c)
     }
 }

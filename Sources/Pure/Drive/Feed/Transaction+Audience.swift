@@ -34,7 +34,8 @@ extension Transaction {
         for listener in query.actors {
             actor = listener
             let found = try visibility(of: subjects)
-            answer.visibilities.append((found == .hidden && !isComplete ? .unknown : found).rawValue)
+            answer.visibilities.append(
+                (found == .hidden && !isComplete ? .unknown : found).rawValue)
         }
         return answer
     }

@@ -184,8 +184,7 @@ extension Transaction {
     }
 
     /// Like `storedPage`, but takes a folder's first page from the cache if it can.
-    func cachedPage(_ query: ListQuery, countMax: Int) throws(Failure) -> FolderListingPage
-    {
+    func cachedPage(_ query: ListQuery, countMax: Int) throws(Failure) -> FolderListingPage {
         guard let ancestors, query.cursor == nil, query.offset == 0, changes.isEmpty else {
             return try storedPage(query, after: query.cursor?[...], countMax: countMax)
         }

@@ -22,7 +22,8 @@ extension RESTService {
         let report = try await report(input.selection)
         let name = "usage-by-\(report.grouping)-\(report.month).csv"
         return Response(
-            status: 200, headers: HeaderField.attachment(name, type: "text/csv") + [.privateCaching],
+            status: 200,
+            headers: HeaderField.attachment(name, type: "text/csv") + [.privateCaching],
             body: .bytes(Array(report.csv.utf8)))
     }
 
@@ -40,6 +41,7 @@ extension RESTService {
         }
         try await authenticator.requireFormatVersion(UsageReport.formatVersion)
         return try await UsageReport(
-            month: month, by: .init(rawValue: selection.grouping.rawValue) ?? .user, from: directory)
+            month: month, by: .init(rawValue: selection.grouping.rawValue) ?? .user, from: directory
+        )
     }
 }

@@ -95,7 +95,9 @@ package struct HotDrive: Equatable, Sendable {
     /// Finds a move that lowers the load of the busier shard by at least a tenth.
     package func remedy(among shards: [UInt64], _ loads: [ShardLoad]) -> Remedy {
         guard shardRate >= Self.busyRate else { return .notNeeded }
-        func helps(_ other: Int) -> Bool { 10 * max(shardRate - rate, other + rate) <= 9 * shardRate }
+        func helps(_ other: Int) -> Bool {
+            10 * max(shardRate - rate, other + rate) <= 9 * shardRate
+        }
         let others = shards.filter { $0 != shard }.map { other -> (Int, UInt64) in
             (loads.filter { $0.shard == other }.reduce(0) { $0 + Int($1.rate) }, other)
         }

@@ -1,3 +1,4 @@
+internal import Cluster
 internal import Drive
 internal import Identity
 internal import Schema
@@ -7,6 +8,15 @@ internal import World
 /// Lets one task sleep until a drive changes. It counts against the caller's limit on watchers
 /// (`Admission.watchers`).
 final class DriveListener: Sendable {
+    enum Interest {
+        /// The listener is woken by every command at once, however many listeners the drive has.
+        case commands
+        /// The listener reads the changes in the feed.
+        case changes
+        /// The listener only needs to know that the feed has visible changes.
+        case signal
+    }
+
     /// What `FeedFanOut` needs to read a drive's feed for a listener.
     struct Wait {
         let listener: DriveListener
@@ -15,7 +25,7 @@ final class DriveListener: Sendable {
     }
 
     private struct State {
-        var subscriptions: [DriveID: FeedFanOut.Subscription] = [:]
+        var subscriptions: [DriveID: any Sendable] = [:]
         var changed: Set<DriveID> = []
         /// The drives that have applied a command since the last call of `takeNotification`.
         var notified: Set<DriveID> = []
@@ -34,8 +44,8 @@ final class DriveListener: Sendable {
     }
 
     private let fanOut: FeedFanOut
-    /// Whether the listener needs the changes, and not only the fact that there are some.
-    private let wantsChanges: Bool
+    private let notifier: DriveChangeNotifier
+    private let interest: Interest
     private let lane: any Lane
     private let lease: FairShare.Lease
     private let state = Mutex(State())
@@ -43,9 +53,10 @@ final class DriveListener: Sendable {
     /// `next` returns at most twice in this time, which bounds the work that a busy drive causes.
     private static let interval = Duration.milliseconds(200)
 
-    init(_ files: Files, for caller: Caller, wantsChanges: Bool = true) async throws {
+    init(_ files: Files, for caller: Caller, interest: Interest = .commands) async throws {
         fanOut = files.fanOut
-        self.wantsChanges = wantsChanges
+        notifier = files.notifier
+        self.interest = interest
         lane = files.admission.watchers.lane
         lease = try await files.admission.watchers.acquire(for: caller.client)
     }
@@ -61,14 +72,20 @@ final class DriveListener: Sendable {
     /// reports it at once. With `isBehind`, `next()` reports all drives at once.
     func listen(to drives: [DriveID], isBehind: Bool = false) {
         let old = state.withLock { $0.subscriptions }
-        var new: [DriveID: FeedFanOut.Subscription] = [:]
+        var new: [DriveID: any Sendable] = [:]
         for drive in drives {
-            new[drive] = old[drive] ?? fanOut.subscribe(self, to: drive)
+            new[drive] = old[drive] ?? subscribe(to: drive)
         }
         state.withLock {
             $0.subscriptions = new
             $0.changed.formUnion(drives.filter { isBehind || old[$0] == nil })
         }
+    }
+
+    /// The subscription ends when the result is released.
+    private func subscribe(to drive: DriveID) -> any Sendable {
+        guard interest == .commands else { return fanOut.subscribe(self, to: drive) }
+        return notifier.listen(to: drive.rawValue) { [weak self] in self?.notify(of: drive) }
     }
 
     /// Lets `FeedFanOut` read on from these positions. Every command in the caller's own drive must
@@ -105,7 +122,7 @@ final class DriveListener: Sendable {
         of drive: DriveID, _ visibility: ChangeVisibility, from start: FeedPosition,
         to end: FeedPosition
     ) {
-        guard visibility == .hidden || visibility == .visible && !wantsChanges else {
+        guard visibility == .hidden || visibility == .visible && interest == .signal else {
             return notify(of: drive)
         }
         wake {
@@ -160,7 +177,8 @@ final class DriveListener: Sendable {
     private func wake(after change: (inout State) -> Void) {
         let sleeper = state.withLock { state in
             change(&state)
-            let isOver = state.isDue || state.isCancelled || !state.changed.isEmpty || state.hasVisibleChange
+            let isOver =
+                state.isDue || state.isCancelled || !state.changed.isEmpty || state.hasVisibleChange
             return isOver ? state.sleeper.take() : nil
         }
         sleeper?.resume()

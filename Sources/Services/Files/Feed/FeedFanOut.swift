@@ -62,7 +62,8 @@ final class FeedFanOut: Sendable {
     func subscribe(_ listener: DriveListener, to drive: DriveID) -> Subscription {
         let id = state.withLock { state in
             if state.audiences[drive] == nil {
-                let own = notifier.listen(to: drive.rawValue) { [weak self] in self?.changed(drive) }
+                let own = notifier.listen(to: drive.rawValue) { [weak self] in self?.changed(drive)
+                }
                 state.audiences[drive] = Audience(subscription: own)
             }
             state.idLast += 1
@@ -118,7 +119,9 @@ final class FeedFanOut: Sendable {
                     continue
                 }
                 // Many commands, such as those of jobs, add nothing to the feed.
-                if wait.position != head { byPosition[wait.position.sequence, default: []].append(wait) }
+                if wait.position != head {
+                    byPosition[wait.position.sequence, default: []].append(wait)
+                }
             }
             rest = rest.dropFirst(Self.batchCount)
             await waitForTurn(of: byPosition.values.reduce(unchecked.count) { $0 + $1.count })

@@ -16,7 +16,7 @@ extension Files {
     package func waitForChanges(
         _ request: ChangesRequest, timeout: Duration, for caller: Caller, renewal: CallerRenewal
     ) async throws -> ChangePage {
-        let listener = try await DriveListener(self, for: caller)
+        let listener = try await DriveListener(self, for: caller, interest: .changes)
         defer { withExtendedLifetime(listener) {} }
         if case .now = request.start { return try await changes(request, for: caller) }
         // Jitter keeps clients that were disconnected together from reconnecting together.
@@ -62,7 +62,7 @@ extension Files {
     package func watchChanges(
         in drive: DriveID?, for caller: Caller, renewal: @escaping CallerRenewal
     ) async throws -> ChangeWatcher {
-        let listener = try await DriveListener(self, for: caller, wantsChanges: false)
+        let listener = try await DriveListener(self, for: caller, interest: .signal)
         let reader = try await FeedReader(
             self, ChangesRequest(from: .now, drive: drive), for: caller)
         return ChangeWatcher(reader, listener, renewal)

@@ -71,7 +71,7 @@ extension Files {
             if let device = caller.device {
                 try? await recordSync(of: device, at: nil, for: caller)
             }
-            let listener = try await DriveListener(self, for: caller)
+            let listener = try await DriveListener(self, for: caller, interest: .changes)
             defer { withExtendedLifetime(listener) {} }
             // Jitter keeps clients that were disconnected together from reconnecting together.
             listener.setTimeout(wait * Int(900 + authenticator.random.next() % 101) / 1_000)

@@ -36,7 +36,7 @@ extension Authenticator {
     private func confirm(_ caller: Caller, after point: ReadPoint) async
         -> (version: StateVersion, expires: UInt64?)?
     {
-        guard let hash = BearerToken(text: caller.credential).hash else { return nil }
+        let hash = BearerToken(text: caller.credential).hash
         var found: (caller: Caller, expires: UInt64?)?
         if let cached = tokens[hash], cached.version == point.version {
             found = (cached.caller, cached.expires)

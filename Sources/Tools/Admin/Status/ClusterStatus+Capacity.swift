@@ -136,7 +136,7 @@ extension ClusterStatus {
                 "Hot drive: \(String(hot.drive, radix: 16))\(owner.map { " (user \($0))" } ?? "") "
                     + "gets \(hot.rate) of the \(hot.shardRate) requests per second of shard "
                     + "\(hot.shard). The setting `requests.per-minute-account` limits every user. "
- + "See `cairn admin shard hot`."
+                    + "See `cairn admin shard hot`."
             }
     }
 

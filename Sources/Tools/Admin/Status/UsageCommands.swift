@@ -26,7 +26,8 @@ struct UsageCommands {
             sections: [ClusterConnectionFlags.section], action: .forecast),
     ]
 
-    private static let schedule = "Measurements follow the setting `usage.interval`, hourly by default."
+    private static let schedule =
+        "Measurements follow the setting `usage.interval`, hourly by default."
 
     let admin: AdminCommands
 
