@@ -152,7 +152,7 @@ let package = Package(
                 "HTTP", "Identity", "Jobs", "JSON", "Mail", "NativeClient", "Node", "Platform",
                 "Push",
                 "Replication",
-                "REST", "S3",
+                "REST", "S3", "SCIM",
                 "Scanner", "Schema", "Telemetry", "Thumbnails", "Web", "World",
             ]),
         // A protocol only translates. It can't import the state machines or their schema.
@@ -171,6 +171,7 @@ let package = Package(
         module(
             "S3", in: "Server",
             uses: ["Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "World", "XML"]),
+        module("SCIM", in: "Server", uses: ["Frontend", "HTTP", "Identity", "JSON", "World"]),
         module(
             "Archives", in: "Server",
             uses: [

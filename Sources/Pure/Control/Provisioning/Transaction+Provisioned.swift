@@ -60,7 +60,7 @@ extension Transaction {
             }
         }
         guard let account = try row(AccountRow.self, at: ControlKeys.account(number)),
-            account.status != .deleted, stored?.isRemoved != true
+            account.status != .deleted, account.team == nil, stored?.isRemoved != true
         else { return nil }
         return ProvisionedInfo(
             number: number, revision: account.revision, created: account.created,
@@ -71,7 +71,7 @@ extension Transaction {
     func number(_ kind: ProvisionedKind, name: String) throws(Failure) -> UInt64? {
         if let number = try number(at: ControlKeys.provisioned(kind, name: name)) { return number }
         guard let local = try number(at: ControlKeys.localName(kind, Names.lowercased(name))),
-            try provisionedRow(kind, local) == nil
+            try provisionedRow(kind, local) == nil, try provisionedInfo(kind, local) != nil
         else { return nil }
         return local
     }

@@ -1,0 +1,176 @@
+internal import Accounts
+internal import Control
+internal import Schema
+package import World
+
+/// A user or a group, as an identity provider sees it.
+package struct DirectoryEntry: Equatable, Sendable {
+    package enum Kind: Sendable { case user, group }
+
+    package let kind: Kind
+    /// Nil until the entry has been saved.
+    package fileprivate(set) var id: UInt64?
+    package fileprivate(set) var created: WallTime?
+    package var name = ""
+    package var externalID: String?
+    /// Further attributes, which are only stored.
+    package var attributes: [UInt8]?
+    package var displayName: String?
+    package var email: String?
+    package var isActive = true
+    /// A group's members. `Provisioner.withMembers` loads them.
+    package var members: Set<UInt64> = []
+    fileprivate var revision: UInt64?
+
+    package init(_ kind: Kind) { self.kind = kind }
+}
+
+/// The use cases of an identity provider that has presented the provisioning token.
+package struct Provisioner: Sendable {
+    package enum Selection: Sendable {
+        case all
+        case id(UInt64)
+        case name(String)
+        case externalID(String)
+    }
+
+    package static let pageCountMax = 100
+    private static let memberBatchCount = 256
+    private static let attemptCountMax = 16
+
+    private let authenticator: Authenticator
+    private let token: FixedBytes<32>
+    private let address: String
+
+    /// Throws unless the token is valid.
+    package init(_ authenticator: Authenticator, token: String, from address: String) async throws {
+        self.authenticator = authenticator
+        self.token = BearerToken(text: token).hash
+        self.address = address
+        try await authenticator.requireFormatVersion(FormatVersion.teams)
+        _ = try await query(ProvisionedQuery(token: self.token))
+    }
+
+    /// Returns a page of the selected entries, and their total number.
+    package func list(
+        _ kind: DirectoryEntry.Kind, _ selection: Selection, skipping skipCount: Int = 0, limit: Int = 1
+    ) async throws -> (entries: [DirectoryEntry], total: Int) {
+        var question = ProvisionedQuery(token: token, kind: kind.stored)
+        switch selection {
+        case .all: break
+        case .id(let id): question.number = id
+        case .name(let name): question.name = name
+        case .externalID(let id): question.externalId = id
+        }
+        var (entries, total) = ([] as [DirectoryEntry], 0)
+        repeat {
+            question.skipCount = UInt64(clamping: skipCount - total)
+            question.countMax = UInt32(clamping: min(limit, Self.pageCountMax) - entries.count)
+            let page = try await query(question)
+            entries += page.entries.map { DirectoryEntry(kind, $0) }
+            total += Int(clamping: page.count)
+            question.after = page.next
+        } while question.after != nil
+        return (entries, total)
+    }
+
+    package func entry(_ kind: DirectoryEntry.Kind, _ id: UInt64) async throws -> DirectoryEntry {
+        guard let entry = try await list(kind, .id(id)).entries.first else {
+            throw ControlError(code: kind == .user ? .noAccount : .noGroup, subject: id)
+        }
+        return entry
+    }
+
+    package func withMembers(_ entry: DirectoryEntry) async throws -> DirectoryEntry {
+        guard entry.kind == .group, let id = entry.id else { return entry }
+        var (entry, question) = (entry, MembersQuery(group: id, after: 0, countMax: 1_000))
+        while case .accounts(let page) = try await authenticator.query(.members(question)) {
+            entry.members.formUnion(page.accounts.map(\.account))
+            guard page.hasMore, let last = page.accounts.last else { break }
+            question.after = last.account
+        }
+        return entry
+    }
+
+    package func create(_ entry: DirectoryEntry) async throws -> UInt64 {
+        try await save(entry, formerMembers: [])
+    }
+
+    /// Changes an entry. If another request changes it meanwhile, `change` is called again.
+    package func update(
+        _ kind: DirectoryEntry.Kind, _ id: UInt64, _ change: (inout DirectoryEntry) throws -> Void
+    ) async throws {
+        for _ in 0..<Self.attemptCountMax {
+            let before = try await withMembers(entry(kind, id))
+            var after = before
+            try change(&after)
+            do {
+                if after != before { _ = try await save(after, formerMembers: before.members) }
+                return
+            } catch let error as ControlError where error.code == .changed {}
+        }
+        throw ServiceError(
+            .tooManyRequests, "changed", "too many requests change this entry; try again later")
+    }
+
+    /// Removes a group, or disables an account and hides it from the provider.
+    package func remove(_ kind: DirectoryEntry.Kind, _ id: UInt64) async throws {
+        _ = try await send(.remove(RemoveProvisioned(kind: kind.stored, number: id)))
+    }
+
+    /// Each batch of members is one command. Removals come first, because they end access.
+    private func save(_ entry: DirectoryEntry, formerMembers: Set<UInt64>) async throws -> UInt64 {
+        let changed =
+            formerMembers.subtracting(entry.members).sorted()
+            + entry.members.subtracting(formerMembers).sorted()
+        var rest = changed[...]
+        var put = PutProvisioned(
+            kind: entry.kind.stored,
+            row: ProvisionedRow(name: entry.name, externalId: entry.externalID, attributes: entry.attributes),
+            number: entry.id, revision: entry.revision, displayName: entry.displayName,
+            email: entry.email, isActive: entry.isActive)
+        repeat {
+            put.members = rest.prefix(Self.memberBatchCount).map {
+                MemberChange(account: $0, isMember: entry.members.contains($0))
+            }
+            rest = rest.dropFirst(Self.memberBatchCount)
+            do {
+                (put.number, put.revision) = (try await send(.put(put)).number, nil)
+            } catch let error as ControlError where entry.kind == .group && error.code == .noAccount {
+                // A provider would take "not found" to mean the group.
+                throw ServiceError(.invalid, error.code.name, error.description)
+            }
+        } while !rest.isEmpty
+        return put.number ?? 0
+    }
+
+    private func send(_ step: ProvisionStep) async throws -> ControlAnswer {
+        try await authenticator.command(
+            .provision(Provision(step: step)),
+            from: Authenticator.CommandIssuer(address: "SCIM \(address)", isSelfService: true))
+    }
+
+    private func query(_ question: ProvisionedQuery) async throws -> ProvisionedAnswer {
+        switch try await authenticator.directory.ask(.provisioned(question)) {
+        case .provisioned(let answer): return answer
+        case .refused(let refused) where refused.code != .noAccountToken: throw refused
+        default:
+            throw ServiceError(
+                .unauthenticated, "unauthorized",
+                "send the token from `cairn admin sso scim-token` as `Authorization: Bearer TOKEN`")
+        }
+    }
+}
+
+extension DirectoryEntry {
+    fileprivate init(_ kind: Kind, _ info: ProvisionedInfo) {
+        self.init(kind)
+        (id, revision, created) = (info.number, info.revision, WallTime(stored: info.created))
+        (name, externalID, attributes) = (info.row.name, info.row.externalId, info.row.attributes)
+        (displayName, email, isActive) = (info.displayName, info.email, info.isActive ?? true)
+    }
+}
+
+extension DirectoryEntry.Kind {
+    fileprivate var stored: ProvisionedKind { self == .user ? .user : .group }
+}
