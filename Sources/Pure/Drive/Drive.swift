@@ -270,6 +270,7 @@ package struct Drive: Sendable {
                 return .drive(try answer(query, from: state, ancestors, workMax: workMax ?? .max))
             case .references(let query):
                 return .references(try references(query, in: state))
+            case .footprint(let query): return .footprint(try footprint(query, in: state))
             case .referencedChunks(let query):
                 return .referencedChunks(try referencedChunks(query, in: state))
             case .jobs(let query): return .jobs(try jobs(query, in: state))

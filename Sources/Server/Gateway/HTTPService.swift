@@ -13,6 +13,7 @@ internal import Push
 internal import Replication
 internal import REST
 internal import S3
+internal import SCIM
 internal import Scanner
 internal import Schema
 package import Telemetry
@@ -30,6 +31,7 @@ package final class HTTPService: Sendable {
     private let workFolder: WorkFolder
     private let backups: BackupScheduler
     private let backupTasks: [Task<Void, Never>]
+    private let alerting: Task<Void, Never>
     private let sampling: Task<Void, Never>
     private let usage: (recorder: UsageRecorder, task: Task<Void, Never>)
     private let proxyWatching: Task<Void, Never>
@@ -70,7 +72,7 @@ package final class HTTPService: Sendable {
         let pushJobs = PushJobs(
             files, authenticator, clock: SystemClock.shared, logger: log.logger(for: "push"))
         jobs = try BackgroundJobs(
-            [scanner, EditingJobs(files: files)] + handlers + [embedding, mailJobs, pushJobs],
+            [scanner, EditingJobs(files: files), AlertJobs(authenticator: authenticator)] + handlers + [embedding, mailJobs, pushJobs],
             authenticator, node: node,
             registry: registry,
             logger: log.logger(for: "jobs")
@@ -94,6 +96,8 @@ package final class HTTPService: Sendable {
         let backupMonitor = BackupMonitor(node, authenticator, registry, backupLogger)
         self.backups = backups
         backupTasks = [Task { await backups.run() }, Task { await backupMonitor.run() }]
+        let alerts = AlertMonitor(node, authenticator, registry, log.logger(for: "login"))
+        alerting = Task { await alerts.run() }
         proxyWatching = Task {
             await ProxySettingsWatcher.run(authenticator, node.replicas, servers)
         }
@@ -168,6 +172,7 @@ package final class HTTPService: Sendable {
     package func stopJobs() async {
         usage.task.cancel()
         await usage.recorder.finish()
+        alerting.cancel()
         await jobs.stop()
         await backups.stop()
         for task in backupTasks { task.cancel() }
@@ -230,6 +235,7 @@ package final class HTTPService: Sendable {
                 }))
         let table = ServiceTable(
             rest: rest, dav: DAVService(files, admitter, thumbnails),
+            scim: SCIMService(admitter),
             s3: S3Service(
                 files, admitter, prefix: S3Service.pathPrefix),
             rootS3: S3Service(files, admitter, prefix: "", reserving: ServiceTable.siteNames),

@@ -4,6 +4,7 @@ internal import Frontend
 internal import HTTP
 internal import REST
 internal import S3
+internal import SCIM
 
 /// Says which protocol answers a request at one listener.
 struct ServiceTable: Sendable {
@@ -11,11 +12,12 @@ struct ServiceTable: Sendable {
     /// a user could put an object into a proxy's cache in place of one of the page's scripts.
     static let siteNames: Set<String> = [
         "api", "dav", "drive", "health", "index.php", "kept", "login", "ocs", "remote.php", "s",
-        "web",
+        "scim", "web",
     ]
 
     let rest: RESTService
     let dav: DAVService
+    let scim: SCIMService
     let s3: S3Service
     /// S3 without a path before the bucket, because many clients can't have one in their endpoint.
     let rootS3: S3Service
@@ -40,6 +42,7 @@ struct ServiceTable: Sendable {
         if target.text.hasPrefix(API.prefix) { return rest }
         switch String(decoding: first, as: UTF8.self) {
         case "dav", "remote.php", "ocs", "status.php", "index.php": return dav
+        case "scim": return scim
         case "login" where target.path.hasPrefix("/login/v2/poll"): return dav
         // Windows asks the root for its WebDAV class before it mounts a folder.
         case "" where request.method == "OPTIONS": return dav

@@ -154,6 +154,20 @@ package struct MailJobs: JobHandler {
         guard let notice = try await files.notices(query, job.owner).notices.first,
             notice.sequence == job.subject
         else { return nil }
+        if let alert = notice.row.alert {
+            return Letter(
+                subject: "Security alert in \(configuration.title)",
+                text: """
+                    \(await mailer.authenticator.describe(alert).text).
+
+                    Time: \(WallTime(stored: alert.time).httpText)
+
+                    If this is unexpected, an administrator should look into it.
+                    Open your notifications: \(configuration.page)/drive/notifications
+
+                    """,
+                id: Self.id(of: job))
+        }
         return Letter(
             subject: "Security alert for your \(configuration.title) account",
             text: """

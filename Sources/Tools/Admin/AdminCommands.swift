@@ -21,7 +21,7 @@ struct AdminCommands {
             UserCommands.command, SettingsCommands.command, AuditCommand.command,
             UpgradeCommands.command, DoctorCommand.command, BackupCommands.command,
             BackupCommands.export, RecoverCommand.command, JobCommands.command,
-            QuarantineCommands.command,
+            QuarantineCommands.command, AlertsCommand.command,
             SearchIndexCommands.command, EmbeddingsCommands.command, MailCommands.command,
         ] + StorageCommands.commands + UsageCommands.commands)
 

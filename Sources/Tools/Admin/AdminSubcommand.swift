@@ -15,6 +15,7 @@ package enum AdminSubcommand: Sendable {
     case userRevoke, userToken, userTokens, userPassword, userRecover
     case userGroupList, userGroupAdd, userGroupRemove, userGroupJoin, userGroupLeave
     case domainList, domainAdd, domainRemove
+    case alerts, userContain, scimToken
     case settingsGet, settingsSet, settingsReset
     case mailSet, mailTest, mailShow, mailOff
     case upgradeStatus, upgradeFinish
@@ -62,6 +63,9 @@ package enum AdminSubcommand: Sendable {
         case .userGroupList, .userGroupAdd, .userGroupRemove, .userGroupJoin, .userGroupLeave,
             .domainList, .domainAdd, .domainRemove:
             try await UserGroupCommands(admin: AdminCommands(settings)).run(self)
+        case .alerts: try await AlertsCommand(admin: AdminCommands(settings)).run()
+        case .userContain: try await ContainCommand(admin: AdminCommands(settings)).run()
+        case .scimToken: try await SCIMTokenCommand(admin: AdminCommands(settings)).run()
         case .settingsGet, .settingsSet, .settingsReset:
             try await SettingsCommands(admin: AdminCommands(settings)).run(self)
         case .mailSet, .mailTest, .mailShow, .mailOff:

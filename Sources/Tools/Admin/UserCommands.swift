@@ -32,7 +32,7 @@ struct UserCommands {
         optional: "quota", .byteCount(0...1 << 60),
         help: "The storage quota. Defaults to the setting `account.quota`.", reach: .flag)
 
-    private static let page = Key(
+    static let page = Key(
         optional: "web-url", .string,
         help: "The URL of the web page, such as https://cairn.example.org. Defaults to the "
             + "setting `cluster.url`, or else to the first gateway.", reach: .flag)
@@ -77,6 +77,7 @@ struct UserCommands {
                     ], action: .userSet),
                 one("disable", "Disable an account, and end its sessions.", .userDisable),
                 one("enable", "Enable a disabled account.", .userEnable),
+                ContainCommand.command,
                 Command(
                     "remove", summary: "Permanently delete an account and its files.",
                     arguments: [user],
@@ -188,7 +189,7 @@ struct UserCommands {
         var table = Table(["account", "name", "status", "administrator", "email", "created"])
         for item in accounts {
             table.add([
-                "\(item.account)", item.row.name, "\(item.row.status)",
+                "\(item.account)", item.row.name, item.row.isContained ? "contained" : "\(item.row.status)",
                 item.row.isAdministrator ? "yes" : "", item.row.email ?? "", date(item.row.created),
             ])
         }
@@ -225,7 +226,7 @@ struct UserCommands {
     }
 
     /// Prints the password for the first login, and mails its link if the account has an address.
-    private func say(
+    func say(
         _ password: String, of account: UInt64, at page: String?, _ text: String
     ) async {
         let address = await MailCommands(admin: admin).sendLoginLink(with: password, to: account)
@@ -254,7 +255,7 @@ struct UserCommands {
     }
 
     /// The address of the cluster's web page. Nil if no node has announced one yet.
-    private func pageAddress() async throws -> String? {
+    func pageAddress() async throws -> String? {
         if let page = settings[Self.page] {
             return page.hasSuffix("/") ? String(page.dropLast()) : page
         }

@@ -113,6 +113,7 @@ extension API {
         package var isRead = false
         package var userName: String?
         package var shareWith: String?
+        package var alert: Alert?
         package var text: String?
         package var item: String?
         package var name: String?
@@ -125,6 +126,7 @@ extension API {
             .optional("share_with", \.shareWith, "For an access request: the name to share with."),
             .optional("file_id", \.item), .optional("name", \.name),
             .optional("text", \.text, "The notification as an English sentence."),
+            .optional("alert", \.alert),
         ]
     }
 

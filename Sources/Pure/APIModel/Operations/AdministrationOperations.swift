@@ -196,6 +196,7 @@ extension API {
         package var displayName = ""
         package var email: String?
         package var status = Status.active
+        package var isContained: Bool?
         package var isAdministrator = false
         package var hasTwoFactor = false
         package var quota: Int?
@@ -211,6 +212,7 @@ extension API {
             .required("display_name", \.displayName),
             .nullable("email", \.email),
             .required("status", \.status),
+            .optional("is_contained", \.isContained, "The account may have been taken over."),
             .required("is_administrator", \.isAdministrator),
             .required("has_two_factor", \.hasTwoFactor),
             .nullable("quota", \.quota, "Null if the default applies."),

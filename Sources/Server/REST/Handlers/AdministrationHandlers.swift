@@ -127,7 +127,7 @@ extension RESTService {
 // A path parameter that isn't a number becomes 0, which no account or group has.
 
 extension AccountID {
-    fileprivate init(parameter: String) { self.init(rawValue: UInt64(parameter) ?? 0) }
+    init(parameter: String) { self.init(rawValue: UInt64(parameter) ?? 0) }
 }
 
 extension GroupID {
@@ -144,6 +144,7 @@ extension API.Account {
         status = account.isActive ? .active : .disabled
         isAdministrator = account.isAdministrator
         hasTwoFactor = account.hasTwoFactor
+        isContained = account.isContained ? true : nil
         quota = account.quota.map { Int(clamping: $0) }
         effectiveQuota = Int(clamping: account.effectiveQuota)
         self.used = Int(clamping: used)

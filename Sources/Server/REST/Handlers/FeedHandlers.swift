@@ -238,6 +238,7 @@ extension API.Notification {
         id = notification.id
         kind = Kind(notification.kind)
         text = notification.text
+        alert = notification.alert.map { API.Alert($0) }
         time = notification.time
         isRead = notification.isRead
         shareWith = notification.requester

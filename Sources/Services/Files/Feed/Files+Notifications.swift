@@ -17,6 +17,7 @@ package struct UserNotification: Sendable {
     /// account is active.
     package let requester: String?
     package let text: String
+    package let alert: SecurityAlert?
 }
 
 // A user's notifications, such as of shares, comments and access requests.
@@ -40,6 +41,8 @@ extension Files {
                 requesters[requester] = .some(await activeUserName(of: requester))
             }
             let drive = row.drive.map { DriveID(rawValue: $0) } ?? caller.drive
+            var alert: SecurityAlert?
+            if let stored = row.alert { alert = await authenticator.describe(stored) }
             elements.append(
                 UserNotification(
                     // Like a feed cursor, a notification's id identifies the cluster's history, so
@@ -50,7 +53,7 @@ extension Files {
                     user: row.user.map { AccountID(rawValue: $0) },
                     item: row.item.map { (ItemID(drive: drive, number: $0), row.name ?? "") },
                     requester: requester.flatMap { requesters[$0] ?? nil },
-                    text: await sentence(for: row)))
+                    text: await sentence(for: row), alert: alert))
         }
         let hasMore = after > 0 && found.notices.first?.sequence == after + 1
         return ResultPage(

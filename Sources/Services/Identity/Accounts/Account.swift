@@ -19,6 +19,7 @@ package struct Account: Sendable {
     package let user: User
     package let email: String?
     package let isActive: Bool
+    package let isContained: Bool
     package let isAdministrator: Bool
     package let hasTwoFactor: Bool
     /// The account's quota, or nil if the cluster's default applies.
@@ -33,6 +34,7 @@ package struct Account: Sendable {
         user = User(found.account)
         email = row.email
         isActive = row.status == .active
+        isContained = row.containment?.isActive == true
         isAdministrator = row.isAdministrator
         hasTwoFactor = row.hasSecondFactor
         quota = row.byteCountMax

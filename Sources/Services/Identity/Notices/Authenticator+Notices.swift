@@ -29,24 +29,27 @@ extension Authenticator {
 
     /// Tells all active administrators that backups need attention.
     package func reportOverdueBackups() async throws {
-        var after: UInt64 = 0
-        while case .accounts(let page) = try await query(
-            .accounts(AccountsQuery(after: after, countMax: 1000)))
-        {
-            for item in page.accounts where item.row.isAdministrator && item.row.status == .active {
-                guard let owner = try await account(AccountQuery(account: item.account)) else {
-                    continue
-                }
-                var notice = NoticeRow(kind: .security, time: 0)
-                notice.event = .backupsOverdue
-                try await add(notice, toDriveOf: owner, request: nil)
-            }
-            guard page.hasMore, let last = page.accounts.last else { return }
-            after = last.account
+        for administrator in try await activeAdministrators() {
+            guard let owner = try await account(AccountQuery(account: administrator)) else { continue }
+            var notice = NoticeRow(kind: .security, time: 0)
+            notice.event = .backupsOverdue
+            try await add(notice, toDriveOf: owner, request: nil)
         }
     }
 
-    private func add(
+    func activeAdministrators() async throws -> [UInt64] {
+        var (found, after) = ([] as [UInt64], 0 as UInt64)
+        while case .accounts(let page) = try await query(
+            .accounts(AccountsQuery(after: after, countMax: 1000)))
+        {
+            found += page.accounts.filter { $0.row.isAdministrator && $0.row.status == .active }.map(\.account)
+            guard page.hasMore, let last = page.accounts.last else { break }
+            after = last.account
+        }
+        return found
+    }
+
+    func add(
         _ notice: NoticeRow, toDriveOf owner: AccountAnswer, request: IdempotencyKey?
     ) async throws {
         let transaction = DriveTransaction(

@@ -9,6 +9,7 @@ import { countText, sizeText, timeText } from "../base/format.js";
 import { activityCharts } from "./activity-charts.js";
 import { backgroundJobs } from "./background-jobs.js";
 import { renderClusterStatus } from "./cluster-status.js";
+import { containAccount, provisioningSection, securityAlerts } from "./security.js";
 import { table } from "./table.js";
 import { usageSections } from "./usage.js";
 
@@ -80,6 +81,11 @@ customElements.define(
             this.jobs = backgroundJobs((...request) => this.host.api(...request));
             this.replaceChildren(this.status, this.charts.element, this.jobs.element, this.lists);
             this.append(usageSections((...request) => this.host.api(...request)));
+            this.alerts = securityAlerts(
+                (...request) => this.host.api(...request),
+                (user) => this.#containButton(user),
+            );
+            this.status.after(this.alerts.element);
             this.#load();
             this.#timer = setInterval(() => {
                 if (!document.hidden) this.#loadStatus();
@@ -93,6 +99,7 @@ customElements.define(
         async #loadStatus() {
             this.charts.refresh();
             this.jobs.refresh();
+            this.alerts.refresh();
             try {
                 const status = await this.host.api("GET", "admin/status");
                 const hadFocus = this.status.contains(document.activeElement);
@@ -119,6 +126,7 @@ customElements.define(
                     this.#usersSection(people, groups.items),
                     this.#groupsSection(groups.items, domains.items),
                     this.#linksSection(links),
+                    provisioningSection(this.host.api),
                 ]);
             } catch (error) {
                 if (error.status === 403) return; // the status section shows this error
@@ -162,10 +170,32 @@ customElements.define(
             );
         }
 
+        #containButton(user) {
+            const contain = () => containAccount(this.host.api, user, () => this.#load());
+            return user.is_contained
+                ? rowButton("Release", user.name, () => this.#release(user))
+                : rowButton("Contain", user.name, contain);
+        }
+
+        #release({ name, user_id: id }) {
+            confirmAction(
+                `Release ${name}?`,
+                "The account and its older public links will work again. You'll get a link for setting a new password.",
+                "Release account",
+                async () => {
+                    const body = { status: "active", reset_password: true };
+                    const path = `admin/users/${id}`;
+                    showLoginLink(name, await sendConfirmed(this.host.api, "PATCH", path, body));
+                    this.#load();
+                },
+            );
+        }
+
         #usersSection({ items, more }, groups) {
             const rows = items.map((user) => [
                 user.name,
                 user.status[0].toUpperCase() + user.status.slice(1) +
+                (user.is_contained ? ", contained" : "") +
                 (user.is_administrator ? ", administrator" : ""),
                 `${sizeText(user.used)} of ${sizeText(user.effective_quota)}`,
                 groups.filter(({ group_id }) => user.group_ids.includes(group_id)).map((
@@ -177,6 +207,7 @@ customElements.define(
                     `the password of ${user.name}`,
                     () => this.#resetPassword(user),
                 ),
+                this.#containButton(user),
             ]);
             return h(
                 "section",
@@ -184,7 +215,7 @@ customElements.define(
                 h("h2", {}, "Users"),
                 table(
                     "Users",
-                    ["Username", "Status", "Storage", "Groups", "Account", "Password"],
+                    ["Username", "Status", "Storage", "Groups", "Account", "Password", "Security"],
                     rows,
                 ),
                 h("p.button-row", {}, addButton("Invite user", () => this.#invite()), more),

@@ -1,0 +1,34 @@
+// Operations on the token with which an identity provider uses `/scim/v2`.
+extension API {
+    package struct CreateSCIMToken: APIOperation {
+        package typealias Output = SCIMToken
+        package static let definition = OperationDefinition(
+            .post, "admin/scim-token",
+            "Create the SCIM token, and revoke the previous one. Needs a session with a recent "
+                + "login, or `current_password`.", access: .administrator, status: 201)
+
+        package var confirmation = Confirmation()
+
+        package init() {}
+        package static let fields: [Field<Self>] = Field.embedding(\.confirmation, Confirmation.fields)
+    }
+
+    package struct RevokeSCIMToken: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .delete, "admin/scim-token", "Revoke the SCIM token.", access: .administrator)
+
+        package init() {}
+        package static let fields: [Field<Self>] = []
+    }
+
+    package struct SCIMToken: APIObject {
+        package var url = ""
+        package var token = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("url", \.url), .required("token", \.token, "It is shown only once."),
+        ]
+    }
+}

@@ -1,0 +1,53 @@
+internal import Control
+internal import Identity
+internal import Node
+internal import Schema
+internal import Telemetry
+
+/// Shows security alerts in the metrics of every node. The control group's leader also logs them,
+/// and sends their notifications.
+struct AlertMonitor: Sendable {
+    private let node: NodeServer
+    private let authenticator: Authenticator
+    private let logger: Logger
+    private let latest: MetricFamily<Gauge>
+
+    init(_ node: NodeServer, _ authenticator: Authenticator, _ registry: MetricsRegistry, _ logger: Logger) {
+        self.node = node
+        self.authenticator = authenticator
+        self.logger = logger
+        latest = registry.gauge(
+            "cairn_security_alert_last_timestamp_seconds",
+            "When the latest security alert of a kind was raised; 0 if never.", labels: ["kind"])
+        for kind in AlertKind.allCases { latest.child(kind.name).set(0) }
+    }
+
+    /// Runs until it is cancelled. It reads only after the control group has changed.
+    func run() async {
+        var (delivered, seenIndex) = (0 as UInt64, nil as UInt64?)
+        repeat {
+            let index = await node.replicas.controlIndex
+            guard index != seenIndex, let found = await node.alerts(after: delivered) else { continue }
+            for row in found.alerts {
+                latest.child(row.alert.kind.name).set(Int(row.alert.time / 1_000_000_000))
+            }
+            delivered = found.log.delivered
+            let pending = found.alerts.filter { $0.sequence > found.log.delivered }
+            if pending.isEmpty {
+                seenIndex = index
+            } else if await node.leadsControlGroup {
+                await deliver(pending)
+            }
+        } while (try? await Task.sleep(for: .seconds(2))) != nil
+    }
+
+    private func deliver(_ alerts: [AlertRow]) async {
+        do { try await authenticator.deliver(alerts) } catch {
+            return logger.warning("security alerts were not delivered yet", ["reason": .text("\(error)")])
+        }
+        for row in alerts {
+            let alert = await authenticator.describe(row.alert)
+            logger.info("security alert", ["kind": .text(alert.kind), "text": .text(alert.text)])
+        }
+    }
+}

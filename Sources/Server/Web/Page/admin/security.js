@@ -1,0 +1,97 @@
+// Security alerts, containing an account, and the SCIM token, for the administration page.
+import { sendConfirmed } from "../account/confirm.js";
+import { errorMessage } from "../api/request.js";
+import { confirmAction, field, openDialog } from "../base/dialogs.js";
+import { h, replaceKeepingFocus } from "../base/dom.js";
+import { countText, timeText } from "../base/format.js";
+import { table } from "./table.js";
+
+function button(title, onclick) {
+    return h("button.command.outlined", { type: "button", onclick }, title);
+}
+
+function copyField(label, value) {
+    return field(label, { value, readonly: true, onfocus: (event) => event.target.select() });
+}
+
+// `actionFor({ user_id, name })` returns the button for the account of an alert.
+export function securityAlerts(api, actionFor) {
+    const element = h("section.alerts", { hidden: true });
+    let rowCount = 5;
+    let shown = "";
+    function showMore() {
+        rowCount = Math.min(4 * rowCount, 1000);
+        refresh();
+    }
+    async function refresh() {
+        // The status section reports errors.
+        const page = await api("GET", `admin/alerts?limit=${rowCount}`).catch(() => null);
+        if (!page || JSON.stringify(page.items) === shown) return;
+        shown = JSON.stringify(page.items);
+        const rows = page.items.map(({ time, text, user_id, user }) => [
+            timeText(time),
+            text,
+            user_id ? actionFor({ user_id, name: user }) : "",
+        ]);
+        element.hidden = false;
+        replaceKeepingFocus(element, [
+            h("h2", {}, "Security alerts"),
+            table("Security alerts", ["Time", "Alert", "Action"], rows),
+            ...page.cursor ? [h("p.button-row", {}, button("Show older alerts", showMore))] : [],
+        ]);
+    }
+    return { element, refresh };
+}
+
+export function containAccount(api, { user_id: id, name }, onDone) {
+    confirmAction(
+        `Contain ${name}?`,
+        `Do this if someone else may be using the account. ${name} will be logged out everywhere, and the password, tokens and public links will stop working. No files are changed. You can release the account later.`,
+        "Contain account",
+        async () => {
+            await api("POST", `admin/users/${id}/contain`, {});
+            onDone();
+            const advice = await api("GET", `admin/users/${id}/rewinds?limit=1000`).then(
+                rewindAdvice,
+                (error) => [h("p", {}, `Its changes can't be listed. ${errorMessage(error)}`)],
+            );
+            openDialog(`${name} is contained`, advice);
+        },
+    );
+}
+
+function rewindAdvice({ items }) {
+    if (items.length === 0) return [h("p", {}, "It has changed no files in the last 24 hours.")];
+    return [
+        h("p", {}, "To undo its last 24 hours, the owner of each drive can run this command."),
+        ...items.map(({ owner, change_count: count, command }) =>
+            copyField(`${owner}: ${countText(count, "change")}`, command)
+        ),
+    ];
+}
+
+export function provisioningSection(api) {
+    const create = async () => {
+        const { url, token } = await sendConfirmed(api, "POST", "admin/scim-token", {});
+        openDialog("SCIM token", [
+            h("p", {}, "Enter these at your identity provider. The token is shown only once."),
+            copyField("SCIM URL", url),
+            copyField("Token", token),
+        ]);
+    };
+    const revoke = () => api("DELETE", "admin/scim-token");
+    const action = (verb, text, run) =>
+        button(`${verb} SCIM token`, () => confirmAction(`${verb} SCIM token?`, text, verb, run));
+    return h(
+        "section",
+        {},
+        h("h2", {}, "Provisioning"),
+        h("p.hint", {}, "Let your identity provider manage users and groups with SCIM."),
+        h(
+            "p.button-row",
+            {},
+            action("Generate", "Any previous token will stop working.", create),
+            action("Revoke", "Provisioning will stop. Users and groups will stay.", revoke),
+        ),
+    );
+}

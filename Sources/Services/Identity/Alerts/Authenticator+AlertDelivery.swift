@@ -1,0 +1,41 @@
+internal import Crypto
+internal import Drive
+package import Schema
+
+// Sends the notifications of stored alerts.
+//
+// 1. An alert counts as delivered once all its recipients have it. Repeating a delivery adds no
+//    second notification.
+// 2. A drive that can't be reached doesn't keep the other recipients from being notified.
+extension Authenticator {
+    package func deliver(_ alerts: [AlertRow]) async throws {
+        guard let last = alerts.last?.sequence else { return }
+        let administrators = try await activeAdministrators()
+        var failures: [UInt64: any Error] = [:]
+        for row in alerts {
+            var recipients = Set(row.isQuiet ? [] : administrators)
+            // A drive has notified its owner already.
+            if let owner = row.alert.owner {
+                recipients.remove(owner)
+            } else if let account = row.alert.account {
+                recipients.insert(account)
+            }
+            for recipient in recipients.sorted() where failures[recipient] == nil {
+                do { try await notify(recipient, of: row) } catch { failures[recipient] = error }
+            }
+        }
+        if let failure = failures.values.first { throw failure }
+        let mark = ChangeAlerts(step: .markDelivered(MarkAlertsDelivered(last: last)))
+        _ = try await command(.changeAlerts(mark), from: .cluster)
+    }
+
+    private func notify(_ recipient: UInt64, of row: AlertRow) async throws {
+        guard let owner = try await account(AccountQuery(account: recipient)),
+            owner.account.row.status != .deleted
+        else { return }
+        let input = encoded(row)
+        let hash = unsafe SHA256.digest(of: input.span.bytes)
+        let key = IdempotencyKey(id: FixedBytes { hash.bytes[$0] })
+        do { try await add(NoticeRow(row.alert), toDriveOf: owner, request: key) } catch let error as DriveError where error.code == .noDrive {}
+    }
+}
