@@ -119,6 +119,11 @@ import Testing
         Case(send: subscribe, between: "DELETE me/push"),
         Case(send: account),
         Case(
+            before: account, send: "POST admin/users/{user_id}/contain {}",
+            between: #"PATCH admin/users/{user_id} {"status":"active"}"#),
+        Case(send: "POST admin/scim-token {}", between: "DELETE admin/scim-token"),
+        Case(send: "DELETE admin/scim-token", between: "POST admin/scim-token {}"),
+        Case(
             before: account,
             send: #"PATCH admin/users/{user_id} {"status":"disabled","reset_password":true}"#,
             between: #"PATCH admin/users/{user_id} {"status":"active"}"#),

@@ -133,6 +133,11 @@ import Testing
             GET admin/users
             POST admin/users {"name":"{name}"}
             PATCH admin/users/{user_id} {}
+            GET admin/alerts
+            GET admin/users/{user_id}/rewinds
+            POST admin/users/{user_id}/contain {}
+            POST admin/scim-token {}
+            DELETE admin/scim-token
             GET admin/groups
             GET admin/teams
             POST teams {"name":"{name}"}
@@ -330,6 +335,12 @@ import Testing
                 ),
             ] where request.contains("{\(name)}") {
                 values[name] = try make(name, making)
+            }
+            if request.contains("/contain") {
+                let request = #"POST admin/users {"name":"contained\#(requestCount)"}"#
+                values["user_id"] = try make("user_id", request, as: .administrator)
+            } else if request.contains("{user_id}") {
+                values["user_id"] = try make("user_id", "GET me")
             }
             if request.contains("{group_id}") {
                 let request = #"POST admin/groups {"name":"g\#(requestCount)"}"#

@@ -57,6 +57,16 @@ tests:
           - { labels: '{alertname="CairnGatewaySaturated",severity="warning"}', value: 1 }
           - { labels: '{alertname="CairnClientsThrottled",severity="info"}', value: 1 }
 
+  - name: a security alert fires for an hour, unless it is a lockout
+    interval: 1m
+    input_series:
+      - { series: 'cairn_security_alert_last_timestamp_seconds{job="cairn",instance="a",kind="mass_change"}', values: 0x9 600x90 }
+      - { series: 'cairn_security_alert_last_timestamp_seconds{job="cairn",instance="a",kind="account_locked"}', values: 0x9 600x90 }
+    promql_expr_test:
+      - { expr: &security 'count by (kind) (ALERTS{alertname="CairnSecurityAlert"})', eval_time: 5m, exp_samples: [] }
+      - { expr: *security, eval_time: 11m, exp_samples: [{ labels: '{kind="mass_change"}', value: 1 }] }
+      - { expr: *security, eval_time: 75m, exp_samples: [] }
+
   - name: backups raise alerts, unless only a node that isn't ready says so
     interval: 1m
     input_series:

@@ -83,6 +83,13 @@ groups:
         annotations:
           summary: A backup is damaged, or could not be read
           action: The next backup stores damaged parts again. Check the backup disk, then run `cairn admin backup schedule run --verify`.
+      # Users who mistype their passwords cause lockouts all the time.
+      - alert: CairnSecurityAlert
+        expr: time() - max by (job, kind) (cairn_security_alert_last_timestamp_seconds{kind!="account_locked"} > 0) < 3600
+        labels: { severity: high }
+        annotations:
+          summary: "Security alert: {{ $labels.kind }}"
+          action: See `cairn admin alerts`. If an account was taken over, run `cairn admin user contain NAME`.
       - alert: CairnNotReady
         expr: cairn_node_ready == 0 unless cairn_node_drained == 1
         for: 5m

@@ -91,6 +91,24 @@ void   cairn__suspect_period__init
   static const Cairn__SuspectPeriod init_value = CAIRN__SUSPECT_PERIOD__INIT;
   *message = init_value;
 }
+void   cairn__footprint_query__init
+                     (Cairn__FootprintQuery         *message)
+{
+  static const Cairn__FootprintQuery init_value = CAIRN__FOOTPRINT_QUERY__INIT;
+  *message = init_value;
+}
+void   cairn__footprint_answer__init
+                     (Cairn__FootprintAnswer         *message)
+{
+  static const Cairn__FootprintAnswer init_value = CAIRN__FOOTPRINT_ANSWER__INIT;
+  *message = init_value;
+}
+void   cairn__drive_footprint__init
+                     (Cairn__DriveFootprint         *message)
+{
+  static const Cairn__DriveFootprint init_value = CAIRN__DRIVE_FOOTPRINT__INIT;
+  *message = init_value;
+}
 static const ProtobufCFieldDescriptor cairn__alert__field_descriptors[11] =
 {
   {
@@ -825,6 +843,186 @@ const ProtobufCMessageDescriptor cairn__suspect_period__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__suspect_period__number_ranges,
   (ProtobufCMessageInit) cairn__suspect_period__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__footprint_query__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FootprintQuery, account),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FootprintQuery, since),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FootprintQuery, first),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__FootprintQuery, has_before),
+    offsetof(Cairn__FootprintQuery, before),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__footprint_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__footprint_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FootprintQuery),
+  4,
+  cairn__footprint_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__footprint_query__number_ranges,
+  (ProtobufCMessageInit) cairn__footprint_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__footprint_answer__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__FootprintAnswer, n_drives),
+    offsetof(Cairn__FootprintAnswer, drives),
+    &cairn__drive_footprint__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FootprintAnswer, next),
+    &cairn__footprint_query__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__footprint_answer__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__footprint_answer__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FootprintAnswer),
+  2,
+  cairn__footprint_answer__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__footprint_answer__number_ranges,
+  (ProtobufCMessageInit) cairn__footprint_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__drive_footprint__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveFootprint, drive),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveFootprint, owner),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveFootprint, change_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveFootprint, first),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__drive_footprint__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__drive_footprint__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__DriveFootprint),
+  4,
+  cairn__drive_footprint__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__drive_footprint__number_ranges,
+  (ProtobufCMessageInit) cairn__drive_footprint__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue cairn__alert_kind__enum_values_by_number[7] =

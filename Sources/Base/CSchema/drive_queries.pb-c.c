@@ -727,7 +727,7 @@ void   cairn__checked_hit__init
   static const Cairn__CheckedHit init_value = CAIRN__CHECKED_HIT__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__shard_query__field_descriptors[7] =
+static const ProtobufCFieldDescriptor cairn__shard_query__field_descriptors[8] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -813,27 +813,40 @@ static const ProtobufCFieldDescriptor cairn__shard_query__field_descriptors[7] =
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    620,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ShardQuery, question_case),
+    offsetof(Cairn__ShardQuery, footprint),
+    &cairn__footprint_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__shard_query__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__shard_query__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 20, 5 },
   { 400, 6 },
-  { 0, 7 }
+  { 620, 7 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor cairn__shard_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ShardQuery),
-  7,
+  8,
   cairn__shard_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__shard_query__number_ranges,
+  4,  cairn__shard_query__number_ranges,
   (ProtobufCMessageInit) cairn__shard_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__shard_query_answer__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__shard_query_answer__field_descriptors[9] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -931,23 +944,36 @@ static const ProtobufCFieldDescriptor cairn__shard_query_answer__field_descripto
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    620,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ShardQueryAnswer, answer_case),
+    offsetof(Cairn__ShardQueryAnswer, footprint),
+    &cairn__footprint_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__shard_query_answer__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__shard_query_answer__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 20, 6 },
   { 400, 7 },
-  { 0, 8 }
+  { 620, 8 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor cairn__shard_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ShardQueryAnswer),
-  8,
+  9,
   cairn__shard_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__shard_query_answer__number_ranges,
+  4,  cairn__shard_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__shard_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -72,7 +72,8 @@ package final class HTTPService: Sendable {
         let pushJobs = PushJobs(
             files, authenticator, clock: SystemClock.shared, logger: log.logger(for: "push"))
         jobs = try BackgroundJobs(
-            [scanner, EditingJobs(files: files), AlertJobs(authenticator: authenticator)] + handlers + [embedding, mailJobs, pushJobs],
+            [scanner, EditingJobs(files: files), AlertJobs(authenticator: authenticator)] + handlers
+                + [embedding, mailJobs, pushJobs],
             authenticator, node: node,
             registry: registry,
             logger: log.logger(for: "jobs")

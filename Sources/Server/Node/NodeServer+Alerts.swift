@@ -4,7 +4,8 @@ package import Schema
 extension NodeServer {
     /// The security alerts in this node's replica, which may be stale. Nil if they can't be read.
     package func alerts(after known: UInt64) async -> AlertsAnswer? {
-        let answer = try? await LocalControlClient(replicas).queryLocal(.alerts(AlertsQuery(after: known)))
+        let answer = try? await LocalControlClient(replicas).queryLocal(
+            .alerts(AlertsQuery(after: known)))
         guard case .alerts(let found) = answer else { return nil }
         return found
     }

@@ -30,7 +30,9 @@ struct Attribute: Sendable {
         case .complex:
             guard case .object = item else { break }
             return .object(
-                try subAttributes.reduce(into: [:]) { $0[$1.name] = try item[$1.name].map($1.normalized) })
+                try subAttributes.reduce(into: [:]) {
+                    $0[$1.name] = try item[$1.name].map($1.normalized)
+                })
         }
         throw HTTPError(.invalidValue, "\(name) must have the type \(kind)")
     }

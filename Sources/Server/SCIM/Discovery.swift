@@ -12,15 +12,19 @@ struct Discovery {
         case "Schemas": all = ResourceType.all.map(schema)
         default: return nil
         }
-        return names.count == 1 ? .page(all, total: all.count) : all.first { $0["id"]?.text == names[1] }
+        return names.count == 1
+            ? .page(all, total: all.count) : all.first { $0["id"]?.text == names[1] }
     }
 
     private var configuration: Value {
         header("ServiceProviderConfig", at: "ServiceProviderConfig").merging([
             "patch": ["supported": true],
             "filter": ["supported": true, "maxResults": .integer(Provisioner.pageCountMax)],
-            "bulk": ["supported": false, "maxOperations": .integer(0), "maxPayloadSize": .integer(0)],
-            "changePassword": ["supported": false], "sort": ["supported": false], "etag": ["supported": false],
+            "bulk": [
+                "supported": false, "maxOperations": .integer(0), "maxPayloadSize": .integer(0),
+            ],
+            "changePassword": ["supported": false], "sort": ["supported": false],
+            "etag": ["supported": false],
             "authenticationSchemes": [
                 [
                     "type": "oauthbearertoken", "name": "Bearer token",

@@ -19,7 +19,8 @@ struct Filter {
                 guard path.filter?.matches(item) != false else { return false }
                 guard let wanted else { return true }
                 let text = item.text ?? item[path.subName ?? "value"]?.text
-                return text == wanted || path.name != "externalid" && text?.lowercased() == wanted.lowercased()
+                return text == wanted
+                    || path.name != "externalid" && text?.lowercased() == wanted.lowercased()
             }
         }
     }
@@ -90,7 +91,8 @@ struct FilterParser {
         while let byte = rest.popFirst(), byte != UInt8(ascii: "\"") {
             if byte == UInt8(ascii: "\\") { rest = rest.dropFirst() }
         }
-        return try? JSONValue(parsing: Array(start.dropLast(rest.count)), limits: Value.limits).string
+        return try? JSONValue(parsing: Array(start.dropLast(rest.count)), limits: Value.limits)
+            .string
     }
 
     private mutating func word() -> String? {

@@ -12,7 +12,8 @@ enum ErrorType: String {
 }
 
 extension HTTPError {
-    static let noResource = HTTPError(status: 404, code: "not_found", message: "there is no such resource")
+    static let noResource = HTTPError(
+        status: 404, code: "not_found", message: "there is no such resource")
 
     static func wrongMethod(allowed: String) -> HTTPError {
         var error = HTTPError(status: 405, code: "method_not_allowed", message: "use \(allowed)")
@@ -31,7 +32,8 @@ extension HTTPError {
             default: status == 400 ? ErrorType(rawValue: code) ?? .invalidValue : nil
             }
         var body: Value = [
-            "schemas": ["\(Namespace.messages)Error"], "status": "\(status)", "detail": .string(message),
+            "schemas": ["\(Namespace.messages)Error"], "status": "\(status)",
+            "detail": .string(message),
         ]
         body["scimType"] = type.map { .string($0.rawValue) }
         var response = Response(scim: body, status: status)
@@ -45,7 +47,10 @@ extension Response {
     init(scim body: Value, status: Int = 200) {
         self.init(
             status: status,
-            headers: [HeaderField("Content-Type", "application/scim+json"), HeaderField("Cache-Control", "no-store")],
+            headers: [
+                HeaderField("Content-Type", "application/scim+json"),
+                HeaderField("Cache-Control", "no-store"),
+            ],
             body: .bytes(body.bytes))
     }
 }

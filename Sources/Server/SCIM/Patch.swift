@@ -14,7 +14,8 @@ struct Patch {
         let root = type.root
         for item in items {
             // Entra ID capitalises the verbs.
-            guard let verb = PatchOperation.Verb(rawValue: item["op"]?.text?.lowercased() ?? "") else {
+            guard let verb = PatchOperation.Verb(rawValue: item["op"]?.text?.lowercased() ?? "")
+            else {
                 throw HTTPError(.invalidSyntax, "op must be add, replace or remove")
             }
             for (text, value) in try Self.targets(of: item, verb) {
@@ -23,14 +24,20 @@ struct Patch {
                 let part = path.subName.flatMap(attribute.subAttribute)
                 guard part != nil || path.subName == nil else { continue }
                 operations.append(
-                    PatchOperation(verb: verb, attribute: attribute, filter: path.filter, part: part, value: value))
+                    PatchOperation(
+                        verb: verb, attribute: attribute, filter: path.filter, part: part,
+                        value: value))
             }
         }
     }
 
     /// An operation without a path has an object of paths and values.
-    private static func targets(of item: Value, _ verb: PatchOperation.Verb) throws -> [(String, Value?)] {
-        if verb == .add, item["value"] == nil { throw HTTPError(.invalidValue, "add needs a value") }
+    private static func targets(of item: Value, _ verb: PatchOperation.Verb) throws -> [(
+        String, Value?
+    )] {
+        if verb == .add, item["value"] == nil {
+            throw HTTPError(.invalidValue, "add needs a value")
+        }
         if let path = item["path"]?.text { return [(path, item["value"])] }
         guard verb != .remove, case .object(let members)? = item["value"] else {
             throw HTTPError(.noTarget, "this operation needs a path")
@@ -68,7 +75,8 @@ private struct PatchOperation {
     func applied(to old: Value?) throws -> Value? {
         guard attribute.isMultiValued else { return try changed(old) }
         let before = old?.items ?? []
-        var items = try filter == nil && part == nil ? changed(list: before) : changed(matchesIn: before)
+        var items =
+            try filter == nil && part == nil ? changed(list: before) : changed(matchesIn: before)
         // Only one value is primary, and the new one wins.
         let former = before.first { $0.members["primary"] == true }
         if let new = items.lastIndex(where: { $0.members["primary"] == true && $0 != former }) {

@@ -23,7 +23,8 @@ struct ResourceType: Sendable {
             Attribute(
                 name: "emails", kind: .complex, isMultiValued: true,
                 subAttributes: [
-                    Attribute(name: "value"), Attribute(name: "type"), Attribute(name: "primary", kind: .boolean),
+                    Attribute(name: "value"), Attribute(name: "type"),
+                    Attribute(name: "primary", kind: .boolean),
                 ]),
         ])
 
@@ -33,7 +34,9 @@ struct ResourceType: Sendable {
             Attribute(name: "displayName", isRequired: true, isUnique: true),
             Attribute(
                 name: "members", kind: .complex, isMultiValued: true,
-                subAttributes: [Attribute(name: "value"), Attribute(name: "$ref", kind: .reference)]),
+                subAttributes: [
+                    Attribute(name: "value"), Attribute(name: "$ref", kind: .reference),
+                ]),
         ])
 
     private static let storedNames = ["displayName", "name", "emails"]
@@ -52,7 +55,8 @@ struct ResourceType: Sendable {
 
     /// The whole resource as one attribute, with everything that a client can set.
     var root: Attribute {
-        Attribute(name: name, kind: .complex, subAttributes: attributes + [Attribute(name: "externalId")])
+        Attribute(
+            name: name, kind: .complex, subAttributes: attributes + [Attribute(name: "externalId")])
     }
 
     /// The entry as a resource. `base` is the URL of the service.
@@ -78,7 +82,9 @@ struct ResourceType: Sendable {
         if let stored = entry.attributes { return try Value(parsing: stored) }
         var details: Value = [:]
         details["displayName"] = entry.displayName.map { .string($0) }
-        details["emails"] = entry.email.map { [["value": .string($0), "type": "work", "primary": true]] }
+        details["emails"] = entry.email.map {
+            [["value": .string($0), "type": "work", "primary": true]]
+        }
         return details
     }
 
@@ -97,7 +103,8 @@ struct ResourceType: Sendable {
         // An address that an administrator has reassigned mustn't make a deactivation fail.
         if try details != self.details(of: entry) {
             let emails = resource["emails"]?.items ?? []
-            entry.email = (emails.first { $0["primary"] == true } ?? emails.first)?["value"]?.text?.nonEmpty
+            entry.email =
+                (emails.first { $0["primary"] == true } ?? emails.first)?["value"]?.text?.nonEmpty
             entry.displayName = Self.displayName(of: resource)
         }
         entry.attributes = details.bytes
@@ -105,13 +112,17 @@ struct ResourceType: Sendable {
 
     private static func displayName(of user: Value) -> String? {
         let parts = ["givenName", "familyName"].compactMap { user["name"]?[$0]?.text?.nonEmpty }
-        return [user["displayName"]?.text, user["name"]?["formatted"]?.text, parts.joined(separator: " ")]
-            .compactMap { $0?.nonEmpty }.first
+        return [
+            user["displayName"]?.text, user["name"]?["formatted"]?.text,
+            parts.joined(separator: " "),
+        ]
+        .compactMap { $0?.nonEmpty }.first
     }
 
     private static func id(ofMember member: Value) throws -> UInt64 {
         guard let id = UInt64(member["value"]?.text ?? "") else {
-            throw HTTPError(.invalidValue, "a member's value must be the id of a user; groups can't be nested")
+            throw HTTPError(
+                .invalidValue, "a member's value must be the id of a user; groups can't be nested")
         }
         return id
     }

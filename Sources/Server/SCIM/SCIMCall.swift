@@ -33,7 +33,9 @@ struct SCIMCall {
         }
     }
 
-    private func respond(to method: String, _ type: ResourceType, _ id: UInt64) async throws -> Response {
+    private func respond(to method: String, _ type: ResourceType, _ id: UInt64) async throws
+        -> Response
+    {
         let projection = try Projection(query, of: type)
         switch method {
         case "GET": break
@@ -68,7 +70,9 @@ struct SCIMCall {
         return response
     }
 
-    private func resource(_ entry: DirectoryEntry, _ type: ResourceType, withMembers: Bool) async throws -> Value {
+    private func resource(_ entry: DirectoryEntry, _ type: ResourceType, withMembers: Bool)
+        async throws -> Value
+    {
         try type.resource(withMembers ? await provisioner.withMembers(entry) : entry, at: base)
     }
 
@@ -76,7 +80,8 @@ struct SCIMCall {
 
     private func search(_ types: [ResourceType], _ parameters: Value) async throws -> Response {
         let start = max(1, try Self.integer("startIndex", in: parameters) ?? 1)
-        let count = min(max(0, try Self.integer("count", in: parameters) ?? .max), Provisioner.pageCountMax)
+        let count = min(
+            max(0, try Self.integer("count", in: parameters) ?? .max), Provisioner.pageCountMax)
         var (resources, total, memberCount) = ([] as [Value], 0, 0)
         for type in types {
             let projection = try Projection(parameters, of: type)
@@ -85,7 +90,8 @@ struct SCIMCall {
                 limit: count - resources.count)
             total += page.total
             for entry in page.entries where memberCount < Self.listedMemberCountMax {
-                let resource = try await resource(entry, type, withMembers: projection.includes("members"))
+                let resource = try await resource(
+                    entry, type, withMembers: projection.includes("members"))
                 memberCount += resource["members"]?.items.count ?? 0
                 resources.append(projection.applied(to: resource))
             }
@@ -93,21 +99,27 @@ struct SCIMCall {
         return Response(scim: .page(resources, total: total, start: start))
     }
 
-    private func entries(_ type: ResourceType, matching text: String?, skipping skipCount: Int, limit: Int)
+    private func entries(
+        _ type: ResourceType, matching text: String?, skipping skipCount: Int, limit: Int
+    )
         async throws -> (entries: [DirectoryEntry], total: Int)
     {
         guard let text else {
             return try await provisioner.list(type.kind, .all, skipping: skipCount, limit: limit)
         }
         let filter = try FilterParser.filter(text, of: type)
-        guard let entry = try await provisioner.list(type.kind, Self.selection(filter, type)).entries.first,
+        guard
+            let entry = try await provisioner.list(type.kind, Self.selection(filter, type)).entries
+                .first,
             try await filter.matches(resource(entry, type, withMembers: filter.terms.count > 1))
         else { return ([], 0) }
         return (skipCount == 0 && limit > 0 ? [entry] : [], 1)
     }
 
     /// A filter must compare a unique attribute, so at most one entry matches.
-    private static func selection(_ filter: Filter, _ type: ResourceType) throws -> Provisioner.Selection {
+    private static func selection(_ filter: Filter, _ type: ResourceType) throws
+        -> Provisioner.Selection
+    {
         for case (let path, let value?) in filter.terms {
             switch path.name {
             case "id": return .id(type.number(ofID: value))

@@ -19,7 +19,9 @@ package struct SCIMService: ProtocolService {
         record.operation = "SCIM"
         try request.requirePlainBody()
         let authenticator = admitter.authenticator
-        return try await admitter.serve(request, with: Credentials(from: origin.address), noting: &record) {
+        return try await admitter.serve(
+            request, with: Credentials(from: origin.address), noting: &record
+        ) {
             try await authenticator.admitGuest(from: origin.address)
         } handle: { _, ticket in
             let provisioner = try await Provisioner(
@@ -27,14 +29,19 @@ package struct SCIMService: ProtocolService {
             let names = try request.target.names().filter { !$0.isEmpty }
             guard names.starts(with: Self.prefix) else { throw HTTPError.noResource }
             let body = try await request.readBody(
-                byteCountMax: Value.limits.byteCountMax, ticket, charging: authenticator.admission.memory
+                byteCountMax: Value.limits.byteCountMax, ticket,
+                charging: authenticator.admission.memory
             ) { $0 + min($0 / 2, Value.limits.valueCountMax) * Self.valueByteCount }
             defer { body.lease?.release() }
             let call = SCIMCall(
                 provisioner: provisioner, base: ([origin.url] + Self.prefix).joined(separator: "/"),
-                query: .object(try request.target.queryItems().reduce(into: [:]) { $0[$1.name] = .string($1.value) }),
+                query: .object(
+                    try request.target.queryItems().reduce(into: [:]) {
+                        $0[$1.name] = .string($1.value)
+                    }),
                 body: body.bytes)
-            return try await call.respond(to: request.method, at: Array(names.dropFirst(Self.prefix.count)))
+            return try await call.respond(
+                to: request.method, at: Array(names.dropFirst(Self.prefix.count)))
         }
     }
 

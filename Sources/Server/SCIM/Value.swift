@@ -44,7 +44,9 @@ enum Value: Hashable, Sendable {
         case .integer(let value): JSONValue(number(value))
         case .list(let items): JSONValue(.array(items.map(\.json)))
         case .object(let members):
-            JSONValue(.object(members.sorted { $0.key < $1.key }.map { JSONMember($0.key, $0.value.json) }))
+            JSONValue(
+                .object(
+                    members.sorted { $0.key < $1.key }.map { JSONMember($0.key, $0.value.json) }))
         }
     }
 

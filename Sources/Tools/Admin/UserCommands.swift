@@ -189,7 +189,8 @@ struct UserCommands {
         var table = Table(["account", "name", "status", "administrator", "email", "created"])
         for item in accounts {
             table.add([
-                "\(item.account)", item.row.name, item.row.isContained ? "contained" : "\(item.row.status)",
+                "\(item.account)", item.row.name,
+                item.row.isContained ? "contained" : "\(item.row.status)",
                 item.row.isAdministrator ? "yes" : "", item.row.email ?? "", date(item.row.created),
             ])
         }

@@ -29,6 +29,9 @@ typedef struct Cairn__AlertsAnswer Cairn__AlertsAnswer;
 typedef struct Cairn__ContainAccount Cairn__ContainAccount;
 typedef struct Cairn__Containment Cairn__Containment;
 typedef struct Cairn__SuspectPeriod Cairn__SuspectPeriod;
+typedef struct Cairn__FootprintQuery Cairn__FootprintQuery;
+typedef struct Cairn__FootprintAnswer Cairn__FootprintAnswer;
+typedef struct Cairn__DriveFootprint Cairn__DriveFootprint;
 
 
 /* --- enums --- */
@@ -309,6 +312,60 @@ struct  Cairn__SuspectPeriod
     , 0, 0 }
 
 
+/*
+ * Counts an account's recent changes in the drives of a shard. The answer names no items.
+ */
+struct  Cairn__FootprintQuery
+{
+  ProtobufCMessage base;
+  uint64_t account;
+  uint64_t since;
+  /*
+   * The lowest drive to examine, and the sequence before which its feed is read.
+   */
+  uint64_t first;
+  protobuf_c_boolean has_before;
+  uint64_t before;
+};
+#define CAIRN__FOOTPRINT_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__footprint_query__descriptor) \
+    , 0, 0, 0, 0, 0 }
+
+
+/*
+ * A page can be empty, and several pages can have the same drive.
+ */
+struct  Cairn__FootprintAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * At most 1000 items.
+   */
+  size_t n_drives;
+  Cairn__DriveFootprint **drives;
+  Cairn__FootprintQuery *next;
+};
+#define CAIRN__FOOTPRINT_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__footprint_answer__descriptor) \
+    , 0,NULL, NULL }
+
+
+struct  Cairn__DriveFootprint
+{
+  ProtobufCMessage base;
+  uint64_t drive;
+  uint64_t owner;
+  uint64_t change_count;
+  /*
+   * The time of the earliest change.
+   */
+  uint64_t first;
+};
+#define CAIRN__DRIVE_FOOTPRINT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_footprint__descriptor) \
+    , 0, 0, 0, 0 }
+
+
 /* Cairn__Alert methods */
 void   cairn__alert__init
                      (Cairn__Alert         *message);
@@ -351,6 +408,15 @@ void   cairn__containment__init
 /* Cairn__SuspectPeriod methods */
 void   cairn__suspect_period__init
                      (Cairn__SuspectPeriod         *message);
+/* Cairn__FootprintQuery methods */
+void   cairn__footprint_query__init
+                     (Cairn__FootprintQuery         *message);
+/* Cairn__FootprintAnswer methods */
+void   cairn__footprint_answer__init
+                     (Cairn__FootprintAnswer         *message);
+/* Cairn__DriveFootprint methods */
+void   cairn__drive_footprint__init
+                     (Cairn__DriveFootprint         *message);
 /* --- per-message closures --- */
 
 typedef void (*Cairn__Alert_Closure)
@@ -395,6 +461,15 @@ typedef void (*Cairn__Containment_Closure)
 typedef void (*Cairn__SuspectPeriod_Closure)
                  (const Cairn__SuspectPeriod *message,
                   void *closure_data);
+typedef void (*Cairn__FootprintQuery_Closure)
+                 (const Cairn__FootprintQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__FootprintAnswer_Closure)
+                 (const Cairn__FootprintAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__DriveFootprint_Closure)
+                 (const Cairn__DriveFootprint *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -416,6 +491,9 @@ extern const ProtobufCMessageDescriptor cairn__alerts_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__contain_account__descriptor;
 extern const ProtobufCMessageDescriptor cairn__containment__descriptor;
 extern const ProtobufCMessageDescriptor cairn__suspect_period__descriptor;
+extern const ProtobufCMessageDescriptor cairn__footprint_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__footprint_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__drive_footprint__descriptor;
 
 PROTOBUF_C__END_DECLS
 

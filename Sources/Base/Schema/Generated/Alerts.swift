@@ -500,3 +500,110 @@ package struct SuspectPeriod: Message {
         return unsafe Native(c)
     }
 }
+
+/// Counts an account's recent changes in the drives of a shard. The answer names no items.
+package struct FootprintQuery: Message {
+    package var account: UInt64
+    package var since: UInt64
+    /// The lowest drive to examine, and the sequence before which its feed is read.
+    package var first: UInt64
+    package var before: UInt64?
+
+    package init(account: UInt64, since: UInt64, first: UInt64, before: UInt64? = nil) {
+        self.account = account
+        self.since = since
+        self.first = first
+        self.before = before
+    }
+
+    package static let layout = unsafe Layout(cairn__footprint_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FootprintQuery.self)
+        account = unsafe c.pointee.account
+        since = unsafe c.pointee.since
+        first = unsafe c.pointee.first
+        before = unsafe c.pointee.has_before != 0 ? c.pointee.before : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__footprint_query__init, for: "FootprintQuery")
+        unsafe c.pointee.account = account
+        unsafe c.pointee.since = since
+        unsafe c.pointee.first = first
+        if let before {
+            unsafe c.pointee.has_before = 1
+            unsafe c.pointee.before = before
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// A page can be empty, and several pages can have the same drive.
+package struct FootprintAnswer: Message {
+    /// At most 1000 items.
+    package var drives: [DriveFootprint]
+    package var next: FootprintQuery?
+
+    package init(drives: [DriveFootprint] = [], next: FootprintQuery? = nil) {
+        self.drives = drives
+        self.next = next
+    }
+
+    package static let layout = unsafe Layout(cairn__footprint_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FootprintAnswer.self)
+        drives = unsafe try readList(
+            c.pointee.drives, count: c.pointee.n_drives, max: 1000, "FootprintAnswer.drives"
+        ) { item throws(SchemaError) in unsafe try DriveFootprint(Native(item)) }
+        next = unsafe try c.pointee.next != nil ? FootprintQuery(Native(c.pointee.next)) : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__footprint_answer__init, for: "FootprintAnswer")
+        unsafe (c.pointee.drives, c.pointee.n_drives) = try arena.list(
+            drives, max: 1000, "FootprintAnswer.drives"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__DriveFootprint.self)
+        }
+        if let next {
+            unsafe c.pointee.next = try next.fill(arena).bound(to: Cairn__FootprintQuery.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct DriveFootprint: Message {
+    package var drive: UInt64
+    package var owner: UInt64
+    package var changeCount: UInt64
+    /// The time of the earliest change.
+    package var first: UInt64
+
+    package init(drive: UInt64, owner: UInt64, changeCount: UInt64, first: UInt64) {
+        self.drive = drive
+        self.owner = owner
+        self.changeCount = changeCount
+        self.first = first
+    }
+
+    package static let layout = unsafe Layout(cairn__drive_footprint__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__DriveFootprint.self)
+        drive = unsafe c.pointee.drive
+        owner = unsafe c.pointee.owner
+        changeCount = unsafe c.pointee.change_count
+        first = unsafe c.pointee.first
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__drive_footprint__init, for: "DriveFootprint")
+        unsafe c.pointee.drive = drive
+        unsafe c.pointee.owner = owner
+        unsafe c.pointee.change_count = changeCount
+        unsafe c.pointee.first = first
+        return unsafe Native(c)
+    }
+}

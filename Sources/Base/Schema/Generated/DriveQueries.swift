@@ -16,6 +16,7 @@ package enum ShardQueryQuestion: Equatable, Sendable {
     case drive(DriveQuery)
     case references(ReferencesQuery)
     case due(DueQuery)
+    case footprint(FootprintQuery)
     case jobs(JobsQuery)
     case deliveries(DeliveriesQuery)
     case referencedChunks(ReferencedChunksQuery)
@@ -41,6 +42,8 @@ package struct ShardQuery: Message {
             question = unsafe try .references(ReferencesQuery(Native(c.pointee.references)))
         case 3:
             question = unsafe try .due(DueQuery(Native(c.pointee.due)))
+        case 620:
+            question = unsafe try .footprint(FootprintQuery(Native(c.pointee.footprint)))
         case 400:
             question = unsafe try .jobs(JobsQuery(Native(c.pointee.jobs)))
         case 4:
@@ -67,6 +70,9 @@ package struct ShardQuery: Message {
         case .due(let value):
             unsafe c.pointee.question_case = .init(rawValue: 3)
             unsafe c.pointee.due = try value.fill(arena).bound(to: Cairn__DueQuery.self)
+        case .footprint(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 620)
+            unsafe c.pointee.footprint = try value.fill(arena).bound(to: Cairn__FootprintQuery.self)
         case .jobs(let value):
             unsafe c.pointee.question_case = .init(rawValue: 400)
             unsafe c.pointee.jobs = try value.fill(arena).bound(to: Cairn__JobsQuery.self)
@@ -91,6 +97,7 @@ package enum ShardQueryAnswerAnswer: Equatable, Sendable {
     case drive(DriveQueryAnswer)
     case references(ReferencesAnswer)
     case due(DueAnswer)
+    case footprint(FootprintAnswer)
     case jobs(JobsAnswer)
     case deliveries(DeliveriesAnswer)
     case referencedChunks(ReferencedChunksAnswer)
@@ -117,6 +124,8 @@ package struct ShardQueryAnswer: Message {
             answer = unsafe try .references(ReferencesAnswer(Native(c.pointee.references)))
         case 4:
             answer = unsafe try .due(DueAnswer(Native(c.pointee.due)))
+        case 620:
+            answer = unsafe try .footprint(FootprintAnswer(Native(c.pointee.footprint)))
         case 400:
             answer = unsafe try .jobs(JobsAnswer(Native(c.pointee.jobs)))
         case 5:
@@ -146,6 +155,10 @@ package struct ShardQueryAnswer: Message {
         case .due(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 4)
             unsafe c.pointee.due = try value.fill(arena).bound(to: Cairn__DueAnswer.self)
+        case .footprint(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 620)
+            unsafe c.pointee.footprint = try value.fill(arena).bound(
+                to: Cairn__FootprintAnswer.self)
         case .jobs(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 400)
             unsafe c.pointee.jobs = try value.fill(arena).bound(to: Cairn__JobsAnswer.self)

@@ -24,7 +24,9 @@ extension API {
         package init() {}
         package static let fields: [Field<Self>] = [
             .path("user_id", \.user),
-            .optional("since", \.since, "Links created since then never work again. Defaults to a day ago."),
+            .optional(
+                "since", \.since,
+                "Links created since then never work again. Defaults to a day ago."),
         ]
     }
 

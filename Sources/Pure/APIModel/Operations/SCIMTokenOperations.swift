@@ -10,7 +10,8 @@ extension API {
         package var confirmation = Confirmation()
 
         package init() {}
-        package static let fields: [Field<Self>] = Field.embedding(\.confirmation, Confirmation.fields)
+        package static let fields: [Field<Self>] = Field.embedding(
+            \.confirmation, Confirmation.fields)
     }
 
     package struct RevokeSCIMToken: APIOperation {

@@ -4,9 +4,12 @@ internal import Schema
 // Finds the drives in which an account has recently changed files. It examines all drives, because
 // an intruder may have given up the share that it used.
 extension Drive {
-    func footprint(_ query: FootprintQuery, in state: some StoreReader) throws(Failure) -> FootprintAnswer {
+    func footprint(_ query: FootprintQuery, in state: some StoreReader) throws(Failure)
+        -> FootprintAnswer
+    {
         let page = try jobs(
-            JobsQuery(question: .drives(JobDrivesQuery(first: query.first, countMax: 100))), in: state)
+            JobsQuery(question: .drives(JobDrivesQuery(first: query.first, countMax: 100))),
+            in: state)
         var (answer, budget) = (FootprintAnswer(), limits.pageCountMax)
         func rest(from drive: UInt64, before: UInt64? = nil) -> FootprintQuery {
             FootprintQuery(account: query.account, since: query.since, first: drive, before: before)
@@ -15,8 +18,10 @@ extension Drive {
             let rows = try Transaction(
                 drive: found.drive, actor: Actor(user: 0), time: 0, limits, on: state, nil,
                 even: [.notServed, .unmade, .deleted])
-            var next = min(found.drive == query.first ? query.before ?? .max : .max, rows.drive.changeNext)
-            var tally = DriveFootprint(drive: found.drive, owner: found.owner, changeCount: 0, first: 0)
+            var next = min(
+                found.drive == query.first ? query.before ?? .max : .max, rows.drive.changeNext)
+            var tally = DriveFootprint(
+                drive: found.drive, owner: found.owner, changeCount: 0, first: 0)
             while budget > 0, next > rows.drive.changeFirst,
                 let change = try rows.row(ChangeRow.self, at: rows.keys.change(next - 1)),
                 change.time >= query.since

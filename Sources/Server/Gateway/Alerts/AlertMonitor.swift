@@ -12,7 +12,10 @@ struct AlertMonitor: Sendable {
     private let logger: Logger
     private let latest: MetricFamily<Gauge>
 
-    init(_ node: NodeServer, _ authenticator: Authenticator, _ registry: MetricsRegistry, _ logger: Logger) {
+    init(
+        _ node: NodeServer, _ authenticator: Authenticator, _ registry: MetricsRegistry,
+        _ logger: Logger
+    ) {
         self.node = node
         self.authenticator = authenticator
         self.logger = logger
@@ -27,7 +30,9 @@ struct AlertMonitor: Sendable {
         var (delivered, seenIndex) = (0 as UInt64, nil as UInt64?)
         repeat {
             let index = await node.replicas.controlIndex
-            guard index != seenIndex, let found = await node.alerts(after: delivered) else { continue }
+            guard index != seenIndex, let found = await node.alerts(after: delivered) else {
+                continue
+            }
             for row in found.alerts {
                 latest.child(row.alert.kind.name).set(Int(row.alert.time / 1_000_000_000))
             }
@@ -43,7 +48,8 @@ struct AlertMonitor: Sendable {
 
     private func deliver(_ alerts: [AlertRow]) async {
         do { try await authenticator.deliver(alerts) } catch {
-            return logger.warning("security alerts were not delivered yet", ["reason": .text("\(error)")])
+            return logger.warning(
+                "security alerts were not delivered yet", ["reason": .text("\(error)")])
         }
         for row in alerts {
             let alert = await authenticator.describe(row.alert)

@@ -10,13 +10,18 @@ extension RESTService {
         Route(createSCIMToken), Route(revokeSCIMToken),
     ]
 
-    private func listAlerts(_: API.ListAlerts, _ call: APICall) async throws -> API.ResultPage<API.Alert> {
+    private func listAlerts(_: API.ListAlerts, _ call: APICall) async throws
+        -> API.ResultPage<API.Alert>
+    {
         let alerts = try await authenticator.listAlerts(for: call.caller)
         return API.ResultPage(alerts.map { API.Alert($0) }, total: alerts.count)
     }
 
-    private func containAccount(_ input: API.ContainAccount, _ call: APICall) async throws -> API.NoContent {
-        try await authenticator.containAccount(AccountID(parameter: input.user), since: input.since, for: call.caller)
+    private func containAccount(_ input: API.ContainAccount, _ call: APICall) async throws
+        -> API.NoContent
+    {
+        try await authenticator.containAccount(
+            AccountID(parameter: input.user), since: input.since, for: call.caller)
         return API.NoContent()
     }
 
@@ -34,13 +39,17 @@ extension RESTService {
         return API.ResultPage(rewinds, total: rewinds.count)
     }
 
-    private func createSCIMToken(_ input: API.CreateSCIMToken, _ call: APICall) async throws -> API.SCIMToken {
+    private func createSCIMToken(_ input: API.CreateSCIMToken, _ call: APICall) async throws
+        -> API.SCIMToken
+    {
         let token = try await authenticator.createProvisioningToken(
             confirmation: Confirmation(input.confirmation), for: call.caller)
         return API.SCIMToken { ($0.url, $0.token) = ("\(call.origin.url)/scim/v2", token) }
     }
 
-    private func revokeSCIMToken(_: API.RevokeSCIMToken, _ call: APICall) async throws -> API.NoContent {
+    private func revokeSCIMToken(_: API.RevokeSCIMToken, _ call: APICall) async throws
+        -> API.NoContent
+    {
         try await authenticator.revokeProvisioningToken(for: call.caller)
         return API.NoContent()
     }

@@ -62,7 +62,8 @@ extension ControlClient {
     }
 
     private func accountRow(_ number: UInt64) async throws -> AccountRow? {
-        guard case .account(let found) = try await ask(.account(AccountQuery(account: number))) else { return nil }
+        guard case .account(let found) = try await ask(.account(AccountQuery(account: number)))
+        else { return nil }
         return found.account.row
     }
 }

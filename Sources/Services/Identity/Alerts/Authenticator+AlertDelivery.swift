@@ -36,6 +36,8 @@ extension Authenticator {
         let input = encoded(row)
         let hash = unsafe SHA256.digest(of: input.span.bytes)
         let key = IdempotencyKey(id: FixedBytes { hash.bytes[$0] })
-        do { try await add(NoticeRow(row.alert), toDriveOf: owner, request: key) } catch let error as DriveError where error.code == .noDrive {}
+        do { try await add(NoticeRow(row.alert), toDriveOf: owner, request: key) } catch let error
+            as DriveError where error.code == .noDrive
+        {}
     }
 }

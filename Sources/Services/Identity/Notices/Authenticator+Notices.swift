@@ -30,7 +30,9 @@ extension Authenticator {
     /// Tells all active administrators that backups need attention.
     package func reportOverdueBackups() async throws {
         for administrator in try await activeAdministrators() {
-            guard let owner = try await account(AccountQuery(account: administrator)) else { continue }
+            guard let owner = try await account(AccountQuery(account: administrator)) else {
+                continue
+            }
             var notice = NoticeRow(kind: .security, time: 0)
             notice.event = .backupsOverdue
             try await add(notice, toDriveOf: owner, request: nil)
@@ -42,7 +44,8 @@ extension Authenticator {
         while case .accounts(let page) = try await query(
             .accounts(AccountsQuery(after: after, countMax: 1000)))
         {
-            found += page.accounts.filter { $0.row.isAdministrator && $0.row.status == .active }.map(\.account)
+            found += page.accounts.filter { $0.row.isAdministrator && $0.row.status == .active }
+                .map(\.account)
             guard page.hasMore, let last = page.accounts.last else { break }
             after = last.account
         }

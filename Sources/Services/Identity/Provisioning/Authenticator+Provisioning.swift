@@ -5,7 +5,9 @@ internal import World
 // The token with which an identity provider manages accounts and groups. There is at most one.
 extension Authenticator {
     /// Replaces the token. The caller must authenticate again, because the token is lasting access.
-    package func createProvisioningToken(confirmation: Confirmation, for caller: Caller) async throws -> String {
+    package func createProvisioningToken(confirmation: Confirmation, for caller: Caller)
+        async throws -> String
+    {
         try caller.requireAdministrator()
         try await requireFormatVersion(FormatVersion.teams)
         let token = try BearerToken.draw(from: random.bytes)

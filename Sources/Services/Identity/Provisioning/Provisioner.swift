@@ -53,7 +53,8 @@ package struct Provisioner: Sendable {
 
     /// Returns a page of the selected entries, and their total number.
     package func list(
-        _ kind: DirectoryEntry.Kind, _ selection: Selection, skipping skipCount: Int = 0, limit: Int = 1
+        _ kind: DirectoryEntry.Kind, _ selection: Selection, skipping skipCount: Int = 0,
+        limit: Int = 1
     ) async throws -> (entries: [DirectoryEntry], total: Int) {
         var question = ProvisionedQuery(token: token, kind: kind.stored)
         switch selection {
@@ -126,7 +127,8 @@ package struct Provisioner: Sendable {
         var rest = changed[...]
         var put = PutProvisioned(
             kind: entry.kind.stored,
-            row: ProvisionedRow(name: entry.name, externalId: entry.externalID, attributes: entry.attributes),
+            row: ProvisionedRow(
+                name: entry.name, externalId: entry.externalID, attributes: entry.attributes),
             number: entry.id, revision: entry.revision, displayName: entry.displayName,
             email: entry.email, isActive: entry.isActive)
         repeat {
@@ -136,7 +138,8 @@ package struct Provisioner: Sendable {
             rest = rest.dropFirst(Self.memberBatchCount)
             do {
                 (put.number, put.revision) = (try await send(.put(put)).number, nil)
-            } catch let error as ControlError where entry.kind == .group && error.code == .noAccount {
+            } catch let error as ControlError where entry.kind == .group && error.code == .noAccount
+            {
                 // A provider would take "not found" to mean the group.
                 throw ServiceError(.invalid, error.code.name, error.description)
             }

@@ -6,7 +6,8 @@ internal import Schema
 /// Lists security alerts.
 struct AlertsCommand {
     private static let limit = Key(
-        "limit", .integer(1...2000), default: 50, help: "The maximum number of alerts.", reach: .flag)
+        "limit", .integer(1...2000), default: 50, help: "The maximum number of alerts.",
+        reach: .flag)
 
     static let command = AdminCLICommand(
         "alerts", summary: "List security alerts, newest first.",
@@ -16,7 +17,9 @@ struct AlertsCommand {
     let admin: AdminCommands
 
     func run() async throws {
-        guard case .alerts(let found) = try await admin.cluster.control(.alerts(AlertsQuery(after: 0)))
+        guard
+            case .alerts(let found) = try await admin.cluster.control(
+                .alerts(AlertsQuery(after: 0)))
         else { throw ControlError(code: .malformed) }
         var table = Table(["time", "kind", "alert"])
         var items: [JSONValue] = []

@@ -14,7 +14,8 @@ struct ContainCommand {
         help: "How long ago the takeover may have begun.", reach: .flag)
     private static let undo = Key(
         "undo", .boolean, default: false,
-        help: "Enable the account again, and print a link for choosing a new password.", reach: .flag)
+        help: "Enable the account again, and print a link for choosing a new password.",
+        reach: .flag)
 
     static let command = AdminCLICommand(
         "contain", summary: "Stop an account that may have been taken over.",
@@ -22,7 +23,10 @@ struct ContainCommand {
             + "rewinds that would undo its changes. After --undo, only the links from before the "
             + "takeover work again.",
         arguments: [UserCommands.user],
-        sections: [HelpSection("Options", [since, undo, UserCommands.page, AdminCommands.dryRun]), ClusterConnectionFlags.section],
+        sections: [
+            HelpSection("Options", [since, undo, UserCommands.page, AdminCommands.dryRun]),
+            ClusterConnectionFlags.section,
+        ],
         action: .userContain)
 
     let admin: AdminCommands
@@ -36,7 +40,8 @@ struct ContainCommand {
     private func contain(_ found: AccountInfo) async throws {
         let (name, now) = (found.row.name, try await admin.cluster.time())
         let since = now - min(now, UInt64(admin.settings[Self.since].nanoseconds))
-        let command = ControlCommandBody.containAccount(ContainAccount(account: found.account, since: since))
+        let command = ControlCommandBody.containAccount(
+            ContainAccount(account: found.account, since: since))
         if admin.isDryRun {
             try await admin.cluster.attempt(command)
         } else {
@@ -47,9 +52,12 @@ struct ContainCommand {
             rewinds.isEmpty
             ? "It has changed no files since \(date(since))."
             : "To undo its changes, the owner of each drive can run:\n\n"
-                + rewinds.map { "    \($0.command)  # \($0.owner), changes: \($0.changeCount)" }.joined(separator: "\n")
+                + rewinds.map { "    \($0.command)  # \($0.owner), changes: \($0.changeCount)" }
+                .joined(separator: "\n")
         guard !admin.isDryRun else {
-            return admin.plan(["Disable \(name) and its links, and revoke its credentials.", advice])
+            return admin.plan([
+                "Disable \(name) and its links, and revoke its credentials.", advice,
+            ])
         }
         let items = rewinds.map {
             object([
@@ -64,7 +72,10 @@ struct ContainCommand {
 
             To return the account to its owner: cairn admin user contain \(name) --undo
             """,
-            object([("account", number(found.account)), ("done", .boolean(true)), ("rewinds", array(items))]))
+            object([
+                ("account", number(found.account)), ("done", .boolean(true)),
+                ("rewinds", array(items)),
+            ]))
     }
 
     private func rewinds(of found: AccountInfo, since: UInt64) async throws -> [SuggestedRewind] {
@@ -83,14 +94,21 @@ struct ContainCommand {
         let name = found.row.name
         guard found.row.isContained else {
             throw AdminCommands.Refused(
-                description: "\(name) isn't contained; `cairn admin user enable` enables a disabled account")
+                description:
+                    "\(name) isn't contained; `cairn admin user enable` enables a disabled account")
         }
         let page = try await users.pageAddress()
         let password = try TemporaryPassword.draw(at: try await admin.cluster.time())
         let change = ChangeAccount(
-            status: SetAccountStatus(account: found.account, revision: found.row.revision, status: .active),
-            password: SetPassword(account: found.account, password: try PasswordHash.make(password, isTemporary: true)))
-        guard try await admin.change(.changeAccount(change), "enable \(name), with a new password") != nil else { return }
+            status: SetAccountStatus(
+                account: found.account, revision: found.row.revision, status: .active),
+            password: SetPassword(
+                account: found.account, password: try PasswordHash.make(password, isTemporary: true)
+            ))
+        guard
+            try await admin.change(.changeAccount(change), "enable \(name), with a new password")
+                != nil
+        else { return }
         await users.say(password, of: found.account, at: page, "Enabled \(name) again.")
     }
 }

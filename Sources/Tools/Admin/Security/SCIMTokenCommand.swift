@@ -6,12 +6,16 @@ internal import Schema
 /// Creates or revokes the token with which an identity provider manages users and groups.
 struct SCIMTokenCommand {
     private static let revoke = Key(
-        "revoke", .boolean, default: false, help: "Revoke the token, and create no new one.", reach: .flag)
+        "revoke", .boolean, default: false, help: "Revoke the token, and create no new one.",
+        reach: .flag)
 
     static let command = AdminCLICommand(
         "scim-token", summary: "Create the token for provisioning users and groups with SCIM.",
         discussion: "The previous token stops working.",
-        sections: [HelpSection("Options", [revoke, UserCommands.page, AdminCommands.dryRun]), ClusterConnectionFlags.section],
+        sections: [
+            HelpSection("Options", [revoke, UserCommands.page, AdminCommands.dryRun]),
+            ClusterConnectionFlags.section,
+        ],
         action: .scimToken)
 
     let admin: AdminCommands
@@ -23,7 +27,9 @@ struct SCIMTokenCommand {
         }
         let url = "\(try await UserCommands(admin: admin).pageAddress() ?? "")/scim/v2"
         let token = try BearerToken.draw { try Secrets.draw(byteCount: $0) }
-        guard try await store(token, "create a SCIM token, and revoke the previous one") else { return }
+        guard try await store(token, "create a SCIM token, and revoke the previous one") else {
+            return
+        }
         admin.say(
             """
             Enter these at your identity provider. The token is shown only this once.

@@ -1,0 +1,165 @@
+"""SCIM: an independent compliance tester, and the requests that Entra ID and Okta send."""
+
+import http.client
+import json
+import os
+import subprocess
+import sys
+import urllib.parse
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from local_cluster import PORT, TLS
+from members import admin_command, unique
+
+ENTERPRISE = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User"
+
+
+class SCIMClient:
+    def __init__(self, token=None):
+        self.token = token or json.loads(admin_command("sso", "scim-token", "--json"))["token"]
+
+    def __call__(self, method, path, body=None, status=None, node=1, **query):
+        connection = http.client.HTTPSConnection("127.0.0.1", PORT + 10 * node, context=TLS, timeout=60)
+        connection.request(method, f"/scim/v2/{path}?{urllib.parse.urlencode(query)}", body and json.dumps(body),
+                           {"Authorization": f"Bearer {self.token}", "Content-Type": "application/scim+json"})
+        response = connection.getresponse()
+        content = response.read()
+        connection.close()
+        assert response.status == status if status else response.status < 300, content
+        return content and json.loads(content)
+
+    def patch(self, path, *operations, **options):
+        return self("PATCH", path, {"Operations": operations}, **options)
+
+    def find(self, kind, text, **query):
+        return self("GET", kind, filter=text, **query)["Resources"]
+
+    def path_of(self, user):
+        return "Users/" + self.find("Users", f'userName eq "{user.name}"')[0]["id"]
+
+    def new_user(self):
+        return self("POST", "Users", {"userName": unique("user")})["id"]
+
+    def members(self, group):
+        return {member["value"] for member in self("GET", group)["members"]}
+
+
+@pytest.fixture
+def scim():
+    return SCIMClient()
+
+
+def account(name):
+    return json.loads(admin_command("user", "describe", name, "--json"))
+
+
+def test_the_compliance_tester_finds_no_failure(scim, anna):
+    run = subprocess.run(
+        [f"{os.path.dirname(sys.executable)}/scim2", "--url", f"https://127.0.0.1:{PORT + 10}/scim/v2",
+         "--header", f"Authorization: Bearer {scim.token}", "test"],
+        capture_output=True, text=True, stdin=subprocess.DEVNULL, env=os.environ | {"SSL_CERT_FILE": anna.login["CAIRN_CA"]})
+    print(run.stdout)
+    assert run.returncode == 0 and "ERROR" not in run.stdout, run.stderr
+    assert run.stdout.count("SUCCESS") > 50
+
+
+@pytest.mark.smoke
+def test_entra_creates_changes_and_deactivates_a_user(scim):
+    name = unique("ann")
+    login = f"{name.title()}@example.org"
+    assert scim.find("Users", f'userName eq "{login}"') == []
+    user = {"userName": login, "externalId": name, "active": True, "roles": [], "title": None,
+            "name": {"givenName": "Ann", "familyName": "Lee"}, ENTERPRISE: {"department": "Sales"}}
+    path = "Users/" + scim("POST", "Users", user, status=201)["id"]
+    assert scim("POST", "Users", user, status=409)["scimType"] == "uniqueness"
+    scim.patch(path, {"op": "Replace", "path": 'emails[type eq "work"].value', "value": login},
+               {"op": "Add", "path": f"{ENTERPRISE}:manager", "value": "1"},
+               {"op": "Add", "path": 'phoneNumbers[type eq "work"].value', "value": "1"},
+               {"op": "replace", "value": {"name.familyName": "Kim"}},
+               {"op": "Replace", "path": "active", "value": "False"})
+    [found] = scim.find("Users", f'USERNAME Eq "{login.upper()}"', node=2)
+    assert (found["userName"], found["active"], found["emails"]) == (login, False, [{"type": "work", "value": login}])
+    assert scim.find("Users", f'externalId eq "{name}"', node=2) == [found]
+    assert account(name).items() >= {"display_name": "Ann Kim", "email": login, "status": "disabled"}.items()
+
+
+@pytest.mark.smoke
+def test_members_are_added_and_removed_in_both_dialects(scim):
+    first, second, third = users = [scim.new_user() for _ in range(3)]
+    id = scim("POST", "Groups", {"displayName": unique("Sales & Marketing"), "members": []})["id"]
+    group, name = f"Groups/{id}", unique('The "A" Team')
+    scim.patch(group, {"op": "Add", "path": "members", "value": [{"$ref": None, "value": user} for user in users]})
+    scim.patch(group, {"op": "Remove", "path": "members", "value": [{"$ref": None, "value": first}]})
+    scim.patch(group, {"op": "remove", "path": f'members[value eq "{second}"]'},
+               {"op": "replace", "value": {"id": id, "displayName": name}})
+    for stranger in ("999", id):
+        scim.patch(group, {"op": "replace", "path": "members", "value": [{"value": stranger}]}, status=400)
+    assert scim.members(group) == {third}
+    assert "members" not in scim.find("Groups", f"displayName eq {json.dumps(name)}", excludedAttributes="members")[0]
+    assert [len(scim.find("Groups", f'id eq "{id}" and members[value eq "{user}"]')) for user in users] == [0, 0, 1]
+    scim("DELETE", group, status=204)
+    scim("GET", group, status=404)
+
+
+@pytest.mark.parametrize("deletes", [False, True])
+def test_a_leaver_is_logged_out_everywhere_and_the_files_stay(scim, anna, ben, deletes):
+    file = anna.put("root", "plan.txt", b"plan")
+    anna.api("POST", "shares", {"resource_id": file, "share_with": [ben.name]})
+    path = scim.path_of(anna)
+    if deletes:
+        scim("DELETE", path)
+    else:
+        scim.patch(path, {"op": "replace", "value": {"active": False}})
+        assert scim("PUT", path, {"userName": anna.name})["active"] is False
+    assert [anna.refusal("GET", "me", node=node)[0] for node in (1, 2, 3)] == [401] * 3
+    assert account(anna.name)["status"] == "disabled"
+    assert ben.api("GET", f"files/{file}/download") == b"plan"
+
+
+def test_only_the_latest_token_works_and_only_for_scim(scim, admin, anna):
+    SCIMClient(admin.token)("GET", "Users", status=401)
+    anna.token = scim.token
+    assert anna.refusal("GET", "me")[0] == 401
+    admin_command("sso", "scim-token", "--dry-run")
+    scim.patch(scim.path_of(admin), {"op": "add", "path": "externalId", "value": "intruder"}, status=403)
+    newer = SCIMClient()
+    scim("POST", "Users", {"userName": "intruder"}, status=401, node=2)
+    admin_command("sso", "scim-token", "--revoke")
+    newer("DELETE", "Users/1", status=401, node=3)
+
+
+def test_teams_are_invisible(scim, team):
+    name = f"team:{team['name']}"
+    assert scim.find("Users", f'userName eq "{name}"') == []
+    for method in ("GET", "DELETE"):
+        scim(method, f"Users/{account(name)['account']}", status=404)
+
+
+def test_bad_requests_change_nothing(scim):
+    path = f"Users/{scim.new_user()}"
+    before = scim("GET", path)
+    for text in ['userName co "a"', 'userName eq "a" or id eq "1"', 'userName eq "a\\', "a[" * 300, 'title eq "a"']:
+        assert scim("GET", "Users", filter=text, status=400)["scimType"] == "invalidFilter"
+    for operation in [{"op": "move"}, {"op": "remove"}, {"op": "remove", "path": "userName"},
+                      {"op": "add", "path": "active", "value": "maybe"},
+                      {"op": "add", "path": "externalId", "value": "a" * 5000}]:
+        scim.patch(path, {"op": "add", "path": "displayName", "value": "changed"}, operation, status=400)
+    assert scim("GET", path) == before
+    assert scim("GET", "Users", startIndex=2**63 - 1, count=-2**63)["Resources"] == []
+
+
+def test_large_groups_concurrent_changes_and_paging(scim):
+    with ThreadPoolExecutor(6) as threads:
+        users = list(threads.map(lambda _: scim.new_user(), range(272)))
+        members = [{"value": user} for user in users]
+        group = "Groups/" + scim("POST", "Groups", {"displayName": unique("all"), "members": members[12:]})["id"]
+        list(threads.map(lambda index: scim.patch(
+            group, {"op": "add", "path": "members", "value": [members[index]]}, node=1 + index % 3), range(12)))
+        assert scim.members(group) == set(users)
+        total = scim("GET", "Users", count=0)["totalResults"]
+        listed = [user["id"] for start in range(1, total + 1, 70)
+                  for user in scim("GET", "Users", startIndex=start, count=70)["Resources"]]
+        assert len(listed) == len(set(listed)) == total and set(listed) > set(users)
+        list(threads.map(lambda user: scim("DELETE", f"Users/{user}"), users))
+    assert scim.members(group) == set()
