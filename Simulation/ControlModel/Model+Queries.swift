@@ -265,6 +265,8 @@ extension Model {
             domainDrive: domain.map(SharedWithMeDrives.drive(ofDomain:)),
             needsSecondFactor: isFactorWanted && account.factor == nil ? true : nil,
             areLinksForbidden: settings["links.allowed"]?.value.flag == false ? true : nil,
+            policy: version >= FormatVersion.teams && settings["links.allowed"]?.value.flag == false
+                ? DrivePolicy(rules: [PolicyRule(kind: .noLinks, limit: 0)]) : nil,
             readOnlyReason: settings["cluster.read-only-reason"]?.value.text.flatMap {
                 $0.isEmpty ? nil : $0
             })

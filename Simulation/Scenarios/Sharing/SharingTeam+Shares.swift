@@ -196,7 +196,7 @@ extension SharingTeam {
         )
         intention.refusals =
             Self.refusals(of: settings, settings.access)
-            + (directory.allowsLinks ? [] : ["links_disabled"])
+            + (directory.allowsLinks ? [] : ["policy"])
         intention.possibleRefusal = imminent.map { _ in "expiry_in_past" }
         intention.operations = { after in
             token = after.links.keys.first { known[$0] == nil } ?? token

@@ -29,7 +29,7 @@ extension DriveError: ServiceErrorConvertible {
         case .parentMissing: .conflict
         case .infected: .forbidden
         case .scanPending: .unavailable
-        case .sameItem: .forbidden
+        case .sameItem, .policy: .forbidden
         case .changed, .changedBelow: .preconditionFailed
         case .locked: .locked
         case .noLock, .tooManyLocks: .conflict

@@ -51,6 +51,7 @@ extension API {
         package var uploadedByteCount: Int?
         package var uploadCount: Int?
         package var isDisabled: Bool?
+        package var blockedBy: String?
         package var expires: WallTime?
         package var grantedBy = ""
         package var granted = WallTime.zero
@@ -70,6 +71,7 @@ extension API {
                 "The result of all shares for this recipient."),
             .optional("has_password", \.hasPassword), .clearable("download_limit", \.downloadLimit),
             .optional("download_count", \.downloadCount), .optional("is_disabled", \.isDisabled),
+            .optional("blocked_by", \.blockedBy, "The policy that keeps the link from working."),
             .clearable("upload_limit", \.uploadLimit, uploadLimitSummary),
             .clearable("upload_file_limit", \.uploadFileLimit, uploadFileLimitSummary),
             .optional("uploaded_bytes", \.uploadedByteCount, "Includes unfinished uploads."),
@@ -203,6 +205,8 @@ extension API {
             case linkSaved = "link_saved"
             case linkRemoved = "link_removed"
             case linkDownloaded = "link_downloaded"
+            case downloaded, takeout
+            case policyChanged = "policy_changed"
             case versionDeleted = "version_deleted"
             case deviceAdded = "device_added"
             case deviceRemoved = "device_removed"

@@ -87,20 +87,20 @@ package struct Setting: Sendable {
     /// All settings, sorted by name.
     package static let all = [
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
-        auditTime, backupFullInterval, backupGrace, backupInterval, backupKeepDaily,
+        auditReads, auditTime, backupFullInterval, backupGrace, backupInterval, backupKeepDaily,
         backupKeepHourly, backupKeepLast, backupKeepMonthly, backupLeaseTime, backupVerifyInterval,
         readOnlyReason, clusterTitle, trustedProxies, clusterURL, costCurrency,
         costPerGigabyteMonth,
         embeddingsAPIKey, embeddingsDimensions,
         embeddingsSimilarityMin, embeddingsModel, embeddingsQueryRate, embeddingsQueryTime,
         embeddingsURL, garbageCollectionInterval,
-        linksAllowed, mailCredentials, mailDelay, mailSender, mailInterval, mailServer,
+        linksAllowed, linkAgeMax, linksNeedPassword, mailCredentials, mailDelay, mailSender, mailInterval, mailServer,
         nodeLostTime, pushAllowsPrivate, pushEnabled, repairRate,
         repairRateBusy, requestsOfAccount, requestsOfAddress, scanMode, scanSizeMax, scrubTime,
         searchEnabled,
         searchLanguage, automaticShards,
-        replicaCount, replicaCountPerNode, shardSettleTime, concurrentMovesMax,
-        teamRestoreTime, thumbnailsInAdvance, manualUpgrades, downloadAlertSize, usageInterval,
+        replicaCount, replicaCountPerNode, shardSettleTime, membersOnly, concurrentMovesMax,
+        teamRestoreTime, thumbnailsInAdvance, trashTime, manualUpgrades, downloadAlertSize, usageInterval, versionTime,
     ]
 
     static let lockTime = Setting(
@@ -124,6 +124,9 @@ package struct Setting: Sendable {
     static let auditCount = Setting(
         "audit.max-entries", .count(100...10_000_000, default: 100_000),
         "The maximum number of entries in the audit log.")
+    static let auditReads = Setting(
+        "audit.reads", .flag(default: false), since: FormatVersion.teams,
+        "Whether the audit log records every download.")
     static let auditTime = Setting(
         "audit.retention", .duration(hour...36_500 * day, default: 365 * day),
         "How long the audit log keeps an entry.")

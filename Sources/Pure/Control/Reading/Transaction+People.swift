@@ -51,6 +51,8 @@ extension Transaction {
             token: try query.token.map { (hash) throws(Failure) in try accountToken(hash).item },
             needsSecondFactor: isFactorWanted && !item.row.hasSecondFactor ? true : nil,
             areLinksForbidden: try value(of: .linksAllowed).flag == false ? true : nil,
+            policy: try drivePolicy(),
+            auditsReads: try value(of: .auditReads).flag == true ? true : nil,
             scan: try scanPolicy(), readOnlyReason: readOnlyReason == "" ? nil : readOnlyReason)
     }
 

@@ -102,7 +102,7 @@ extension Transaction {
     func grantedRight(on walk: AncestorWalk, exceptOwnOn except: UInt64? = nil) throws(Failure)
         -> AccessRight?
     {
-        guard actor.user != 0 else { return nil }
+        guard actor.user != 0, try !isExcludedByPolicy() else { return nil }
         let places = try grantSources(on: walk)
         let right = try right(by: places, exceptOwnOn: except)
         guard right != nil, places.contains(where: \.isDeleted) else { return right }
@@ -269,7 +269,7 @@ extension Transaction {
     func usableLink(_ token: FixedBytes<32>) throws(Failure) -> LinkRow? {
         guard let link = try row(LinkRow.self, at: keys.link(token)), !link.isDisabled,
             !isOver(link.expires), link.password == nil || link.password == actor.link?.password,
-            try isBacked(link)
+            rule(blocking: link) == nil, try isBacked(link)
         else { return nil }
         return link
     }

@@ -38,6 +38,7 @@ extension Transaction {
         if let before, !isOver(before.expires), !isAppointment {
             try requireMayChange(before, on: walk)
         }
+        if before == nil || isOver(before?.expires), !isAppointment { try checkPolicy(forNew: grant, on: walk) }
         var change = before == nil ? 1 : 0
         if before == nil, Int(walk.item.grantCount ?? 0) >= limits.grantCountMax {
             change -= try removeGrants(on: walk.number, onlyExpired: true)
@@ -311,11 +312,12 @@ extension Transaction {
         guard isFirm || before?.isFirm != true else {
             throw refusal(.roleTooHigh, item: walk.number)
         }
+        let expires = try checkedExpiry(of: put, replacing: before)
         let fee = before == nil ? MetadataFee.row : before?.fee
         replaceFee(before?.fee, with: fee)
         try self.put(
             LinkRow(
-                item: walk.number, role: put.role, expires: put.expires, password: put.password,
+                item: walk.number, role: put.role, expires: expires, password: put.password,
                 downloadCountMax: put.downloadCountMax,
                 downloadCount: before?.downloadCount ?? 0, isDisabled: put.isDisabled,
                 grantedBy: actor.user, granted: before?.granted ?? time,
@@ -438,7 +440,8 @@ extension Transaction {
             walk.isInTree ? try linkRole(on: walk) : nil
         }
         link.password = link.password.map { _ in [] }
-        return ShareLinkInfo(token: token, link: link, role: role)
+        link.expires = expiry(of: link)
+        return ShareLinkInfo(token: token, link: link, role: role, blockedBy: rule(blocking: link))
     }
 
     func asked<Result>(
@@ -447,13 +450,15 @@ extension Transaction {
         let asking = actor
         defer { actor = asking }
         actor = other
+        if other.policy == nil, asking.policy != nil { actor.policy = asking.policy }
         return try body()
     }
 
     func link(_ query: LinkQuery) throws(Failure) -> LinkAnswer {
-        guard let link = try row(LinkRow.self, at: keys.link(query.token)), !link.isDisabled,
-            !isOver(link.expires), drive.team?.isClosed != true, try walk(from: link.item).isInTree
+        guard var link = try row(LinkRow.self, at: keys.link(query.token)), !link.isDisabled,
+ rule(blocking: link) == nil,            !isOver(link.expires), drive.team?.isClosed != true, try walk(from: link.item).isInTree
         else { throw refusal(.noLink) }
+        link.expires = expiry(of: link)
         return LinkAnswer(link: link)
     }
 

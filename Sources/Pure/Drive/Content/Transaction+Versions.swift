@@ -235,7 +235,7 @@ extension Transaction {
         guard current > 1 else { return true }
         let before = current - 1
         guard try bytes(at: keys.kept(entry.item, before)) == nil else { return true }
-        try setAging(time + 1 + limits.versionAgeMax, of: &entry)
+        try setAging(time + 1 + versionTime, of: &entry)
         return true
     }
 
@@ -270,7 +270,7 @@ extension Transaction {
                 let due =
                     replaced + 1
                     + (isCounted
-                        ? limits.versionAgeMax : min(limits.versionAge, limits.versionAgeMax))
+                        ? versionTime : min(limits.versionAge, versionTime))
                 guard due <= time, old.count < countMax else {
                     next = due
                     return false

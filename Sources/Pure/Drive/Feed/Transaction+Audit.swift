@@ -7,7 +7,7 @@ internal import Schema
 // 2. The last `Limits.auditCountMax` rows are kept, for `Limits.auditTime`. Each new row removes
 //    two that are too old.
 // 3. A row is written by the command that it describes, and never changes.
-// 4. Downloads by links have a trail of their own, so that guests can't push out other rows.
+// 4. Downloads have a trail of their own, so that readers can't push out other rows.
 extension Transaction {
     func audit(_ kind: DriveAuditKind, _ number: UInt64? = nil, _ item: ItemRow? = nil)
         -> DriveAuditRow
@@ -18,7 +18,7 @@ extension Transaction {
     }
 
     func put(_ row: DriveAuditRow) throws(Failure) {
-        let trail = row.kind == .linkUsed ? AuditTrail.downloads : .others
+        let trail = row.kind == .linkUsed || row.kind == .downloaded ? AuditTrail.downloads : .others
         let sequence = drive[trail].next
         drive[trail].next += 1
         try put(row, at: keys.audit(sequence, in: trail.table))
@@ -48,6 +48,9 @@ extension Transaction {
         let trail = query.isAboutDownloads == true ? AuditTrail.downloads : .others
         let first = drive[trail].first
         var next = min(query.before ?? .max, drive[trail].next)
+        if let filter = query.filter {
+            return try auditRows(in: trail.table, first..<max(first, next), filter, countMax)
+        }
         while next > first, answer.items.count < countMax {
             next -= 1
             let key = keys.audit(next, in: trail.table)

@@ -172,7 +172,7 @@ extension Transaction {
         if isOwner { return }
         if let token = actor.link?.token, try usableLink(token) != nil { return }
         if let sharedItem, try isSeen(sharedItem) { return }
-        guard try hasGrant() else { throw refusal(.noDrive) }
+        guard try !isExcludedByPolicy(), try hasGrant() else { throw refusal(.noDrive) }
     }
 
     /// Whether a grant gives the actor access to an item that isn't deleted. Grants have no index by

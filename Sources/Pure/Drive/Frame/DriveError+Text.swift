@@ -63,6 +63,7 @@ extension DriveErrorCode {
         case .noGrant: "no_grant"
         case .noLink: "no_link"
         case .roleTooHigh: "role_too_high"
+        case .policy: "policy"
         case .linkExhausted: "link_exhausted"
         case .locked: "locked"
         case .noLock: "no_lock"
@@ -132,6 +133,7 @@ extension DriveError: CustomStringConvertible {
             "\(name) contains a virus, and is blocked; delete it, or ask an administrator to "
                 + "release it"
         case .scanPending: "\(name) hasn't been scanned for viruses yet; try again in a moment"
+        case .policy: policyDescription
         case .notInfected:
             "version \(value) of \(name) isn't in the quarantine; see `cairn admin quarantine list`"
         case .revisionGone: "the edits since this revision are no longer known; load the text again"

@@ -144,6 +144,7 @@ final class Transaction: TypedRows {
             return Changes(workspace.rows, ancestors)
         }
         if drive.isCreated, drive.deleted == nil { try finishFeed() }
+        adoptRetentionTimes()
         try updateSweepDue()
         if let driveBefore { try notifyOfQuota(usedBefore: driveBefore.byteCountUsed) }
         if drive != driveBefore {

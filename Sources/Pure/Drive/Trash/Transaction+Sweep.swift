@@ -15,12 +15,13 @@ extension Transaction {
         // Check the read budget too, because recomputing the quota charges of large versions reads
         // much more than it writes.
         for (_, file) in aging where hasSweepBudget && hasPageBudget { try pruneVersions(of: file) }
-        if time > limits.trashTime {
+        if time > trashTime {
             let old = try oldestInTrash(
-                countMax: limits.trashBatchCount, before: time - limits.trashTime)
+                countMax: limits.trashBatchCount, before: time - trashTime)
             for number in old where hasSweepBudget { _ = try doom(walk(from: number)) }
         }
         try sweepRevokedUploads()
+        try sweepAgingTimes()
         try sweepLocks()
         try sweepItems()
         try sweepManifests()
@@ -73,11 +74,11 @@ extension Transaction {
         }
         // Work remains, so the next sweep is due now. That queues it behind drives that have waited
         // longer.
-        guard !isAnyDoomed, drive.uploadCheck == nil else { return time }
+        guard !isAnyDoomed, drive.uploadCheck == nil, drive.agingCheck == nil else { return time }
         var due: UInt64?
         try scan(keys.entries(of: WellKnownItem.trash)) { (rest, _) throws(Failure) in
             var reader = KeyReader(rest)
-            due = reader.fixed().map { $0 + limits.trashTime + 1 }
+            due = reader.fixed().map { $0 + trashTime + 1 }
             return false
         }
         for (expires, _) in try timed(keys.table(.expiring), countMax: 1, before: .max) {

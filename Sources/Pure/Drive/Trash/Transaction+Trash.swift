@@ -124,7 +124,7 @@ extension Transaction {
             kind, walk.number, item, parentBefore: parentBefore, version: entry.version)
         try relink(walk.number, walk.item, entry, as: item, moved)
         switch item.parent {
-        case WellKnownItem.trash: requestSweep(at: time + limits.trashTime + 1)
+        case WellKnownItem.trash: requestSweep(at: time + trashTime + 1)
         case WellKnownItem.doomed: requestSweep(at: time)
         default: break
         }

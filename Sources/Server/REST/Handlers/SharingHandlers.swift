@@ -211,6 +211,7 @@ extension API.Share {
         effectivePermission = share.effectiveRole.map { API.SharePermission($0) }
         if let link = share.link {
             (hasPassword, isDisabled) = (link.hasPassword, link.isDisabled)
+            blockedBy = link.blockedBy
             downloadLimit = .some(link.downloadLimit.map { Int(clamping: $0) })
             downloadCount = Int(clamping: link.downloadCount)
             uploadLimit = .some(link.uploadLimit.map { Int(clamping: $0) })
@@ -232,6 +233,9 @@ extension API.AuditEvent {
             case .linkSaved: .linkSaved
             case .linkRemoved: .linkRemoved
             case .linkDownloaded: .linkDownloaded
+            case .downloaded: .downloaded
+            case .policyChanged: .policyChanged
+            case .takeout: .takeout
             case .deleted: .deleted
             case .versionDeleted: .versionDeleted
             case .deviceAdded: .deviceAdded
@@ -244,7 +248,7 @@ extension API.AuditEvent {
         permission = event.access.map { API.SharePermission($0) }
         if event.action == .versionDeleted {
             version = event.number.map { Int(clamping: $0) }
-        } else {
+        } else if event.action == .deviceAdded || event.action == .deviceRemoved {
             affectedDevice = event.number.map { String($0, radix: 16) }
         }
     }

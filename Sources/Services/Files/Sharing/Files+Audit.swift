@@ -1,3 +1,4 @@
+internal import Drive
 package import Identity
 internal import Schema
 package import World
@@ -12,6 +13,10 @@ package struct AuditEvent: Sendable {
         case linkSaved
         case linkRemoved
         case linkDownloaded
+        case downloaded
+        /// A team's rule was set or removed. `itemName` is the name of its setting.
+        case policyChanged
+        case takeout
         case deleted
         case versionDeleted
         case deviceAdded
@@ -37,7 +42,7 @@ package struct AuditEvent: Sendable {
 
     /// When an administrator acts with the owner's rights, the audit row's address field holds this
     /// prefix and the administrator's account instead of an IP address.
-    static let administratorPrefix = "administrator "
+    static let administratorPrefix = DriveAuditRow.administratorPrefix
 }
 
 // Only a drive's owner may read its audit trails, because they contain the IP addresses of users
@@ -127,13 +132,6 @@ extension Files {
     }
 }
 
-extension DriveAuditRow {
-    fileprivate var administrator: UInt64? {
-        guard let address, address.hasPrefix(AuditEvent.administratorPrefix) else { return nil }
-        return UInt64(address.dropFirst(AuditEvent.administratorPrefix.count))
-    }
-}
-
 extension DriveAuditKind {
     fileprivate var action: AuditEvent.Action {
         switch self {
@@ -142,6 +140,9 @@ extension DriveAuditKind {
         case .linkPut: .linkSaved
         case .linkRemoved: .linkRemoved
         case .linkUsed: .linkDownloaded
+        case .downloaded: .downloaded
+        case .policySet, .policyReset: .policyChanged
+        case .takeout: .takeout
         case .deleted: .deleted
         case .versionDeleted: .versionDeleted
         case .devicePut: .deviceAdded

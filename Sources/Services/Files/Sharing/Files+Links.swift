@@ -1,4 +1,5 @@
 internal import Control
+internal import Drive
 package import Identity
 internal import KeyValue
 internal import Schema
@@ -31,9 +32,7 @@ extension Files {
         let request = try caller.request?.keeping(secret.text)
         let answer = try await change(in: id.drive, caller, request: request) {
             guard try await authenticator.allowsLinks else {
-                throw ServiceError(
-                    .forbidden, "links_disabled",
-                    "public links are disabled in this cluster; share with users instead")
+                throw DriveError(violating: .noLinks)
             }
             try settings.checkForLink()
             let put = PutLink(
@@ -73,7 +72,7 @@ extension Files {
         }
         return LinkDescription(
             needsPassword: row.password != nil, access: ShareAccess(row),
-            expires: row.expires.map { WallTime(stored: $0) }, target: target)
+            expires: (guest?.actor.policy?.expiry(of: row) ?? row.expires).map { WallTime(stored: $0) }, target: target)
     }
 
     private func linkedItem(_ row: LinkRow, in drive: DriveID, _ guest: Caller) async throws -> Item

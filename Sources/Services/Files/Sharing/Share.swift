@@ -96,6 +96,8 @@ package struct Share: Sendable {
         package let uploadFileLimit: UInt64?
         package let uploadedByteCount: UInt64
         package let uploadedFileCount: UInt64
+        /// The name of the policy that keeps the link from working.
+        package let blockedBy: String?
     }
 
     package let id: ShareID
@@ -197,7 +199,8 @@ extension Files {
                     downloadCount: link.downloadCount, isDisabled: link.isDisabled,
                     uploadLimit: link.uploadByteCountMax, uploadFileLimit: link.uploadFileCountMax,
                     uploadedByteCount: link.uploadedByteCount ?? 0,
-                    uploadedFileCount: link.uploadedFileCount ?? 0),
+                    uploadedFileCount: link.uploadedFileCount ?? 0,
+ blockedBy: info.blockedBy?.settingName),
                 expires: link.expires.map { WallTime(stored: $0) },
                 grantedByName: names[Principal(account: link.grantedBy)],
                 granted: WallTime(stored: link.granted))

@@ -32,6 +32,8 @@ package struct Caller: Sendable {
     package internal(set) var isReadOnly = false
     package internal(set) var token: Token?
     package internal(set) var link: Link?
+    /// Whether the audit log records the caller's downloads.
+    package internal(set) var auditsReads = false
     /// Whether the node itself acts for the account. It then uses none of the account's allowance.
     package var isBackground = false
     /// The request's idempotency key, if the client has sent one.
@@ -70,6 +72,8 @@ package struct Caller: Sendable {
         readOnlyReason = answer.readOnlyReason
         actor.groups = answer.groups.map { ActorGroup(group: $0.group) }
         actor.domain = answer.domain
+        actor.policy = answer.policy
+        auditsReads = answer.auditsReads == true
         actor.scan = answer.scan
         actor.address = address
     }

@@ -129,6 +129,7 @@ extension Authenticator {
             caller.credential = code.text
         }
         caller.actor.link = link.actor
+        (caller.actor.policy, caller.auditsReads) = (link.policy, link.auditsReads)
         caller.actor.scan = link.scan
         caller.readOnlyReason = link.readOnlyReason
         caller.link = Caller.Link(

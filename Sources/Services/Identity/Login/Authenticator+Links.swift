@@ -19,6 +19,8 @@ extension Authenticator {
         /// The link as it is sent to the drive's shard. It includes the password if the request
         /// proved that it knows it.
         var actor: ActorLink
+        let policy: DrivePolicy?
+        let auditsReads: Bool
         let scan: ScanPolicy?
         let readOnlyReason: String?
     }
@@ -32,7 +34,8 @@ extension Authenticator {
             link.password = password
         }
         guard let maker = try await account(AccountQuery(account: row.grantedBy)),
-            maker.account.row.status == .active, maker.areLinksForbidden != true
+            maker.account.row.status == .active, maker.areLinksForbidden != true,
+            maker.policy?.rule(blocking: row, at: now) == nil
         else { throw Self.noLink }
         if maker.account.row.wasSuspect(at: row.granted) { throw Self.noLink }
         // A removed user's links keep working only in the drive that went to a team.
@@ -40,7 +43,8 @@ extension Authenticator {
         link.groups = maker.groups.map { ActorGroup(group: $0.group) }
         link.domain = maker.domain
         return Link(
-            code: code, row: row, actor: link, scan: maker.scan,
+            code: code, row: row, actor: link, policy: maker.policy, auditsReads: maker.auditsReads == true,
+ scan: maker.scan,
             readOnlyReason: maker.readOnlyReason)
     }
 
@@ -73,6 +77,7 @@ extension Authenticator {
         let guest = try await link(code, row, key: key).map { link in
             var guest = Caller(guestFrom: address)
             guest.actor.link = link.actor
+            guest.actor.policy = link.policy
             guest.actor.scan = link.scan
             return guest
         }
