@@ -26,6 +26,7 @@ package final class HTTPService: Sendable {
     /// The first servers are those of the web page. The others serve only S3.
     private let mainServerCount: Int
     private let metricsServer: Server?
+    private let files: Files
     private let jobs: BackgroundJobs
     private let indexing: SearchIndexing
     private let workFolder: WorkFolder
@@ -54,6 +55,7 @@ package final class HTTPService: Sendable {
         var files = try Self.files(of: node, authenticator)
         let queries = QueryEmbeddings(EmbeddingsHealth(authenticator))
         files.embedder = queries
+        self.files = files
         let disk = try folder.files(in: ".")
         indexing = try await SearchIndexing(files, queries, authenticator, node: node, disk)
         workFolder = WorkFolder(in: folder.path, isInMemory: disk is EncryptedFileSystem)
@@ -177,6 +179,7 @@ package final class HTTPService: Sendable {
         await jobs.stop()
         await backups.stop()
         for task in backupTasks { task.cancel() }
+        await files.flushAuditedReads()
     }
 
     package func stop(within time: Duration) async {

@@ -3,7 +3,7 @@ extension RESTService {
         [
             serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
             adviceRoutes, usageRoutes, commentRoutes, transferRoutes, uploadRoutes, downloadRoutes,
-            sharingRoutes, teamRoutes, feedRoutes, editingRoutes, securityRoutes,
+            sharingRoutes, policyRoutes, auditRoutes, teamRoutes, feedRoutes, editingRoutes, securityRoutes,
             searchRoutes, subtreeRoutes, commitRoutes, loginFlowRoutes, pageRoutes,
         ].flatMap(\.self))
 }

@@ -48,6 +48,7 @@ package struct Files: Sendable {
     let groups: LocalClient
     let storage: StorageClient
     let hashing: ChunkHasher
+    let pendingReads = PendingReads()
     let credit = UploadCredit()
     package let downloadCounter = DownloadCounter()
     let folderSizes = FolderSizeCache()

@@ -320,10 +320,12 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
         return DriveCommand(body: .job(job))
     }
 
-    /// Whether a shard's query only lists jobs, counts changes, or asks which chunks are in use.
+    /// Whether a shard's query only lists jobs or audit rows, counts changes, or asks which chunks
+    /// are in use.
     static func isForAdministrators(_ query: [UInt8]) -> Bool {
         switch (try? ShardQuery(decoding: query))?.question {
         case .jobs, .footprint, .references: true
+        case .drive(let query): if case .audit = query.question { true } else { false }
         default: false
         }
     }

@@ -23,6 +23,8 @@ actor AccountDriveReconciler {
     private var seen: UInt64?
     /// The control group's index before the last complete pass.
     private var checkedIndex: UInt64?
+    /// The cluster's times for the trash and old versions, as of the last check of all accounts.
+    private var retentionTimes = DrivePolicy()
     private var lastFullCheck = SystemClock.shared.now()
 
     init(_ replicas: Replicas) {
@@ -98,6 +100,10 @@ actor AccountDriveReconciler {
     }
 
     private func settleAll() async throws {
+        guard case .settings(let settings) = try await control.ask(.settings(SettingsQuery())) else {
+            throw ControlError(code: .malformed)
+        }
+        retentionTimes = settings.policy.retention
         let quota = try await control.number(of: .quota)
         var last: UInt64 = 0
         while true {
@@ -138,6 +144,13 @@ actor AccountDriveReconciler {
         if account.row.team != nil { try await settleTeam(account, byteCountMax, answer) }
         // The query is refused if the drive doesn't exist yet, or was deleted.
         guard case .driveStat(let found) = answer else { return }
+        if found.drive.clusterRetention ?? DrivePolicy() != retentionTimes {
+            let set = DriveOperation(action: .setRetention(SetRetention(policy: retentionTimes)))
+            let transaction = DriveTransaction(
+                drive: drive, actor: Actor(user: account.account), operations: [set])
+            _ = try await replicas.client.command(
+                drive: drive, .transaction(transaction), until: deadline)
+        }
         let command: DriveCommandBody
         if account.row.status == .deleted {
             command = .deleteDrive(DeleteDrive(drive: drive))

@@ -21,6 +21,7 @@ extension Files {
     ) async throws -> Download {
         let download = Download(content, range ?? 0..<content.byteCount, self, caller)
         try await download.start()
+        try auditRead(of: content.id, version: content.version, by: caller)
         // Media players request many ranges of a file. So a range that doesn't start at byte 0
         // counts as a download only if the public link has a download limit.
         if download.range.lowerBound == 0 || caller.link?.hasDownloadLimit == true {

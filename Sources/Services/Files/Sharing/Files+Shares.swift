@@ -110,7 +110,7 @@ extension Files {
             throw ServiceError(
                 .invalid, "bad_field", "name 1 to \(Self.recipientCountMax) users or groups")
         }
-        let answer = try await change(in: id.drive, caller, request: caller.request) {
+        let answer = try await grant(in: id.drive, caller) {
             let grants =
                 role == nil || expires == nil ? try await access(to: id, caller).grants : []
             let now = clock.wallTime().stored

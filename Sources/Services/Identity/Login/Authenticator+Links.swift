@@ -42,6 +42,8 @@ extension Authenticator {
         guard maker.account.row.team == nil || maker.drive == code.drive else { throw Self.noLink }
         link.groups = maker.groups.map { ActorGroup(group: $0.group) }
         link.domain = maker.domain
+        // Only the drive knows whether it belongs to a team, and so whether this rule applies.
+        if maker.policy?[.membersOnly] != nil { _ = try await self.link(code.text, maker.policy) }
         return Link(
             code: code, row: row, actor: link, policy: maker.policy, auditsReads: maker.auditsReads == true,
  scan: maker.scan,
@@ -50,11 +52,11 @@ extension Authenticator {
 
     /// Looks up a public link. This happens for each request, so revocation takes effect at once
     /// (invariant 1).
-    func link(_ text: String) async throws -> (PublicLinkSecret, LinkRow) {
+    func link(_ text: String, _ policy: DrivePolicy? = nil) async throws -> (PublicLinkSecret, LinkRow) {
         guard let code = PublicLinkSecret(text) else { throw Self.noLink }
         let query = DriveQueryQuestion.link(LinkQuery(token: code.token))
         let answer = try await groups.query(
-            drive: code.drive, by: Schema.Actor(user: 0), query, until: deadline)
+            drive: code.drive, by: Schema.Actor(user: 0, policy: policy), query, until: deadline)
         guard case .link(let found) = answer else { throw Self.noLink }
         // Invariant 4: refuse a link that has reached its download limit. The drive has already
         // refused disabled and expired links.

@@ -1,0 +1,47 @@
+internal import APIModel
+internal import Files
+internal import Identity
+
+// Handlers for the policies of drives.
+extension RESTService {
+    static let policyRoutes = [Route(getPolicies), Route(updateTeamPolicy)]
+
+    private func getPolicies(_ input: API.GetPolicies, _ call: APICall) async throws
+        -> API.DrivePolicies
+    {
+        let found = try await files.policies(of: call.item(input.item), for: call.caller)
+        return API.DrivePolicies {
+            ($0.cluster, $0.effective) = (API.Policy(found.cluster), API.Policy(found.effective))
+            $0.team = found.team.map { API.Policy($0) }
+        }
+    }
+
+    private func updateTeamPolicy(_ input: API.UpdateTeamPolicy, _ call: APICall) async throws
+        -> API.NoContent
+    {
+        let policy = input.policy
+        let changes = [
+            policy.allowsLinks.map(PolicyChange.allowsLinks),
+            policy.linkAgeMax.map(PolicyChange.linkAgeMax),
+            policy.linksNeedPassword.map(PolicyChange.linksNeedPassword),
+            policy.isMembersOnly.map(PolicyChange.isMembersOnly),
+            policy.trashTime.map(PolicyChange.trashTime),
+            policy.versionTime.map(PolicyChange.versionTime),
+        ]
+        try await files.changePolicy(ofTeam: input.team, changes.compactMap(\.self), for: call.caller)
+        return API.NoContent()
+    }
+}
+
+extension API.Policy {
+    fileprivate init(_ policy: Policy) {
+        func seconds(_ time: Duration?) -> Int?? { .some(time.map { Int($0.components.seconds) }) }
+        self.init()
+        allowsLinks = .some(policy.allowsLinks)
+        linkAgeMax = seconds(policy.linkAgeMax)
+        linksNeedPassword = .some(policy.linksNeedPassword)
+        isMembersOnly = .some(policy.isMembersOnly)
+        trashTime = seconds(policy.trashTime)
+        versionTime = seconds(policy.versionTime)
+    }
+}
