@@ -349,7 +349,8 @@ package struct Model {
         case .appointManager: throw Refusal(code: .noDrive)  // The model has no team drives.
         case .requestAccess: return DriveResult()
         // `NoticeJobTests` covers this operation.
-        case .recordReads, .recordTakeout, .setPolicy, .setRetention: throw Refusal(code: .malformed)
+        case .recordReads, .recordTakeout, .setPolicy, .setRetention:
+            throw Refusal(code: .malformed)
         case .changeNotices: throw Refusal(code: .malformed)
         case .seeNotices:
             if actor.user != owner { throw Refusal(code: .noDrive) }

@@ -6,6 +6,39 @@ import Testing
 
 /// Audit rows, notifications and activity.
 @Suite struct RecordsTests {
+    @Test func `recorded reads are found by time, user and item, in bounded steps`() throws {
+        var limits = Limits()
+        limits.searchedRowCountMax = 2
+        var shard = try Shard(limits: limits)
+        let files = [try shard.file("a"), try shard.file("b")]
+        var times: [UInt64] = []
+        for number in 0..<9 {
+            let read = RecordedRead(
+                user: UInt64(20 + number % 3), item: files[number % 2], version: UInt64(number))
+            _ = try shard.done(.recordReads(RecordReads(reads: [read])))
+            times.append(shard.time)
+        }
+        func found(_ filter: AuditFilter) throws -> [UInt64?] {
+            var query = DriveAuditQuery(countMax: 9, isAboutDownloads: true, filter: filter)
+            var numbers: [UInt64?] = []
+            while case .audit(let page) = try shard.ask(.audit(query)) {
+                #expect(page.items.count <= 2)
+                numbers += page.items.map(\.row.number)
+                guard page.hasMore else { break }
+                query.before = page.next
+            }
+            return numbers
+        }
+        #expect(try found(AuditFilter(since: times[2], until: times[5])) == [5, 4, 3, 2])
+        #expect(try found(AuditFilter(since: 0, until: .max, user: 20)) == [6, 3, 0])
+        #expect(try found(AuditFilter(since: 0, until: times[6], item: files[1])) == [5, 3, 1])
+        #expect(try shard.audits() == [])
+        #expect(try shard.problems() == [])
+        shard.actor = Actor(user: 20)
+        #expect(try shard.refused(.recordReads(RecordReads())) == .noDrive)
+        #expect(try shard.refused(.recordTakeout(RecordTakeout())) == .noDrive)
+    }
+
     @Test func `the owner sees who granted access to whom, newest first`() throws {
         var shard = try Shard()
         shard.actor.address = "192.0.2.7"

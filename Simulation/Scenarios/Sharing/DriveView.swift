@@ -177,9 +177,9 @@ struct DriveView {
             case .linkPut: .linkSaved
             case .linkRemoved: .linkRemoved
             case .linkUsed: .linkDownloaded
-        case .downloaded: .downloaded
-        case .policySet, .policyReset: .policyChanged
-        case .takeout: .takeout
+            case .downloaded: .downloaded
+            case .policySet, .policyReset: .policyChanged
+            case .takeout: .takeout
             case .deleted: .deleted
             case .versionDeleted: .versionDeleted
             case .devicePut: .deviceAdded

@@ -2498,7 +2498,7 @@ const ProtobufCMessageDescriptor cairn__account_query__descriptor =
   (ProtobufCMessageInit) cairn__account_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[12] =
+static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[14] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2644,24 +2644,49 @@ static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[1
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    520,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AccountAnswer, policy),
+    &cairn__drive_policy__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    521,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__AccountAnswer, has_audits_reads),
+    offsetof(Cairn__AccountAnswer, audits_reads),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__account_answer__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__account_answer__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 60, 9 },
   { 100, 10 },
   { 115, 11 },
-  { 0, 12 }
+  { 520, 12 },
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor cairn__account_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__AccountAnswer),
-  12,
+  14,
   cairn__account_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__account_answer__number_ranges,
+  5,  cairn__account_answer__number_ranges,
   (ProtobufCMessageInit) cairn__account_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -439,6 +439,24 @@ void   cairn__count_download__init
   static const Cairn__CountDownload init_value = CAIRN__COUNT_DOWNLOAD__INIT;
   *message = init_value;
 }
+void   cairn__record_reads__init
+                     (Cairn__RecordReads         *message)
+{
+  static const Cairn__RecordReads init_value = CAIRN__RECORD_READS__INIT;
+  *message = init_value;
+}
+void   cairn__recorded_read__init
+                     (Cairn__RecordedRead         *message)
+{
+  static const Cairn__RecordedRead init_value = CAIRN__RECORDED_READ__INIT;
+  *message = init_value;
+}
+void   cairn__record_takeout__init
+                     (Cairn__RecordTakeout         *message)
+{
+  static const Cairn__RecordTakeout init_value = CAIRN__RECORD_TAKEOUT__INIT;
+  *message = init_value;
+}
 void   cairn__lock_item__init
                      (Cairn__LockItem         *message)
 {
@@ -1899,7 +1917,7 @@ const ProtobufCMessageDescriptor cairn__version_reference__descriptor =
   (ProtobufCMessageInit) cairn__version_reference__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[10] =
+static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2021,23 +2039,36 @@ static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[10] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    520,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__Actor, policy),
+    &cairn__drive_policy__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__actor__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__actor__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 60, 7 },
   { 310, 9 },
-  { 0, 10 }
+  { 520, 10 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__actor__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__Actor),
-  10,
+  11,
   cairn__actor__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__actor__number_ranges,
+  4,  cairn__actor__number_ranges,
   (ProtobufCMessageInit) cairn__actor__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2173,7 +2204,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[52] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[56] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2789,6 +2820,54 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    520,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, record_reads),
+    &cairn__record_reads__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    521,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, record_takeout),
+    &cairn__record_takeout__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    522,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, set_policy),
+    &cairn__set_policy__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    523,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, set_retention),
+    &cairn__set_retention__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     580,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2800,7 +2879,7 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[17 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[18 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
@@ -2818,18 +2897,19 @@ static const ProtobufCIntRange cairn__drive_operation__number_ranges[17 + 1] =
   { 330, 45 },
   { 410, 49 },
   { 500, 50 },
-  { 580, 51 },
-  { 0, 52 }
+  { 520, 51 },
+  { 580, 55 },
+  { 0, 56 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  52,
+  56,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  17,  cairn__drive_operation__number_ranges,
+  18,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -5463,7 +5543,7 @@ const ProtobufCMessageDescriptor cairn__empty_trash__descriptor =
   (ProtobufCMessageInit) cairn__empty_trash__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__grant_access__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__grant_access__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -5525,21 +5605,46 @@ static const ProtobufCFieldDescriptor cairn__grant_access__field_descriptors[5] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    520,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__GrantAccess, n_grantee_groups),
+    offsetof(Cairn__GrantAccess, grantee_groups),
+    &cairn__actor_group__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    521,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__GrantAccess, grantee_domain),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__grant_access__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__grant_access__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 520, 5 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__grant_access__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__GrantAccess),
-  5,
+  7,
   cairn__grant_access__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__grant_access__number_ranges,
+  2,  cairn__grant_access__number_ranges,
   (ProtobufCMessageInit) cairn__grant_access__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -6031,6 +6136,133 @@ const ProtobufCMessageDescriptor cairn__count_download__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__count_download__number_ranges,
   (ProtobufCMessageInit) cairn__count_download__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__record_reads__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__RecordReads, n_reads),
+    offsetof(Cairn__RecordReads, reads),
+    &cairn__recorded_read__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__record_reads__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__record_reads__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__RecordReads),
+  1,
+  cairn__record_reads__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__record_reads__number_ranges,
+  (ProtobufCMessageInit) cairn__record_reads__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__recorded_read__field_descriptors[5] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RecordedRead, user),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__RecordedRead, has_device),
+    offsetof(Cairn__RecordedRead, device),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RecordedRead, address),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RecordedRead, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RecordedRead, version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__recorded_read__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor cairn__recorded_read__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__RecordedRead),
+  5,
+  cairn__recorded_read__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__recorded_read__number_ranges,
+  (ProtobufCMessageInit) cairn__recorded_read__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define cairn__record_takeout__field_descriptors NULL
+#define cairn__record_takeout__field_indices_by_name NULL
+#define cairn__record_takeout__number_ranges NULL
+const ProtobufCMessageDescriptor cairn__record_takeout__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__RecordTakeout),
+  0,
+  cairn__record_takeout__field_descriptors,
+  NULL, /* CODE_SIZE */
+  0,  cairn__record_takeout__number_ranges,
+  (ProtobufCMessageInit) cairn__record_takeout__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__lock_item__field_descriptors[6] =
@@ -7569,7 +7801,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[96] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[97] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -7661,6 +7893,7 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[9
   { NULL, NULL, 500 }, /* CODE_SIZE */
   { NULL, NULL, 501 }, /* CODE_SIZE */
   { NULL, NULL, 502 }, /* CODE_SIZE */
+  { NULL, NULL, 520 }, /* CODE_SIZE */
   { NULL, NULL, 580 }, /* CODE_SIZE */
   { NULL, NULL, 581 }, /* CODE_SIZE */
   { NULL, NULL, 582 }, /* CODE_SIZE */
@@ -7669,16 +7902,16 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[9
   { NULL, NULL, 585 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 59},{80, 60},{110, 63},{130, 64},{200, 67},{220, 68},{300, 73},{310, 75},{320, 78},{330, 82},{400, 84},{460, 86},{500, 87},{580, 90},{0, 96}
+{1, 0},{60, 54},{70, 59},{80, 60},{110, 63},{130, 64},{200, 67},{220, 68},{300, 73},{310, 75},{320, 78},{330, 82},{400, 84},{460, 86},{500, 87},{520, 90},{580, 91},{0, 97}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  96,
+  97,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  16,
+  17,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

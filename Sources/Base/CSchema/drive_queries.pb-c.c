@@ -625,6 +625,12 @@ void   cairn__drive_audit_query__init
   static const Cairn__DriveAuditQuery init_value = CAIRN__DRIVE_AUDIT_QUERY__INIT;
   *message = init_value;
 }
+void   cairn__audit_filter__init
+                     (Cairn__AuditFilter         *message)
+{
+  static const Cairn__AuditFilter init_value = CAIRN__AUDIT_FILTER__INIT;
+  *message = init_value;
+}
 void   cairn__drive_audit_answer__init
                      (Cairn__DriveAuditAnswer         *message)
 {
@@ -1468,7 +1474,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[44] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[45] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1976,6 +1982,18 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[44] 
   },
   {
     NULL, /* CODE_SIZE */
+    520,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, policy),
+    &cairn__policy_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     580,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1999,7 +2017,7 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[44] 
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[15 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[16 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
@@ -2014,23 +2032,24 @@ static const ProtobufCIntRange cairn__drive_query__number_ranges[15 + 1] =
   { 320, 34 },
   { 330, 36 },
   { 430, 38 },
-  { 580, 42 },
-  { 640, 43 },
-  { 0, 44 }
+  { 520, 42 },
+  { 580, 43 },
+  { 640, 44 },
+  { 0, 45 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  44,
+  45,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  15,  cairn__drive_query__number_ranges,
+  16,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[38] =
+static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[39] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2466,6 +2485,18 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
   },
   {
     NULL, /* CODE_SIZE */
+    520,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQueryAnswer, answer_case),
+    offsetof(Cairn__DriveQueryAnswer, policy),
+    &cairn__policy_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     580,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2489,7 +2520,7 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[13 + 1] =
+static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[14 + 1] =
 {
   { 1, 0 },
   { 20, 15 },
@@ -2502,19 +2533,20 @@ static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[13 + 1] 
   { 320, 29 },
   { 331, 31 },
   { 430, 32 },
-  { 580, 36 },
-  { 640, 37 },
-  { 0, 38 }
+  { 520, 36 },
+  { 580, 37 },
+  { 640, 38 },
+  { 0, 39 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQueryAnswer),
-  38,
+  39,
   cairn__drive_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  13,  cairn__drive_query_answer__number_ranges,
+  14,  cairn__drive_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -6632,7 +6664,7 @@ const ProtobufCMessageDescriptor cairn__grant_info__descriptor =
   (ProtobufCMessageInit) cairn__grant_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__share_link_info__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__share_link_info__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -6670,21 +6702,34 @@ static const ProtobufCFieldDescriptor cairn__share_link_info__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    520,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Cairn__ShareLinkInfo, has_blocked_by),
+    offsetof(Cairn__ShareLinkInfo, blocked_by),
+    &cairn__policy_kind__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__share_link_info__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__share_link_info__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 520, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__share_link_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ShareLinkInfo),
-  3,
+  4,
   cairn__share_link_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__share_link_info__number_ranges,
+  2,  cairn__share_link_info__number_ranges,
   (ProtobufCMessageInit) cairn__share_link_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -7730,7 +7775,7 @@ const ProtobufCMessageDescriptor cairn__activity_answer__descriptor =
   (ProtobufCMessageInit) cairn__activity_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_audit_query__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__drive_audit_query__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -7768,25 +7813,106 @@ static const ProtobufCFieldDescriptor cairn__drive_audit_query__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    520,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveAuditQuery, filter),
+    &cairn__audit_filter__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_audit_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__drive_audit_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 520, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__drive_audit_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveAuditQuery),
-  3,
+  4,
   cairn__drive_audit_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__drive_audit_query__number_ranges,
+  2,  cairn__drive_audit_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_audit_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_audit_answer__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__audit_filter__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AuditFilter, since),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AuditFilter, until),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__AuditFilter, has_user),
+    offsetof(Cairn__AuditFilter, user),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__AuditFilter, has_item),
+    offsetof(Cairn__AuditFilter, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__audit_filter__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__audit_filter__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__AuditFilter),
+  4,
+  cairn__audit_filter__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__audit_filter__number_ranges,
+  (ProtobufCMessageInit) cairn__audit_filter__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__drive_audit_answer__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -7812,21 +7938,34 @@ static const ProtobufCFieldDescriptor cairn__drive_audit_answer__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    520,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__DriveAuditAnswer, has_next),
+    offsetof(Cairn__DriveAuditAnswer, next),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_audit_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__drive_audit_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 520, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__drive_audit_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveAuditAnswer),
-  2,
+  3,
   cairn__drive_audit_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__drive_audit_answer__number_ranges,
+  2,  cairn__drive_audit_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_audit_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

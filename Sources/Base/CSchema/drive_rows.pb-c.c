@@ -289,7 +289,7 @@ void   cairn__notice_row__init
   static const Cairn__NoticeRow init_value = CAIRN__NOTICE_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[39] =
+static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[42] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -749,6 +749,42 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[39] =
   },
   {
     NULL, /* CODE_SIZE */
+    520,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveRow, team_policy),
+    &cairn__drive_policy__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    521,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveRow, cluster_retention),
+    &cairn__drive_policy__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    522,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__DriveRow, has_aging_check),
+    offsetof(Cairn__DriveRow, aging_check),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     620,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -760,7 +796,7 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[39] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_row__number_ranges[12 + 1] =
+static const ProtobufCIntRange cairn__drive_row__number_ranges[13 + 1] =
 {
   { 1, 0 },
   { 20, 14 },
@@ -773,18 +809,19 @@ static const ProtobufCIntRange cairn__drive_row__number_ranges[12 + 1] =
   { 400, 35 },
   { 410, 36 },
   { 500, 37 },
-  { 620, 38 },
-  { 0, 39 }
+  { 520, 38 },
+  { 620, 41 },
+  { 0, 42 }
 };
 const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRow),
-  39,
+  42,
   cairn__drive_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  12,  cairn__drive_row__number_ranges,
+  13,  cairn__drive_row__number_ranges,
   (ProtobufCMessageInit) cairn__drive_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -5120,7 +5157,7 @@ const ProtobufCEnumDescriptor cairn__slot_state__descriptor =
   cairn__slot_state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_audit_kind__enum_values_by_number[9] =
+static const ProtobufCEnumValue cairn__drive_audit_kind__enum_values_by_number[13] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -5131,18 +5168,22 @@ static const ProtobufCEnumValue cairn__drive_audit_kind__enum_values_by_number[9
   { NULL, NULL, 7 }, /* CODE_SIZE */
   { NULL, NULL, 8 }, /* CODE_SIZE */
   { NULL, NULL, 9 }, /* CODE_SIZE */
+  { NULL, NULL, 520 }, /* CODE_SIZE */
+  { NULL, NULL, 521 }, /* CODE_SIZE */
+  { NULL, NULL, 522 }, /* CODE_SIZE */
+  { NULL, NULL, 523 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_audit_kind__value_ranges[] = {
-{1, 0},{0, 9}
+{1, 0},{520, 9},{0, 13}
 };
 const ProtobufCEnumDescriptor cairn__drive_audit_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  9,
+  13,
   cairn__drive_audit_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  1,
+  2,
   cairn__drive_audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -3,7 +3,8 @@ extension RESTService {
         [
             serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
             adviceRoutes, usageRoutes, commentRoutes, transferRoutes, uploadRoutes, downloadRoutes,
-            sharingRoutes, policyRoutes, auditRoutes, teamRoutes, feedRoutes, editingRoutes, securityRoutes,
+            sharingRoutes, policyRoutes, auditRoutes, teamRoutes, feedRoutes, editingRoutes,
+            securityRoutes,
             searchRoutes, subtreeRoutes, commitRoutes, loginFlowRoutes, pageRoutes,
         ].flatMap(\.self))
 }

@@ -18,6 +18,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "backup_schedule.pb-c.h"
 #include "control_commands.pb-c.h"
 #include "control_rows.pb-c.h"
+#include "policies.pb-c.h"
 #include "provisioning.pb-c.h"
 #include "scan.pb-c.h"
 #include "usage.pb-c.h"
@@ -753,6 +754,15 @@ struct  Cairn__AccountAnswer
   protobuf_c_boolean has_are_links_forbidden;
   protobuf_c_boolean are_links_forbidden;
   /*
+   * The cluster's policy; absent while it has the defaults.
+   */
+  Cairn__DrivePolicy *policy;
+  /*
+   * The setting `audit.reads` is on.
+   */
+  protobuf_c_boolean has_audits_reads;
+  protobuf_c_boolean audits_reads;
+  /*
    * Absent while scanning is off.
    */
   Cairn__ScanPolicy *scan;
@@ -763,7 +773,7 @@ struct  Cairn__AccountAnswer
 };
 #define CAIRN__ACCOUNT_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__account_answer__descriptor) \
-    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL, NULL }
+    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, NULL, NULL }
 
 
 struct  Cairn__AccountTokensQuery

@@ -17,6 +17,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "drive_editing.pb-c.h"
 #include "drive_jobs.pb-c.h"
 #include "drive_rows.pb-c.h"
+#include "policies.pb-c.h"
 #include "scan.pb-c.h"
 
 typedef struct Cairn__DriveCommand Cairn__DriveCommand;
@@ -91,6 +92,9 @@ typedef struct Cairn__UpdateLink Cairn__UpdateLink;
 typedef struct Cairn__OptionalNumber Cairn__OptionalNumber;
 typedef struct Cairn__RemoveLink Cairn__RemoveLink;
 typedef struct Cairn__CountDownload Cairn__CountDownload;
+typedef struct Cairn__RecordReads Cairn__RecordReads;
+typedef struct Cairn__RecordedRead Cairn__RecordedRead;
+typedef struct Cairn__RecordTakeout Cairn__RecordTakeout;
 typedef struct Cairn__LockItem Cairn__LockItem;
 typedef struct Cairn__RefreshLock Cairn__RefreshLock;
 typedef struct Cairn__UnlockItem Cairn__UnlockItem;
@@ -213,6 +217,10 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_LINK = 41,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_ROLE_TOO_HIGH = 42,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_LINK_EXHAUSTED = 43,
+  /*
+   * `value` is the `PolicyKind`, and `limit` that of its rule.
+   */
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_POLICY = 520,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_LOCKED = 310,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_LOCK = 311,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_LOCKS = 312,
@@ -744,6 +752,10 @@ struct  Cairn__Actor
    */
   char *device_name;
   /*
+   * The cluster's policy; absent while it has the defaults.
+   */
+  Cairn__DrivePolicy *policy;
+  /*
    * The lock tokens that the request has submitted. At most 64 items.
    */
   size_t n_locks;
@@ -760,7 +772,7 @@ struct  Cairn__Actor
 };
 #define CAIRN__ACTOR__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__actor__descriptor) \
-    , 0, 0, 0, 0,NULL, NULL, NULL, NULL, NULL, 0,NULL, NULL, 0, 0 }
+    , 0, 0, 0, 0,NULL, NULL, NULL, NULL, NULL, NULL, 0,NULL, NULL, 0, 0 }
 
 
 struct  Cairn__ActorLock
@@ -847,6 +859,10 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_UPDATE_GRANT = 150,
   CAIRN__DRIVE_OPERATION__ACTION_UPDATE_LINK = 151,
   CAIRN__DRIVE_OPERATION__ACTION_COUNT_DOWNLOAD = 22,
+  CAIRN__DRIVE_OPERATION__ACTION_RECORD_READS = 520,
+  CAIRN__DRIVE_OPERATION__ACTION_RECORD_TAKEOUT = 521,
+  CAIRN__DRIVE_OPERATION__ACTION_SET_POLICY = 522,
+  CAIRN__DRIVE_OPERATION__ACTION_SET_RETENTION = 523,
   CAIRN__DRIVE_OPERATION__ACTION_LOCK = 310,
   CAIRN__DRIVE_OPERATION__ACTION_REFRESH_LOCK = 311,
   CAIRN__DRIVE_OPERATION__ACTION_UNLOCK = 312,
@@ -915,6 +931,10 @@ struct  Cairn__DriveOperation
     Cairn__UpdateGrant *update_grant;
     Cairn__UpdateLink *update_link;
     Cairn__CountDownload *count_download;
+    Cairn__RecordReads *record_reads;
+    Cairn__RecordTakeout *record_takeout;
+    Cairn__SetPolicy *set_policy;
+    Cairn__SetRetention *set_retention;
     Cairn__LockItem *lock;
     Cairn__RefreshLock *refresh_lock;
     Cairn__UnlockItem *unlock;
@@ -1933,10 +1953,19 @@ struct  Cairn__GrantAccess
    */
   protobuf_c_boolean has_tell;
   uint64_t tell;
+  /*
+   * The grantee's groups, through which it may be a member of the team. At most 256 items.
+   */
+  size_t n_grantee_groups;
+  Cairn__ActorGroup **grantee_groups;
+  /*
+   * At most 253 bytes.
+   */
+  char *grantee_domain;
 };
 #define CAIRN__GRANT_ACCESS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__grant_access__descriptor) \
-    , NULL, NULL, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0, 0, 0, 0 }
+    , NULL, NULL, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0, 0, 0, 0, 0,NULL, NULL }
 
 
 struct  Cairn__RevokeAccess
@@ -2082,6 +2111,53 @@ struct  Cairn__CountDownload
 #define CAIRN__COUNT_DOWNLOAD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__count_download__descriptor) \
     , 0, 0 }
+
+
+/*
+ * Adds the downloads that a gateway has served to the audit trail, from format version 6 on.
+ */
+struct  Cairn__RecordReads
+{
+  ProtobufCMessage base;
+  /*
+   * At most 1000 items.
+   */
+  size_t n_reads;
+  Cairn__RecordedRead **reads;
+};
+#define CAIRN__RECORD_READS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__record_reads__descriptor) \
+    , 0,NULL }
+
+
+struct  Cairn__RecordedRead
+{
+  ProtobufCMessage base;
+  uint64_t user;
+  protobuf_c_boolean has_device;
+  uint64_t device;
+  /*
+   * At most 64 bytes.
+   */
+  char *address;
+  uint64_t item;
+  uint64_t version;
+};
+#define CAIRN__RECORDED_READ__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__recorded_read__descriptor) \
+    , 0, 0, 0, NULL, 0, 0 }
+
+
+/*
+ * Adds a takeout to the audit trail, from format version 6 on. Owner only.
+ */
+struct  Cairn__RecordTakeout
+{
+  ProtobufCMessage base;
+};
+#define CAIRN__RECORD_TAKEOUT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__record_takeout__descriptor) \
+     }
 
 
 /*
@@ -2787,6 +2863,15 @@ void   cairn__remove_link__init
 /* Cairn__CountDownload methods */
 void   cairn__count_download__init
                      (Cairn__CountDownload         *message);
+/* Cairn__RecordReads methods */
+void   cairn__record_reads__init
+                     (Cairn__RecordReads         *message);
+/* Cairn__RecordedRead methods */
+void   cairn__recorded_read__init
+                     (Cairn__RecordedRead         *message);
+/* Cairn__RecordTakeout methods */
+void   cairn__record_takeout__init
+                     (Cairn__RecordTakeout         *message);
 /* Cairn__LockItem methods */
 void   cairn__lock_item__init
                      (Cairn__LockItem         *message);
@@ -3062,6 +3147,15 @@ typedef void (*Cairn__RemoveLink_Closure)
 typedef void (*Cairn__CountDownload_Closure)
                  (const Cairn__CountDownload *message,
                   void *closure_data);
+typedef void (*Cairn__RecordReads_Closure)
+                 (const Cairn__RecordReads *message,
+                  void *closure_data);
+typedef void (*Cairn__RecordedRead_Closure)
+                 (const Cairn__RecordedRead *message,
+                  void *closure_data);
+typedef void (*Cairn__RecordTakeout_Closure)
+                 (const Cairn__RecordTakeout *message,
+                  void *closure_data);
 typedef void (*Cairn__LockItem_Closure)
                  (const Cairn__LockItem *message,
                   void *closure_data);
@@ -3201,6 +3295,9 @@ extern const ProtobufCMessageDescriptor cairn__update_link__descriptor;
 extern const ProtobufCMessageDescriptor cairn__optional_number__descriptor;
 extern const ProtobufCMessageDescriptor cairn__remove_link__descriptor;
 extern const ProtobufCMessageDescriptor cairn__count_download__descriptor;
+extern const ProtobufCMessageDescriptor cairn__record_reads__descriptor;
+extern const ProtobufCMessageDescriptor cairn__recorded_read__descriptor;
+extern const ProtobufCMessageDescriptor cairn__record_takeout__descriptor;
 extern const ProtobufCMessageDescriptor cairn__lock_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__refresh_lock__descriptor;
 extern const ProtobufCMessageDescriptor cairn__unlock_item__descriptor;

@@ -19,6 +19,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "drive_editing.pb-c.h"
 #include "drive_jobs.pb-c.h"
 #include "drive_rows.pb-c.h"
+#include "policies.pb-c.h"
 
 typedef struct Cairn__ShardQuery Cairn__ShardQuery;
 typedef struct Cairn__ShardQueryAnswer Cairn__ShardQueryAnswer;
@@ -123,6 +124,7 @@ typedef struct Cairn__ItemShares Cairn__ItemShares;
 typedef struct Cairn__ActivityQuery Cairn__ActivityQuery;
 typedef struct Cairn__ActivityAnswer Cairn__ActivityAnswer;
 typedef struct Cairn__DriveAuditQuery Cairn__DriveAuditQuery;
+typedef struct Cairn__AuditFilter Cairn__AuditFilter;
 typedef struct Cairn__DriveAuditAnswer Cairn__DriveAuditAnswer;
 typedef struct Cairn__DriveAuditRowInfo Cairn__DriveAuditRowInfo;
 typedef struct Cairn__NoticesQuery Cairn__NoticesQuery;
@@ -460,6 +462,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_SHARES = 18,
   CAIRN__DRIVE_QUERY__QUESTION_ACTIVITY = 20,
   CAIRN__DRIVE_QUERY__QUESTION_AUDIT = 21,
+  CAIRN__DRIVE_QUERY__QUESTION_POLICY = 520,
   CAIRN__DRIVE_QUERY__QUESTION_NOTICES = 22,
   CAIRN__DRIVE_QUERY__QUESTION_UPLOADS = 23,
   CAIRN__DRIVE_QUERY__QUESTION_KNOWN_CHUNKS = 24,
@@ -522,6 +525,7 @@ struct  Cairn__DriveQuery
     Cairn__SharesQuery *shares;
     Cairn__ActivityQuery *activity;
     Cairn__DriveAuditQuery *audit;
+    Cairn__PolicyQuery *policy;
     Cairn__NoticesQuery *notices;
     Cairn__UploadsQuery *uploads;
     Cairn__KnownChunksQuery *known_chunks;
@@ -569,6 +573,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_SHARES = 15,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_ACTIVITY = 20,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_AUDIT = 21,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_POLICY = 520,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_NOTICES = 22,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_UPLOADS = 23,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_KNOWN_CHUNKS = 24,
@@ -615,6 +620,7 @@ struct  Cairn__DriveQueryAnswer
     Cairn__SharesAnswer *shares;
     Cairn__ActivityAnswer *activity;
     Cairn__DriveAuditAnswer *audit;
+    Cairn__PolicyAnswer *policy;
     Cairn__NoticesAnswer *notices;
     Cairn__UploadsAnswer *uploads;
     Cairn__KnownChunksAnswer *known_chunks;
@@ -2137,10 +2143,15 @@ struct  Cairn__ShareLinkInfo
    */
   protobuf_c_boolean has_role;
   Cairn__AccessRole role;
+  /*
+   * The rule because of which the link doesn't work.
+   */
+  protobuf_c_boolean has_blocked_by;
+  Cairn__PolicyKind blocked_by;
 };
 #define CAIRN__SHARE_LINK_INFO__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__share_link_info__descriptor) \
-    , {0,NULL}, NULL, 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED }
+    , {0,NULL}, NULL, 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0, CAIRN__POLICY_KIND__POLICY_KIND_NO_LINKS }
 
 
 /*
@@ -2553,10 +2564,32 @@ struct  Cairn__DriveAuditQuery
    */
   protobuf_c_boolean has_is_about_downloads;
   protobuf_c_boolean is_about_downloads;
+  /*
+   * Older releases ignore the filter.
+   */
+  Cairn__AuditFilter *filter;
 };
 #define CAIRN__DRIVE_AUDIT_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_audit_query__descriptor) \
-    , 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, NULL }
+
+
+struct  Cairn__AuditFilter
+{
+  ProtobufCMessage base;
+  /*
+   * The earliest and the latest time.
+   */
+  uint64_t since;
+  uint64_t until;
+  protobuf_c_boolean has_user;
+  uint64_t user;
+  protobuf_c_boolean has_item;
+  uint64_t item;
+};
+#define CAIRN__AUDIT_FILTER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__audit_filter__descriptor) \
+    , 0, 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__DriveAuditAnswer
@@ -2568,10 +2601,15 @@ struct  Cairn__DriveAuditAnswer
   size_t n_items;
   Cairn__DriveAuditRowInfo **items;
   protobuf_c_boolean has_more;
+  /*
+   * With a filter, a page can be empty. This is the `before` of the next page.
+   */
+  protobuf_c_boolean has_next;
+  uint64_t next;
 };
 #define CAIRN__DRIVE_AUDIT_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_audit_answer__descriptor) \
-    , 0,NULL, 0 }
+    , 0,NULL, 0, 0, 0 }
 
 
 struct  Cairn__DriveAuditRowInfo
@@ -3206,6 +3244,9 @@ void   cairn__activity_answer__init
 /* Cairn__DriveAuditQuery methods */
 void   cairn__drive_audit_query__init
                      (Cairn__DriveAuditQuery         *message);
+/* Cairn__AuditFilter methods */
+void   cairn__audit_filter__init
+                     (Cairn__AuditFilter         *message);
 /* Cairn__DriveAuditAnswer methods */
 void   cairn__drive_audit_answer__init
                      (Cairn__DriveAuditAnswer         *message);
@@ -3568,6 +3609,9 @@ typedef void (*Cairn__ActivityAnswer_Closure)
 typedef void (*Cairn__DriveAuditQuery_Closure)
                  (const Cairn__DriveAuditQuery *message,
                   void *closure_data);
+typedef void (*Cairn__AuditFilter_Closure)
+                 (const Cairn__AuditFilter *message,
+                  void *closure_data);
 typedef void (*Cairn__DriveAuditAnswer_Closure)
                  (const Cairn__DriveAuditAnswer *message,
                   void *closure_data);
@@ -3729,6 +3773,7 @@ extern const ProtobufCMessageDescriptor cairn__item_shares__descriptor;
 extern const ProtobufCMessageDescriptor cairn__activity_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__activity_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_audit_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__audit_filter__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_audit_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_audit_row_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__notices_query__descriptor;

@@ -15,6 +15,7 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "alerts.pb-c.h"
+#include "policies.pb-c.h"
 #include "scan.pb-c.h"
 
 typedef struct Cairn__DriveRow Cairn__DriveRow;
@@ -193,6 +194,19 @@ typedef enum _Cairn__DriveAuditKind {
    */
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_LINK_USED = 5,
   /*
+   * A version was read while `audit.reads` was on. These events are in the trail of links.
+   */
+  CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_DOWNLOADED = 520,
+  /*
+   * A team's rule was set or removed. `name` is the setting, and `number` the rule's limit.
+   */
+  CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_POLICY_SET = 521,
+  CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_POLICY_RESET = 522,
+  /*
+   * A takeout of the drive was begun. These events are in the trail of links too.
+   */
+  CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_TAKEOUT = 523,
+  /*
    * An item was permanently deleted.
    */
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_DELETED = 6,
@@ -332,6 +346,20 @@ struct  Cairn__DriveRow
   protobuf_c_boolean has_grant_count;
   uint64_t grant_count;
   /*
+   * The rules that a team's managers have set.
+   */
+  Cairn__DrivePolicy *team_policy;
+  /*
+   * The cluster's retention times; absent until they first differ from the defaults.
+   */
+  Cairn__DrivePolicy *cluster_retention;
+  /*
+   * Set while background cleanup applies a new retention time to old versions: the last key that
+   * was checked, or empty before the first. At most 32 bytes.
+   */
+  protobuf_c_boolean has_aging_check;
+  ProtobufCBinaryData aging_check;
+  /*
    * The number of messages to other drives that are still in this drive's outbox.
    */
   protobuf_c_boolean has_delivery_count;
@@ -436,7 +464,7 @@ struct  Cairn__DriveRow
 };
 #define CAIRN__DRIVE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0,NULL }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0,NULL }
 
 
 /*

@@ -1388,6 +1388,10 @@ package struct AccountAnswer: Message {
     package var needsSecondFactor: Bool?
     /// The cluster's settings forbid public links.
     package var areLinksForbidden: Bool?
+    /// The cluster's policy; absent while it has the defaults.
+    package var policy: DrivePolicy?
+    /// The setting `audit.reads` is on.
+    package var auditsReads: Bool?
     /// Absent while scanning is off.
     package var scan: ScanPolicy?
     /// Why users can't change anything. Absent while the cluster is writable. At most 255 bytes.
@@ -1397,7 +1401,8 @@ package struct AccountAnswer: Message {
         account: AccountInfo, groups: [GroupNumber] = [], domain: String? = nil,
         byteCountMax: UInt64, lockedUntil: UInt64? = nil, drive: UInt64, domainDrive: UInt64? = nil,
         token: AccountTokenInfo? = nil, needsSecondFactor: Bool? = nil,
-        areLinksForbidden: Bool? = nil, scan: ScanPolicy? = nil, readOnlyReason: String? = nil
+        areLinksForbidden: Bool? = nil, policy: DrivePolicy? = nil, auditsReads: Bool? = nil,
+        scan: ScanPolicy? = nil, readOnlyReason: String? = nil
     ) {
         self.account = account
         self.groups = groups
@@ -1409,6 +1414,8 @@ package struct AccountAnswer: Message {
         self.token = token
         self.needsSecondFactor = needsSecondFactor
         self.areLinksForbidden = areLinksForbidden
+        self.policy = policy
+        self.auditsReads = auditsReads
         self.scan = scan
         self.readOnlyReason = readOnlyReason
     }
@@ -1433,6 +1440,8 @@ package struct AccountAnswer: Message {
             unsafe c.pointee.has_needs_second_factor != 0 ? c.pointee.needs_second_factor != 0 : nil
         areLinksForbidden =
             unsafe c.pointee.has_are_links_forbidden != 0 ? c.pointee.are_links_forbidden != 0 : nil
+        policy = unsafe try c.pointee.policy != nil ? DrivePolicy(Native(c.pointee.policy)) : nil
+        auditsReads = unsafe c.pointee.has_audits_reads != 0 ? c.pointee.audits_reads != 0 : nil
         scan = unsafe try c.pointee.scan != nil ? ScanPolicy(Native(c.pointee.scan)) : nil
         readOnlyReason =
             unsafe try c.pointee.read_only_reason != nil
@@ -1470,6 +1479,13 @@ package struct AccountAnswer: Message {
         if let areLinksForbidden {
             unsafe c.pointee.has_are_links_forbidden = 1
             unsafe c.pointee.are_links_forbidden = areLinksForbidden ? 1 : 0
+        }
+        if let policy {
+            unsafe c.pointee.policy = try policy.fill(arena).bound(to: Cairn__DrivePolicy.self)
+        }
+        if let auditsReads {
+            unsafe c.pointee.has_audits_reads = 1
+            unsafe c.pointee.audits_reads = auditsReads ? 1 : 0
         }
         if let scan {
             unsafe c.pointee.scan = try scan.fill(arena).bound(to: Cairn__ScanPolicy.self)

@@ -86,6 +86,8 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case noLink = 41
     case roleTooHigh = 42
     case linkExhausted = 43
+    /// `value` is the `PolicyKind`, and `limit` that of its rule.
+    case policy = 520
     case locked = 310
     case noLock = 311
     case tooManyLocks = 312
@@ -987,6 +989,8 @@ package struct Actor: Message {
     /// The name under which the account has registered the requesting device. It appears in the names
     /// of conflicted copies. At most 64 bytes.
     package var deviceName: String?
+    /// The cluster's policy; absent while it has the defaults.
+    package var policy: DrivePolicy?
     /// The lock tokens that the request has submitted. At most 64 items.
     package var locks: [ActorLock]
     /// Absent while scanning is off.
@@ -997,7 +1001,8 @@ package struct Actor: Message {
     package init(
         user: UInt64, device: UInt64? = nil, groups: [ActorGroup] = [], domain: String? = nil,
         link: ActorLink? = nil, address: String? = nil, deviceName: String? = nil,
-        locks: [ActorLock] = [], scan: ScanPolicy? = nil, ignoresScan: Bool? = nil
+        policy: DrivePolicy? = nil, locks: [ActorLock] = [], scan: ScanPolicy? = nil,
+        ignoresScan: Bool? = nil
     ) {
         self.user = user
         self.device = device
@@ -1006,6 +1011,7 @@ package struct Actor: Message {
         self.link = link
         self.address = address
         self.deviceName = deviceName
+        self.policy = policy
         self.locks = locks
         self.scan = scan
         self.ignoresScan = ignoresScan
@@ -1030,6 +1036,7 @@ package struct Actor: Message {
         deviceName =
             unsafe try c.pointee.device_name != nil
             ? readText(c.pointee.device_name, max: 64, "Actor.device_name") : nil
+        policy = unsafe try c.pointee.policy != nil ? DrivePolicy(Native(c.pointee.policy)) : nil
         locks = unsafe try readList(
             c.pointee.locks, count: c.pointee.n_locks, max: 64, "Actor.locks"
         ) { item throws(SchemaError) in unsafe try ActorLock(Native(item)) }
@@ -1060,6 +1067,9 @@ package struct Actor: Message {
         }
         if let deviceName {
             unsafe c.pointee.device_name = try arena.text(deviceName, max: 64, "Actor.device_name")
+        }
+        if let policy {
+            unsafe c.pointee.policy = try policy.fill(arena).bound(to: Cairn__DrivePolicy.self)
         }
         unsafe (c.pointee.locks, c.pointee.n_locks) = try arena.list(locks, max: 64, "Actor.locks")
         { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__ActorLock.self) }
@@ -1205,6 +1215,10 @@ package enum DriveOperationAction: Equatable, Sendable {
     case updateGrant(UpdateGrant)
     case updateLink(UpdateLink)
     case countDownload(CountDownload)
+    case recordReads(RecordReads)
+    case recordTakeout(RecordTakeout)
+    case setPolicy(SetPolicy)
+    case setRetention(SetRetention)
     case lock(LockItem)
     case refreshLock(RefreshLock)
     case unlock(UnlockItem)
@@ -1314,6 +1328,14 @@ package struct DriveOperation: Message {
             action = unsafe try .updateLink(UpdateLink(Native(c.pointee.update_link)))
         case 22:
             action = unsafe try .countDownload(CountDownload(Native(c.pointee.count_download)))
+        case 520:
+            action = unsafe try .recordReads(RecordReads(Native(c.pointee.record_reads)))
+        case 521:
+            action = unsafe try .recordTakeout(RecordTakeout(Native(c.pointee.record_takeout)))
+        case 522:
+            action = unsafe try .setPolicy(SetPolicy(Native(c.pointee.set_policy)))
+        case 523:
+            action = unsafe try .setRetention(SetRetention(Native(c.pointee.set_retention)))
         case 310:
             action = unsafe try .lock(LockItem(Native(c.pointee.lock)))
         case 311:
@@ -1472,6 +1494,20 @@ package struct DriveOperation: Message {
             unsafe c.pointee.action_case = .init(rawValue: 22)
             unsafe c.pointee.count_download = try value.fill(arena).bound(
                 to: Cairn__CountDownload.self)
+        case .recordReads(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 520)
+            unsafe c.pointee.record_reads = try value.fill(arena).bound(to: Cairn__RecordReads.self)
+        case .recordTakeout(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 521)
+            unsafe c.pointee.record_takeout = try value.fill(arena).bound(
+                to: Cairn__RecordTakeout.self)
+        case .setPolicy(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 522)
+            unsafe c.pointee.set_policy = try value.fill(arena).bound(to: Cairn__SetPolicy.self)
+        case .setRetention(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 523)
+            unsafe c.pointee.set_retention = try value.fill(arena).bound(
+                to: Cairn__SetRetention.self)
         case .lock(let value):
             unsafe c.pointee.action_case = .init(rawValue: 310)
             unsafe c.pointee.lock = try value.fill(arena).bound(to: Cairn__LockItem.self)
@@ -3331,16 +3367,22 @@ package struct GrantAccess: Message {
     /// group. For an account, that is its own drive. For a group or domain, it is a virtual drive
     /// without an owner, whose list the members may read.
     package var tell: UInt64?
+    /// The grantee's groups, through which it may be a member of the team. At most 256 items.
+    package var granteeGroups: [ActorGroup]
+    /// At most 253 bytes.
+    package var granteeDomain: String?
 
     package init(
         item: ItemReference, principal: Principal, role: AccessRole, expires: UInt64? = nil,
-        tell: UInt64? = nil
+        tell: UInt64? = nil, granteeGroups: [ActorGroup] = [], granteeDomain: String? = nil
     ) {
         self.item = item
         self.principal = principal
         self.role = role
         self.expires = expires
         self.tell = tell
+        self.granteeGroups = granteeGroups
+        self.granteeDomain = granteeDomain
     }
 
     package static let layout = unsafe Layout(cairn__grant_access__init)
@@ -3352,6 +3394,13 @@ package struct GrantAccess: Message {
         role = unsafe try readValue(c.pointee.role.rawValue, "GrantAccess.role")
         expires = unsafe c.pointee.has_expires != 0 ? c.pointee.expires : nil
         tell = unsafe c.pointee.has_tell != 0 ? c.pointee.tell : nil
+        granteeGroups = unsafe try readList(
+            c.pointee.grantee_groups, count: c.pointee.n_grantee_groups, max: 256,
+            "GrantAccess.grantee_groups"
+        ) { item throws(SchemaError) in unsafe try ActorGroup(Native(item)) }
+        granteeDomain =
+            unsafe try c.pointee.grantee_domain != nil
+            ? readText(c.pointee.grantee_domain, max: 253, "GrantAccess.grantee_domain") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -3366,6 +3415,15 @@ package struct GrantAccess: Message {
         if let tell {
             unsafe c.pointee.has_tell = 1
             unsafe c.pointee.tell = tell
+        }
+        unsafe (c.pointee.grantee_groups, c.pointee.n_grantee_groups) = try arena.list(
+            granteeGroups, max: 256, "GrantAccess.grantee_groups"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ActorGroup.self)
+        }
+        if let granteeDomain {
+            unsafe c.pointee.grantee_domain = try arena.text(
+                granteeDomain, max: 253, "GrantAccess.grantee_domain")
         }
         return unsafe Native(c)
     }
@@ -3702,6 +3760,99 @@ package struct CountDownload: Message {
             unsafe c.pointee.has_item = 1
             unsafe c.pointee.item = item
         }
+        return unsafe Native(c)
+    }
+}
+
+/// Adds the downloads that a gateway has served to the audit trail, from format version 6 on.
+package struct RecordReads: Message {
+    /// At most 1000 items.
+    package var reads: [RecordedRead]
+
+    package init(reads: [RecordedRead] = []) {
+        self.reads = reads
+    }
+
+    package static let layout = unsafe Layout(cairn__record_reads__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__RecordReads.self)
+        reads = unsafe try readList(
+            c.pointee.reads, count: c.pointee.n_reads, max: 1000, "RecordReads.reads"
+        ) { item throws(SchemaError) in unsafe try RecordedRead(Native(item)) }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__record_reads__init, for: "RecordReads")
+        unsafe (c.pointee.reads, c.pointee.n_reads) = try arena.list(
+            reads, max: 1000, "RecordReads.reads"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__RecordedRead.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct RecordedRead: Message {
+    package var user: UInt64
+    package var device: UInt64?
+    /// At most 64 bytes.
+    package var address: String?
+    package var item: UInt64
+    package var version: UInt64
+
+    package init(
+        user: UInt64, device: UInt64? = nil, address: String? = nil, item: UInt64, version: UInt64
+    ) {
+        self.user = user
+        self.device = device
+        self.address = address
+        self.item = item
+        self.version = version
+    }
+
+    package static let layout = unsafe Layout(cairn__recorded_read__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__RecordedRead.self)
+        user = unsafe c.pointee.user
+        device = unsafe c.pointee.has_device != 0 ? c.pointee.device : nil
+        address =
+            unsafe try c.pointee.address != nil
+            ? readText(c.pointee.address, max: 64, "RecordedRead.address") : nil
+        item = unsafe c.pointee.item
+        version = unsafe c.pointee.version
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__recorded_read__init, for: "RecordedRead")
+        unsafe c.pointee.user = user
+        if let device {
+            unsafe c.pointee.has_device = 1
+            unsafe c.pointee.device = device
+        }
+        if let address {
+            unsafe c.pointee.address = try arena.text(address, max: 64, "RecordedRead.address")
+        }
+        unsafe c.pointee.item = item
+        unsafe c.pointee.version = version
+        return unsafe Native(c)
+    }
+}
+
+/// Adds a takeout to the audit trail, from format version 6 on. Owner only.
+package struct RecordTakeout: Message {
+
+    package init() {
+    }
+
+    package static let layout = unsafe Layout(cairn__record_takeout__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__record_takeout__init, for: "RecordTakeout")
         return unsafe Native(c)
     }
 }

@@ -555,6 +555,7 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case shares(SharesQuery)
     case activity(ActivityQuery)
     case audit(DriveAuditQuery)
+    case policy(PolicyQuery)
     case notices(NoticesQuery)
     case uploads(UploadsQuery)
     case knownChunks(KnownChunksQuery)
@@ -656,6 +657,8 @@ package struct DriveQuery: Message {
             question = unsafe try .activity(ActivityQuery(Native(c.pointee.activity)))
         case 21:
             question = unsafe try .audit(DriveAuditQuery(Native(c.pointee.audit)))
+        case 520:
+            question = unsafe try .policy(PolicyQuery(Native(c.pointee.policy)))
         case 22:
             question = unsafe try .notices(NoticesQuery(Native(c.pointee.notices)))
         case 23:
@@ -790,6 +793,9 @@ package struct DriveQuery: Message {
         case .audit(let value):
             unsafe c.pointee.question_case = .init(rawValue: 21)
             unsafe c.pointee.audit = try value.fill(arena).bound(to: Cairn__DriveAuditQuery.self)
+        case .policy(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 520)
+            unsafe c.pointee.policy = try value.fill(arena).bound(to: Cairn__PolicyQuery.self)
         case .notices(let value):
             unsafe c.pointee.question_case = .init(rawValue: 22)
             unsafe c.pointee.notices = try value.fill(arena).bound(to: Cairn__NoticesQuery.self)
@@ -850,6 +856,7 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case shares(SharesAnswer)
     case activity(ActivityAnswer)
     case audit(DriveAuditAnswer)
+    case policy(PolicyAnswer)
     case notices(NoticesAnswer)
     case uploads(UploadsAnswer)
     case knownChunks(KnownChunksAnswer)
@@ -933,6 +940,8 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .activity(ActivityAnswer(Native(c.pointee.activity)))
         case 21:
             answer = unsafe try .audit(DriveAuditAnswer(Native(c.pointee.audit)))
+        case 520:
+            answer = unsafe try .policy(PolicyAnswer(Native(c.pointee.policy)))
         case 22:
             answer = unsafe try .notices(NoticesAnswer(Native(c.pointee.notices)))
         case 23:
@@ -1055,6 +1064,9 @@ package struct DriveQueryAnswer: Message {
         case .audit(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 21)
             unsafe c.pointee.audit = try value.fill(arena).bound(to: Cairn__DriveAuditAnswer.self)
+        case .policy(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 520)
+            unsafe c.pointee.policy = try value.fill(arena).bound(to: Cairn__PolicyAnswer.self)
         case .notices(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 22)
             unsafe c.pointee.notices = try value.fill(arena).bound(to: Cairn__NoticesAnswer.self)
@@ -3906,11 +3918,16 @@ package struct ShareLinkInfo: Message {
     /// The role that the share link gives on the requested item, to a guest who knows its password.
     /// Absent if it gives none.
     package var role: AccessRole?
+    /// The rule because of which the link doesn't work.
+    package var blockedBy: PolicyKind?
 
-    package init(token: FixedBytes<32>, link: LinkRow, role: AccessRole? = nil) {
+    package init(
+        token: FixedBytes<32>, link: LinkRow, role: AccessRole? = nil, blockedBy: PolicyKind? = nil
+    ) {
         self.token = token
         self.link = link
         self.role = role
+        self.blockedBy = blockedBy
     }
 
     package static let layout = unsafe Layout(cairn__share_link_info__init)
@@ -3922,6 +3939,9 @@ package struct ShareLinkInfo: Message {
         role =
             unsafe try c.pointee.has_role != 0
             ? readValue(c.pointee.role.rawValue, "ShareLinkInfo.role") : nil
+        blockedBy =
+            unsafe try c.pointee.has_blocked_by != 0
+            ? readValue(c.pointee.blocked_by.rawValue, "ShareLinkInfo.blocked_by") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -3931,6 +3951,10 @@ package struct ShareLinkInfo: Message {
         if let role {
             unsafe c.pointee.has_role = 1
             unsafe c.pointee.role = Cairn__AccessRole(rawValue: role.rawValue)
+        }
+        if let blockedBy {
+            unsafe c.pointee.has_blocked_by = 1
+            unsafe c.pointee.blocked_by = Cairn__PolicyKind(rawValue: blockedBy.rawValue)
         }
         return unsafe Native(c)
     }
@@ -4692,11 +4716,17 @@ package struct DriveAuditQuery: Message {
     package var countMax: UInt32
     /// If true, lists the downloads through share links. If absent, all other events are listed.
     package var isAboutDownloads: Bool?
+    /// Older releases ignore the filter.
+    package var filter: AuditFilter?
 
-    package init(before: UInt64? = nil, countMax: UInt32, isAboutDownloads: Bool? = nil) {
+    package init(
+        before: UInt64? = nil, countMax: UInt32, isAboutDownloads: Bool? = nil,
+        filter: AuditFilter? = nil
+    ) {
         self.before = before
         self.countMax = countMax
         self.isAboutDownloads = isAboutDownloads
+        self.filter = filter
     }
 
     package static let layout = unsafe Layout(cairn__drive_audit_query__init)
@@ -4707,6 +4737,7 @@ package struct DriveAuditQuery: Message {
         countMax = unsafe c.pointee.count_max
         isAboutDownloads =
             unsafe c.pointee.has_is_about_downloads != 0 ? c.pointee.is_about_downloads != 0 : nil
+        filter = unsafe try c.pointee.filter != nil ? AuditFilter(Native(c.pointee.filter)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -4720,6 +4751,49 @@ package struct DriveAuditQuery: Message {
             unsafe c.pointee.has_is_about_downloads = 1
             unsafe c.pointee.is_about_downloads = isAboutDownloads ? 1 : 0
         }
+        if let filter {
+            unsafe c.pointee.filter = try filter.fill(arena).bound(to: Cairn__AuditFilter.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct AuditFilter: Message {
+    /// The earliest and the latest time.
+    package var since: UInt64
+    package var until: UInt64
+    package var user: UInt64?
+    package var item: UInt64?
+
+    package init(since: UInt64, until: UInt64, user: UInt64? = nil, item: UInt64? = nil) {
+        self.since = since
+        self.until = until
+        self.user = user
+        self.item = item
+    }
+
+    package static let layout = unsafe Layout(cairn__audit_filter__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__AuditFilter.self)
+        since = unsafe c.pointee.since
+        until = unsafe c.pointee.until
+        user = unsafe c.pointee.has_user != 0 ? c.pointee.user : nil
+        item = unsafe c.pointee.has_item != 0 ? c.pointee.item : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__audit_filter__init, for: "AuditFilter")
+        unsafe c.pointee.since = since
+        unsafe c.pointee.until = until
+        if let user {
+            unsafe c.pointee.has_user = 1
+            unsafe c.pointee.user = user
+        }
+        if let item {
+            unsafe c.pointee.has_item = 1
+            unsafe c.pointee.item = item
+        }
         return unsafe Native(c)
     }
 }
@@ -4728,10 +4802,13 @@ package struct DriveAuditAnswer: Message {
     /// At most 1000 items.
     package var items: [DriveAuditRowInfo]
     package var hasMore: Bool
+    /// With a filter, a page can be empty. This is the `before` of the next page.
+    package var next: UInt64?
 
-    package init(items: [DriveAuditRowInfo] = [], hasMore: Bool) {
+    package init(items: [DriveAuditRowInfo] = [], hasMore: Bool, next: UInt64? = nil) {
         self.items = items
         self.hasMore = hasMore
+        self.next = next
     }
 
     package static let layout = unsafe Layout(cairn__drive_audit_answer__init)
@@ -4742,6 +4819,7 @@ package struct DriveAuditAnswer: Message {
             c.pointee.items, count: c.pointee.n_items, max: 1000, "DriveAuditAnswer.items"
         ) { item throws(SchemaError) in unsafe try DriveAuditRowInfo(Native(item)) }
         hasMore = unsafe c.pointee.has_more != 0
+        next = unsafe c.pointee.has_next != 0 ? c.pointee.next : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -4752,6 +4830,10 @@ package struct DriveAuditAnswer: Message {
             unsafe try item.fill(arena).bound(to: Cairn__DriveAuditRowInfo.self)
         }
         unsafe c.pointee.has_more = hasMore ? 1 : 0
+        if let next {
+            unsafe c.pointee.has_next = 1
+            unsafe c.pointee.next = next
+        }
         return unsafe Native(c)
     }
 }

@@ -93,6 +93,13 @@ package enum DriveAuditKind: UInt32, CaseIterable, Sendable {
     case linkRemoved = 4
     /// A share link was used. These events have a separate audit trail.
     case linkUsed = 5
+    /// A version was read while `audit.reads` was on. These events are in the trail of links.
+    case downloaded = 520
+    /// A team's rule was set or removed. `name` is the setting, and `number` the rule's limit.
+    case policySet = 521
+    case policyReset = 522
+    /// A takeout of the drive was begun. These events are in the trail of links too.
+    case takeout = 523
     /// An item was permanently deleted.
     case deleted = 6
     case versionDeleted = 7
@@ -166,6 +173,13 @@ package struct DriveRow: Message {
     package var textLast: UInt64?
     /// The number of grants on all items.
     package var grantCount: UInt64?
+    /// The rules that a team's managers have set.
+    package var teamPolicy: DrivePolicy?
+    /// The cluster's retention times; absent until they first differ from the defaults.
+    package var clusterRetention: DrivePolicy?
+    /// Set while background cleanup applies a new retention time to old versions: the last key that
+    /// was checked, or empty before the first. At most 32 bytes.
+    package var agingCheck: [UInt8]?
     /// The number of messages to other drives that are still in this drive's outbox.
     package var deliveryCount: UInt64?
     /// The number of items that other drives share with the owner.
@@ -218,13 +232,14 @@ package struct DriveRow: Message {
         byteCountMax: UInt64, byteCountUsed: UInt64, byteCountReserved: UInt64, itemCount: UInt64,
         uploadCount: UInt32, lockCount: UInt32? = nil, lockExpiry: UInt64? = nil,
         sweepDue: UInt64? = nil, textLast: UInt64? = nil, grantCount: UInt64? = nil,
-        deliveryCount: UInt64? = nil, sharedCount: UInt64? = nil, team: DriveTeam? = nil,
-        auditNext: UInt64? = nil, auditFirst: UInt64? = nil, noticeNext: UInt64? = nil,
-        noticeFirst: UInt64? = nil, noticeSeen: UInt64? = nil, mutedNotices: MutedNotices? = nil,
-        noticeMailed: UInt64? = nil, digestTime: UInt64? = nil, alertTallies: [AlertTally] = [],
-        downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil, requestCount: UInt64? = nil,
-        changeRaised: UInt64? = nil, deleted: UInt64? = nil, fees: UInt64? = nil,
-        infectedCount: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
+        teamPolicy: DrivePolicy? = nil, clusterRetention: DrivePolicy? = nil,
+        agingCheck: [UInt8]? = nil, deliveryCount: UInt64? = nil, sharedCount: UInt64? = nil,
+        team: DriveTeam? = nil, auditNext: UInt64? = nil, auditFirst: UInt64? = nil,
+        noticeNext: UInt64? = nil, noticeFirst: UInt64? = nil, noticeSeen: UInt64? = nil,
+        mutedNotices: MutedNotices? = nil, noticeMailed: UInt64? = nil, digestTime: UInt64? = nil,
+        alertTallies: [AlertTally] = [], downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil,
+        requestCount: UInt64? = nil, changeRaised: UInt64? = nil, deleted: UInt64? = nil,
+        fees: UInt64? = nil, infectedCount: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
         abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil,
         trimmedTime: UInt64? = nil, jobQueues: [JobQueue] = []
     ) {
@@ -243,6 +258,9 @@ package struct DriveRow: Message {
         self.sweepDue = sweepDue
         self.textLast = textLast
         self.grantCount = grantCount
+        self.teamPolicy = teamPolicy
+        self.clusterRetention = clusterRetention
+        self.agingCheck = agingCheck
         self.deliveryCount = deliveryCount
         self.sharedCount = sharedCount
         self.team = team
@@ -288,6 +306,15 @@ package struct DriveRow: Message {
         sweepDue = unsafe c.pointee.has_sweep_due != 0 ? c.pointee.sweep_due : nil
         textLast = unsafe c.pointee.has_text_last != 0 ? c.pointee.text_last : nil
         grantCount = unsafe c.pointee.has_grant_count != 0 ? c.pointee.grant_count : nil
+        teamPolicy =
+            unsafe try c.pointee.team_policy != nil
+            ? DrivePolicy(Native(c.pointee.team_policy)) : nil
+        clusterRetention =
+            unsafe try c.pointee.cluster_retention != nil
+            ? DrivePolicy(Native(c.pointee.cluster_retention)) : nil
+        agingCheck =
+            unsafe try c.pointee.has_aging_check != 0
+            ? readBytes(c.pointee.aging_check, max: 32, "DriveRow.aging_check") : nil
         deliveryCount = unsafe c.pointee.has_delivery_count != 0 ? c.pointee.delivery_count : nil
         sharedCount = unsafe c.pointee.has_shared_count != 0 ? c.pointee.shared_count : nil
         team = unsafe try c.pointee.team != nil ? DriveTeam(Native(c.pointee.team)) : nil
@@ -358,6 +385,19 @@ package struct DriveRow: Message {
         if let grantCount {
             unsafe c.pointee.has_grant_count = 1
             unsafe c.pointee.grant_count = grantCount
+        }
+        if let teamPolicy {
+            unsafe c.pointee.team_policy = try teamPolicy.fill(arena).bound(
+                to: Cairn__DrivePolicy.self)
+        }
+        if let clusterRetention {
+            unsafe c.pointee.cluster_retention = try clusterRetention.fill(arena).bound(
+                to: Cairn__DrivePolicy.self)
+        }
+        if let agingCheck {
+            unsafe c.pointee.has_aging_check = 1
+            unsafe c.pointee.aging_check = try arena.bytes(
+                agingCheck, max: 32, "DriveRow.aging_check")
         }
         if let deliveryCount {
             unsafe c.pointee.has_delivery_count = 1

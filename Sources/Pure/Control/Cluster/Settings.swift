@@ -94,13 +94,15 @@ package struct Setting: Sendable {
         embeddingsAPIKey, embeddingsDimensions,
         embeddingsSimilarityMin, embeddingsModel, embeddingsQueryRate, embeddingsQueryTime,
         embeddingsURL, garbageCollectionInterval,
-        linksAllowed, linkAgeMax, linksNeedPassword, mailCredentials, mailDelay, mailSender, mailInterval, mailServer,
+        linksAllowed, linkAgeMax, linksNeedPassword, mailCredentials, mailDelay, mailSender,
+        mailInterval, mailServer,
         nodeLostTime, pushAllowsPrivate, pushEnabled, repairRate,
         repairRateBusy, requestsOfAccount, requestsOfAddress, scanMode, scanSizeMax, scrubTime,
         searchEnabled,
         searchLanguage, automaticShards,
         replicaCount, replicaCountPerNode, shardSettleTime, membersOnly, concurrentMovesMax,
-        teamRestoreTime, thumbnailsInAdvance, trashTime, manualUpgrades, downloadAlertSize, usageInterval, versionTime,
+        teamRestoreTime, thumbnailsInAdvance, trashTime, manualUpgrades, downloadAlertSize,
+        usageInterval, versionTime,
     ]
 
     static let lockTime = Setting(

@@ -38,7 +38,9 @@ extension Transaction {
         if let before, !isOver(before.expires), !isAppointment {
             try requireMayChange(before, on: walk)
         }
-        if before == nil || isOver(before?.expires), !isAppointment { try checkPolicy(forNew: grant, on: walk) }
+        if before == nil || isOver(before?.expires), !isAppointment {
+            try checkPolicy(forNew: grant, on: walk)
+        }
         var change = before == nil ? 1 : 0
         if before == nil, Int(walk.item.grantCount ?? 0) >= limits.grantCountMax {
             change -= try removeGrants(on: walk.number, onlyExpired: true)
@@ -456,7 +458,8 @@ extension Transaction {
 
     func link(_ query: LinkQuery) throws(Failure) -> LinkAnswer {
         guard var link = try row(LinkRow.self, at: keys.link(query.token)), !link.isDisabled,
- rule(blocking: link) == nil,            !isOver(link.expires), drive.team?.isClosed != true, try walk(from: link.item).isInTree
+            rule(blocking: link) == nil, !isOver(link.expires), drive.team?.isClosed != true,
+            try walk(from: link.item).isInTree
         else { throw refusal(.noLink) }
         link.expires = expiry(of: link)
         return LinkAnswer(link: link)

@@ -103,7 +103,9 @@ extension ConsistencyChecker {
                 }
             }
             guard entry.kind == .file, try !isDoomed(entry.item) else { return }
-            if rows.drive.agingCheck == nil, try rows.agingVersions(of: entry, countMax: 0).next != entry.aging {
+            if rows.drive.agingCheck == nil,
+                try rows.agingVersions(of: entry, countMax: 0).next != entry.aging
+            {
                 report("\(entry.item) has its oldest version marked wrongly")
             }
         }

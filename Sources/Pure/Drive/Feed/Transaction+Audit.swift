@@ -18,7 +18,8 @@ extension Transaction {
     }
 
     func put(_ row: DriveAuditRow) throws(Failure) {
-        let trail = row.kind == .linkUsed || row.kind == .downloaded ? AuditTrail.downloads : .others
+        let trail =
+            [.linkUsed, .downloaded, .takeout].contains(row.kind) ? AuditTrail.downloads : .others
         let sequence = drive[trail].next
         drive[trail].next += 1
         try put(row, at: keys.audit(sequence, in: trail.table))

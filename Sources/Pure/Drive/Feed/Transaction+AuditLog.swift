@@ -49,7 +49,9 @@ extension Transaction {
             (next, examinedCount) = (next - 1, examinedCount + 1)
             let row = try event(next)
             guard row.time >= filter.since else { break }
-            if filter.admits(row) { answer.items.append(DriveAuditRowInfo(sequence: next, row: row)) }
+            if filter.admits(row) {
+                answer.items.append(DriveAuditRowInfo(sequence: next, row: row))
+            }
         }
         return answer
     }

@@ -11,7 +11,9 @@ internal import Schema
 // 4. A team's members are the accounts with access to its root. Under `membersOnly`, grants give
 //    other accounts nothing, no link works, and only managers add members.
 extension Transaction {
-    private var policy: DrivePolicy { (actor.policy ?? DrivePolicy()).tightened(by: drive.teamPolicy) }
+    private var policy: DrivePolicy {
+        (actor.policy ?? DrivePolicy()).tightened(by: drive.teamPolicy)
+    }
 
     private var isMembersOnly: Bool {
         drive.team != nil && (actor.policy?[.membersOnly] ?? drive.teamPolicy?[.membersOnly]) != nil
@@ -98,6 +100,7 @@ extension Transaction {
     func policies(_ query: PolicyQuery) throws(Failure) -> PolicyAnswer {
         _ = try visible(query.item)
         return PolicyAnswer(
-            cluster: clusterPolicy, team: drive.team == nil ? nil : drive.teamPolicy ?? DrivePolicy())
+            cluster: clusterPolicy,
+            team: drive.team == nil ? nil : drive.teamPolicy ?? DrivePolicy())
     }
 }

@@ -100,7 +100,8 @@ actor AccountDriveReconciler {
     }
 
     private func settleAll() async throws {
-        guard case .settings(let settings) = try await control.ask(.settings(SettingsQuery())) else {
+        guard case .settings(let settings) = try await control.ask(.settings(SettingsQuery()))
+        else {
             throw ControlError(code: .malformed)
         }
         retentionTimes = settings.policy.retention

@@ -15,7 +15,9 @@ extension RESTService {
         return await API.ResultPage(page) { event in
             API.AuditLogEntry {
                 ($0.id, $0.time, $0.action) = (event.id, event.time, event.action)
-                ($0.user, $0.userName, $0.address) = ("\(event.user)", event.userName, event.address)
+                ($0.user, $0.userName, $0.address) = (
+                    "\(event.user)", event.userName, event.address
+                )
                 ($0.drive, $0.subject) = (event.driveName, event.subject)
                 ($0.name, $0.details) = (event.name, event.details)
             }

@@ -85,7 +85,7 @@ extension RESTService {
                 if entry.isFolder {
                     try await writer.write(archive.begin(header))
                 } else if let content {
-try files.auditRead(of: content.id, version: content.version, by: caller)
+                    try files.auditRead(of: content.id, version: content.version, by: caller)
                     try await writer.write(archive.begin(header))
                     var checksum = CRC32()
                     try await files.download(treeFile: content, for: caller) {
@@ -123,8 +123,8 @@ try files.auditRead(of: content.id, version: content.version, by: caller)
             return Response(status: 304, headers: validators)
         }
         if size == .large {
-try files.auditRead(of: content.id, version: content.version, by: call.caller)
-}
+            try files.auditRead(of: content.id, version: content.version, by: call.caller)
+        }
         let thumbnail = try await thumbnails.thumbnail(of: content, size, for: call.caller)
         let headers = [
             HeaderField("Content-Type", "image/webp"),

@@ -66,8 +66,8 @@ extension RESTService {
     {
         let content = try await files.content(
             of: call.item(id), version: version.map { UInt64($0) }, for: call.caller)
-try files.auditRead(of: content.id, version: content.version, by: call.caller)
-return content
+        try files.auditRead(of: content.id, version: content.version, by: call.caller)
+        return content
     }
 }
 

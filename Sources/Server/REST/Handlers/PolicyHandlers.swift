@@ -28,7 +28,8 @@ extension RESTService {
             policy.trashTime.map(PolicyChange.trashTime),
             policy.versionTime.map(PolicyChange.versionTime),
         ]
-        try await files.changePolicy(ofTeam: input.team, changes.compactMap(\.self), for: call.caller)
+        try await files.changePolicy(
+            ofTeam: input.team, changes.compactMap(\.self), for: call.caller)
         return API.NoContent()
     }
 }

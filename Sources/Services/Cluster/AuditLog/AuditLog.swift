@@ -116,7 +116,9 @@ package struct AuditLog: Sendable {
             for item in page.items where wanted.admits(item.row) {
                 let position = AuditLogEntry.Position(
                     time: item.row.time, drive: drive, trail: trail, sequence: item.sequence)
-                if position.precedes(end) { rows.append(Row(position: position, content: .drive(item.row))) }
+                if position.precedes(end) {
+                    rows.append(Row(position: position, content: .drive(item.row)))
+                }
             }
             query.before = page.hasMore ? page.next ?? page.items.last?.sequence : nil
         } while query.before != nil && rows.count < countMax
@@ -147,8 +149,8 @@ package struct AuditLog: Sendable {
 
     /// Finds the first row that is newer than `time`, by a binary search.
     private func firstSequence(after time: UInt64) async throws -> UInt64 {
-        let cluster = try await control.cluster()
-        var (low, high) = (cluster.changeFirst, cluster.changeNext)
+        let last = try await controlPage(before: nil, countMax: 1).changes.first?.sequence ?? 0
+        var (low, high) = (1 as UInt64, last + 1)
         while low < high {
             let middle = low + (high - low) / 2
             let row = try await controlPage(before: middle + 1, countMax: 1).changes.first?.row

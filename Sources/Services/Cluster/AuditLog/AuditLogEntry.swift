@@ -23,7 +23,8 @@ package struct AuditLogEntry: Sendable {
         func precedes(_ end: Self?) -> Bool { end.map { self < $0 } ?? true }
 
         package var description: String {
-            [time, drive, trail.rawValue, sequence].map { String($0, radix: 16) }.joined(separator: ".")
+            [time, drive, trail.rawValue, sequence].map { String($0, radix: 16) }.joined(
+                separator: ".")
         }
     }
 
@@ -49,7 +50,9 @@ package struct AuditLogEntry: Sendable {
 extension AuditLogEntry.Position {
     package init?(_ text: String) {
         let parts = text.split(separator: ".").compactMap { UInt64($0, radix: 16) }
-        guard parts.count == 4, let trail = AuditLogEntry.Trail(rawValue: parts[2]) else { return nil }
+        guard parts.count == 4, let trail = AuditLogEntry.Trail(rawValue: parts[2]) else {
+            return nil
+        }
         self.init(time: parts[0], drive: parts[1], trail: trail, sequence: parts[3])
     }
 }
@@ -71,7 +74,8 @@ extension AuditLog {
                 let (drive, account) = (found.position.drive, row.administrator ?? row.user)
                 let nobody = row.address == nil ? "cluster" : "guest"
                 let details = [
-                    try await names.name(of: row.principal), row.role.map { "\($0)" }, row.shownNumber,
+                    try await names.name(of: row.principal), row.role.map { "\($0)" },
+                    row.shownNumber,
                 ]
                 entries.append(
                     AuditLogEntry(
@@ -80,7 +84,8 @@ extension AuditLog {
                         address: row.administrator == nil ? row.address : nil,
                         drive: try await names.name(of: SharedWithMeDrives.account(ofDrive: drive)),
                         file: row.item.map { "\(String(drive, radix: 16))-\($0)" }, name: row.name,
-                        value: row.number, details: details.compactMap(\.self).joined(separator: ", ")))
+                        value: row.number,
+                        details: details.compactMap(\.self).joined(separator: ", ")))
             }
         }
         return entries
@@ -107,12 +112,15 @@ private struct PrincipalNames {
         }
     }
 
-    private mutating func lookUp(_ key: String, _ question: ControlQueryQuestion) async throws -> String {
+    private mutating func lookUp(_ key: String, _ question: ControlQueryQuestion) async throws
+        -> String
+    {
         if let name = known[key] { return name }
         var name = key
         do {
             switch try await control.ask(question) {
-            case .account(let found) where !found.account.row.name.isEmpty: name = found.account.row.name
+            case .account(let found) where !found.account.row.name.isEmpty:
+                name = found.account.row.name
             case .groups(let found): name = found.groups.first.map { "group:\($0.row.name)" } ?? key
             default: break
             }
@@ -127,7 +135,8 @@ extension AuditRow {
         guard let value else { return "" }
         let state: Any? =
             switch kind {
-            case .accountLocked: "until " + WallTime(nanosecondsSince1970: Int64(clamping: value)).text
+            case .accountLocked:
+                "until " + WallTime(nanosecondsSince1970: Int64(clamping: value)).text
             case .nodeState: NodeState(rawValue: UInt32(clamping: value))
             case .shardState: ShardState(rawValue: UInt32(clamping: value))
             case .accountStatus: AccountStatus(rawValue: UInt32(clamping: value))

@@ -26,7 +26,9 @@ extension Files {
         until: WallTime? = nil, _ page: PageRequest, for caller: Caller
     ) async throws -> ResultPage<ClusterAuditEvent> {
         try caller.requireAdministrator()
-        let log = AuditLog(directory) { try await groups.query(drive: $0, by: $1, $2, until: deadline) }
+        let log = AuditLog(directory) {
+            try await groups.query(drive: $0, by: $1, $2, until: deadline)
+        }
         var filter = AuditLog.Filter()
         (filter.since, filter.until) = (since?.stored ?? 0, until?.stored ?? .max)
         if let user { filter.user = try await log.account(named: user) }
@@ -38,6 +40,7 @@ extension Files {
         guard end != nil || page.cursor ?? "" == "" else { throw DriveError(code: .cursorInvalid) }
         let found = try await log.entries(filter, before: end, countMax: page.limit + 1)
         let events = found.prefix(page.limit).map(ClusterAuditEvent.init)
-        return ResultPage(elements: events, cursor: found.count > page.limit ? events.last?.id : nil)
+        return ResultPage(
+            elements: events, cursor: found.count > page.limit ? events.last?.id : nil)
     }
 }

@@ -37,7 +37,9 @@ final class PendingReads: Sendable {
             file: ItemID(drive: drive, number: read.item), version: read.version, user: read.user,
             address: read.address)
         return try state.withLock { state in
-            if state.recentSince.map({ now - $0 >= .seconds(60) }) ?? true || state.recent.count >= Self.countMax {
+            if state.recentSince.map({ now - $0 >= .seconds(60) }) ?? true
+                || state.recent.count >= Self.countMax
+            {
                 (state.recent, state.recentSince) = ([], now)
             }
             guard !state.recent.contains(key) else { return false }
@@ -78,7 +80,9 @@ extension Files {
 
     /// Waits until the pending reads are stored, for three seconds at most.
     package func flushAuditedReads() async {
-        for _ in 0..<30 where !pendingReads.isEmpty { try? await Task.sleep(for: .milliseconds(100)) }
+        for _ in 0..<30 where !pendingReads.isEmpty {
+            try? await Task.sleep(for: .milliseconds(100))
+        }
     }
 
     private func storeReads(in drive: DriveID) async {

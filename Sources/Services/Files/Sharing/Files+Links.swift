@@ -72,7 +72,9 @@ extension Files {
         }
         return LinkDescription(
             needsPassword: row.password != nil, access: ShareAccess(row),
-            expires: (guest?.actor.policy?.expiry(of: row) ?? row.expires).map { WallTime(stored: $0) }, target: target)
+            expires: (guest?.actor.policy?.expiry(of: row) ?? row.expires).map {
+                WallTime(stored: $0)
+            }, target: target)
     }
 
     private func linkedItem(_ row: LinkRow, in drive: DriveID, _ guest: Caller) async throws -> Item
@@ -113,8 +115,10 @@ extension Files {
             guard links.count < page.limit else { return try await ending(at: [finished]) }
             let drive = DriveID(rawValue: SharedWithMeDrives.drive(ofAccount: account))
             do {
+                var owner = Caller(actingAsOwnerOf: drive)
+                owner.actor.policy = caller.actor.policy
                 let found = try await sharedItems(
-                    in: drive, before: before.take(), page.limit, Caller(actingAsOwnerOf: drive))
+                    in: drive, before: before.take(), page.limit, owner)
                 let names = try await names(in: [], found.items.flatMap(\.links))
                 for shared in found.items {
                     let itemNames = [shared.info.entry.item: shared.info.name]

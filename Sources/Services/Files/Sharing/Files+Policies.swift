@@ -91,7 +91,8 @@ extension Files {
         let drive = try await authenticator.team(named: name).drive
         do {
             _ = try await change(in: drive, caller, request: caller.request) {
-                _ = try await policies(of: ItemID(drive: drive, number: WellKnownItem.root), for: caller)
+                _ = try await policies(
+                    of: ItemID(drive: drive, number: WellKnownItem.root), for: caller)
                 return try changes.map {
                     DriveOperation(action: .setPolicy(try $0.command(under: caller.actor.policy)))
                 }
@@ -110,7 +111,8 @@ extension Files {
             return try await change(in: drive, caller, request: caller.request, preparing: prepare)
         } catch let error as DriveError where error.code == .policy {
             let operations = try await concurrently(prepare()) { operation in
-                guard case .grantAccess(var grant) = operation.action, grant.principal.kind == .user,
+                guard case .grantAccess(var grant) = operation.action,
+                    grant.principal.kind == .user,
                     case .account(let grantee) = try await directory.ask(
                         .account(AccountQuery(account: grant.principal.number)))
                 else { return operation }

@@ -200,7 +200,7 @@ extension Files {
                     uploadLimit: link.uploadByteCountMax, uploadFileLimit: link.uploadFileCountMax,
                     uploadedByteCount: link.uploadedByteCount ?? 0,
                     uploadedFileCount: link.uploadedFileCount ?? 0,
- blockedBy: info.blockedBy?.settingName),
+                    blockedBy: info.blockedBy?.settingName),
                 expires: link.expires.map { WallTime(stored: $0) },
                 grantedByName: names[Principal(account: link.grantedBy)],
                 granted: WallTime(stored: link.granted))

@@ -157,7 +157,8 @@ extension CopyOrMoveExecutor {
         guard info.entry.version != nil else { return draft }
         let first = try await manifest(ManifestQuery(item: number, page: 0))
         if sourceDrive != targetDrive {
-            try files.auditRead(of: ItemID(drive: sourceDrive, number: number), version: first.version, by: caller)
+            try files.auditRead(
+                of: ItemID(drive: sourceDrive, number: number), version: first.version, by: caller)
         }
         draft.info.entry = first.info?.entry ?? info.entry
         let chunks = ChunkList.decoded(first.chunks)

@@ -45,14 +45,17 @@ extension Authenticator {
         // Only the drive knows whether it belongs to a team, and so whether this rule applies.
         if maker.policy?[.membersOnly] != nil { _ = try await self.link(code.text, maker.policy) }
         return Link(
-            code: code, row: row, actor: link, policy: maker.policy, auditsReads: maker.auditsReads == true,
- scan: maker.scan,
+            code: code, row: row, actor: link, policy: maker.policy,
+            auditsReads: maker.auditsReads == true,
+            scan: maker.scan,
             readOnlyReason: maker.readOnlyReason)
     }
 
     /// Looks up a public link. This happens for each request, so revocation takes effect at once
     /// (invariant 1).
-    func link(_ text: String, _ policy: DrivePolicy? = nil) async throws -> (PublicLinkSecret, LinkRow) {
+    func link(_ text: String, _ policy: DrivePolicy? = nil) async throws -> (
+        PublicLinkSecret, LinkRow
+    ) {
         guard let code = PublicLinkSecret(text) else { throw Self.noLink }
         let query = DriveQueryQuestion.link(LinkQuery(token: code.token))
         let answer = try await groups.query(

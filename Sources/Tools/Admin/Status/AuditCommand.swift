@@ -19,7 +19,8 @@ struct AuditCommand {
     private static let file = Key(
         optional: "file", .string, help: "Show only the file or folder with this ID.", reach: .flag)
     private static let since = Key(
-        optional: "since", .time, help: "The earliest time, such as 2h or 2027-01-31.", reach: .flag)
+        optional: "since", .time, help: "The earliest time, such as 2h or 2027-01-31.", reach: .flag
+    )
     private static let until = Key(optional: "until", .time, help: "The latest time.", reach: .flag)
     private static let clusterOnly = Key(
         flag: "cluster-only", help: "Leave out the drives. This works while a shard is down.")
@@ -95,9 +96,11 @@ struct AuditCommand {
         }
         if let id = settings[Self.file] {
             let parts = id.dropFirst(id.hasPrefix("id:") ? 3 : 0).split(separator: "-")
-            guard parts.count == 2, let drive = UInt64(parts[0], radix: 16), let item = UInt64(parts[1])
+            guard parts.count == 2, let drive = UInt64(parts[0], radix: 16),
+                let item = UInt64(parts[1])
             else {
-                throw UsageError(description: "--file: \(id) isn't an ID such as 9e3779b97f4a7c15-17")
+                throw UsageError(
+                    description: "--file: \(id) isn't an ID such as 9e3779b97f4a7c15-17")
             }
             (filter.drive, filter.item) = (drive, item)
         }
@@ -115,7 +118,8 @@ struct AuditCommand {
         var entries: [AuditLogEntry] = []
         while entries.count < countMax {
             let count = min(countMax - entries.count, 1_000)
-            let page = try await log.entries(filter, before: entries.last?.position, countMax: count)
+            let page = try await log.entries(
+                filter, before: entries.last?.position, countMax: count)
             entries += page
             if page.count < count { break }
         }

@@ -8,6 +8,7 @@ import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { countText, sizeText, timeText } from "../base/format.js";
 import { activityCharts } from "./activity-charts.js";
 import { backgroundJobs } from "./background-jobs.js";
+import { auditSection } from "./cluster-audit.js";
 import { renderClusterStatus } from "./cluster-status.js";
 import { containAccount, provisioningSection, securityAlerts } from "./security.js";
 import { table } from "./table.js";
@@ -87,6 +88,7 @@ customElements.define(
             );
             this.status.after(this.alerts.element);
             this.#load();
+            this.append(auditSection((...request) => this.host.api(...request)));
             this.#timer = setInterval(() => {
                 if (!document.hidden) this.#loadStatus();
             }, 5000);
@@ -270,7 +272,7 @@ customElements.define(
             const rows = items.map((link) => [
                 link.resource_name,
                 link.granted_by,
-                link.is_disabled ? "Disabled" : roleNames[link.permission] +
+                link.is_disabled || link.blocked_by ? "Disabled" : roleNames[link.permission] +
                     (link.has_password ? ", password protected" : ""),
                 link.expires_at ? timeText(link.expires_at) : "Never",
                 this.#removeButton(

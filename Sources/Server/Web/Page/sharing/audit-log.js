@@ -13,6 +13,7 @@ function eventText(event) {
         unshared: `stopped sharing ${item} with ${event.recipient}`,
         link_saved: `created or changed a link to ${item} (${role})`,
         link_removed: `deleted a link to ${item}`,
+        policy_changed: `changed the policy ${item}`,
         link_downloaded: `downloaded from the link to ${item}`,
         deleted: `permanently deleted ${item}`,
         version_deleted: `deleted version ${event.version} of ${item}`,

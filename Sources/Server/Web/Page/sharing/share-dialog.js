@@ -93,7 +93,7 @@ async function knownLink(item) {
     const { items } = await api("GET", `shares?resource_id=${item.file_id}`);
     return items.find((share) =>
         share.kind === "link" && share.resource_id === item.file_id && !share.is_disabled &&
-        !share.has_password && !share.expires_at && !share.download_limit &&
+        !share.has_password && !share.expires_at && !share.download_limit && !share.blocked_by &&
         share.permission === "read" && share.share_id in loadPreference("links", {})
     );
 }
@@ -144,7 +144,7 @@ async function createAndCopyLink(item, options) {
 
 // Asks for the link's settings, then creates and copies it.
 function openLinkSettings(item, oncreated) {
-    openDialog(`Create a public link to “${item.name}”`, (close) =>
+    const dialog = openDialog(`Create a public link to “${item.name}”`, (close) =>
         form(
             [
                 h("p", {}, "A public link works for anyone who has it, without signing in."),
@@ -188,6 +188,9 @@ function openLinkSettings(item, oncreated) {
             ],
             "Create and copy link",
             async ({ permission, days, password, limit, ...values }) => {
+                if (!password && dialog.querySelector("[name=password]").required) {
+                    throw { message: "Enter a password. A policy requires one." };
+                }
                 close();
                 await createAndCopyLink(item, {
                     permission,
@@ -199,6 +202,25 @@ function openLinkSettings(item, oncreated) {
                 oncreated();
             },
         ));
+    // The server enforces the policies, so the dialog works without knowing them.
+    api("GET", `policies?resource_id=${item.file_id}`)
+        .then(({ effective }) => showLinkPolicy(dialog.querySelector("form"), effective), () => {});
+}
+
+// Adapts the form for a new link to the drive's policies.
+function showLinkPolicy(linkForm, policy) {
+    const { days, password } = linkForm.elements;
+    if (policy["links.allowed"] === false || policy["sharing.members-only"]) {
+        const text = "A policy forbids public links in this drive. Share with people instead.";
+        return linkForm.replaceWith(h("p", { role: "alert" }, text));
+    }
+    password.required = Boolean(policy["links.need-password"]);
+    if (password.required) password.previousSibling.textContent = "Password (required)";
+    const seconds = policy["links.max-age"];
+    if (!seconds) return;
+    const latest = timeText(expiryAfter(seconds / 86_400));
+    days.options[0].text = `${latest} (the latest allowed)`;
+    for (const option of [...days.options]) if (option.value * 86_400 >= seconds) option.remove();
 }
 
 // MARK: People
@@ -323,6 +345,7 @@ function shareRow(share, item, isOwnDrive, onchanged) {
         isInherited && `inherited from “${share.resource_name}”`,
         share.expires_at && `expires ${timeText(share.expires_at)}`,
         share.has_password && "password protected",
+        share.blocked_by && `blocked by the policy ${share.blocked_by}`,
         share.is_disabled && "disabled",
         share.download_limit && `${share.download_count} of ${share.download_limit} downloads`,
         ...uploadNotes(share),
