@@ -39,6 +39,19 @@ import World
         await task.value
     }
 
+    @Test func `each task has its own pauses`() async {
+        let pacer = TickPacer(by: clock)
+        let task = Task { await pacer.pause(.seconds(2), whenIdle: .seconds(30)) }
+        while pacer.waitingCount == 0 { await Task.yield() }
+        clock.advance(by: .seconds(1))
+        pacer.ticked(isIdle: false)
+        clock.advance(by: .seconds(28))
+        pacer.ticked(isIdle: true)
+        #expect(pacer.waitingCount == 1)
+        pacer.ticked(isIdle: false)
+        await task.value
+    }
+
     @Test func `a cancelled task needs no tick`() async {
         let pacer = TickPacer(by: clock)
         let task = await pausedTask(of: pacer)

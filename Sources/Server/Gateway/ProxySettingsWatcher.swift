@@ -23,6 +23,7 @@ enum ProxySettingsWatcher {
                 trustedProxies: IPNetwork.list(settings[.trustedProxies].text ?? "") ?? [])
             if proxy != current { for server in servers { server.replace(proxy: proxy) } }
             current = proxy
-        } while (try? await Task.sleep(for: .milliseconds(current == nil ? 100 : 2_000))) != nil
+        } while await replicas.pause(
+            .milliseconds(current == nil ? 100 : 2_000), hasWork: current == nil)
     }
 }

@@ -68,6 +68,7 @@ final class SearchIndexing: Sendable {
                     gateways: isOn ? gateways.all : [], unreachable: gateways.unreachable,
                     own: node.node, language: settings[.searchLanguage].text ?? ""))
             hasLayout = true
-        } while (try? await Task.sleep(for: .milliseconds(hasLayout ? 2_000 : 100))) != nil
+        } while await node.replicas.pause(
+            .milliseconds(hasLayout ? 2_000 : 100), hasWork: !hasLayout)
     }
 }

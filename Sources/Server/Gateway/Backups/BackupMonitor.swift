@@ -41,14 +41,16 @@ struct BackupMonitor: Sendable {
 
     /// Runs until it is cancelled.
     func run() async {
+        var isScheduled = true
         repeat {
             guard let health = await node.backupHealth() else { continue }
+            isScheduled = health.row.destination != nil
             for (state, gauge) in states { gauge.set(state == health.state ? 1 : 0) }
             let history = health.row.history
             backedUp.set(Int((history.backup?.time ?? 0) / Self.second))
             verified.set(Int((history.verification?.time ?? 0) / Self.second))
             if health.needsOperator { await notify(last: health.row.notified) }
-        } while (try? await Task.sleep(for: .seconds(2))) != nil
+        } while await node.replicas.pause(.seconds(2), hasWork: isScheduled)
     }
 
     /// Notifies at most once a day.

@@ -58,9 +58,11 @@ actor BackupScheduler {
 
     func run() async {
         var failedLast: String?
+        var isScheduled = true
         while !isStopped {
             do {
                 if let schedule = await node.backupSchedule() {
+                    isScheduled = schedule.row.destination != nil
                     if term == nil { try await takeLease(schedule) }
                     if term != nil { try await advance(schedule) }
                 }
@@ -71,7 +73,8 @@ actor BackupScheduler {
                 }
                 failedLast = "\(error)"
             }
-            try? await Task.sleep(for: term == nil ? .seconds(1) : .milliseconds(250))
+            await node.replicas.pause(
+                term == nil ? .seconds(1) : .milliseconds(250), hasWork: isScheduled || term != nil)
         }
     }
 

@@ -45,7 +45,6 @@ package actor NodeMaintenance {
     private let environment: Environment
     private let peerCalls: PeerRPCClient
     private let renewal: CertificateRenewer
-    private let pacer = TickPacer(by: SystemClock.shared)
     private var quorums = QuorumMonitor()
     private var task: Task<Void, Never>?
     /// The cluster map that `GroupReconciler` read last.
@@ -84,7 +83,7 @@ package actor NodeMaintenance {
     /// Starts the tasks, and announces `addresses` to the other nodes.
     package func begin(_ addresses: [Endpoint]) {
         self.addresses = addresses
-        replicas.host.enter { [tasks = replicas.tasks, pacer] _ in
+        replicas.host.enter { [tasks = replicas.tasks, pacer = replicas.pacer] _ in
             tasks.assumeIsolated { $0.whenTicked = { pacer.ticked(isIdle: $0) } }
         }
         task = Task {
@@ -108,7 +107,7 @@ package actor NodeMaintenance {
     private func watchReadiness() async {
         while !Task.isCancelled {
             await checkReadiness()
-            await pacer.pause()
+            await replicas.pacer.pause()
         }
     }
 
@@ -127,7 +126,7 @@ package actor NodeMaintenance {
                     failedLast[place] = "\(error)"
                 }
             }
-            await pacer.pause()
+            await replicas.pacer.pause()
         }
     }
 

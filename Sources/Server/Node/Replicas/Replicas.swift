@@ -19,6 +19,7 @@ package final class Replicas: Sendable {
     package var host: ReplicaHost { client.host }
     /// Reports changes to drives.
     package let watch: DriveChangeNotifier
+    let pacer = TickPacer(by: SystemClock.shared)
     private let waiting: PendingCalls
     private let store: LastOpenedStore
 
@@ -178,6 +179,19 @@ package final class Replicas: Sendable {
     /// index before it reads, and reads again only once the index has changed.
     package var controlIndex: UInt64? {
         get async { await look { $0.status(of: StateMachineFactory.control)?.applied.rawValue } }
+    }
+
+    /// Pauses a task that follows the cluster's state, for at least `interval`. Any change keeps
+    /// the node awake for seconds, so the pause is longer on an idle node, unless the task `hasWork`.
+    /// Returns false if the task is cancelled.
+    @discardableResult
+    package func pause(_ interval: Duration, hasWork: Bool = false) async -> Bool {
+        if hasWork {
+            try? await Task.sleep(for: interval)
+        } else {
+            await pacer.pause(interval, whenIdle: max(interval, .seconds(30)))
+        }
+        return !Task.isCancelled
     }
 
     /// Runs `body` on the executor of the `ReplicaHost`.

@@ -6,12 +6,19 @@ package import World
 /// An idle host ticks rarely, and the tasks then run less often. Any change of a group or a
 /// connection wakes the host, so the tasks notice it as soon as on a busy node.
 package final class TickPacer: Sendable {
-    private struct State {
-        var numberLast: UInt64 = 0
-        var waiters: [(number: UInt64, since: Instant, task: CheckedContinuation<Void, Never>)] = []
+    private struct Waiter {
+        let number: UInt64
+        let dueWhenAwake: Instant
+        let dueWhenIdle: Instant
+        let task: CheckedContinuation<Void, Never>
     }
 
-    /// The shortest pauses. A pause lasts until the first tick after that time.
+    private struct State {
+        var numberLast: UInt64 = 0
+        var waiters: [Waiter] = []
+    }
+
+    /// The default pauses. A pause lasts until the first tick after that time.
     package static let pauseWhenAwake = Duration.milliseconds(150)
     package static let pauseWhenIdle = Duration.milliseconds(500)
 
@@ -23,31 +30,36 @@ package final class TickPacer: Sendable {
     package var waitingCount: Int { state.withLock { $0.waiters.count } }
 
     /// Waits for the task's next turn, or until the task is cancelled.
-    package func pause() async {
-        let since = clock.now()
+    package func pause(
+        _ whenAwake: Duration = pauseWhenAwake, whenIdle: Duration = pauseWhenIdle
+    ) async {
+        let now = clock.now()
         let number = state.withLock { state in
             state.numberLast += 1
             return state.numberLast
         }
         await withTaskCancellationHandler {
             await withCheckedContinuation { task in
-                state.withLock { $0.waiters.append((number, since, task)) }
-                if Task.isCancelled { resume { other, _ in other == number } }
+                let waiter = Waiter(
+                    number: number, dueWhenAwake: now + whenAwake, dueWhenIdle: now + whenIdle,
+                    task: task)
+                state.withLock { $0.waiters.append(waiter) }
+                if Task.isCancelled { resume { $0.number == number } }
             }
         } onCancel: {
-            resume { other, _ in other == number }
+            resume { $0.number == number }
         }
     }
 
     package func ticked(isIdle: Bool) {
-        let (now, pause) = (clock.now(), isIdle ? Self.pauseWhenIdle : Self.pauseWhenAwake)
-        resume { _, since in now - since >= pause }
+        let now = clock.now()
+        resume { (isIdle ? $0.dueWhenIdle : $0.dueWhenAwake) <= now }
     }
 
-    private func resume(where isDue: (UInt64, Instant) -> Bool) {
+    private func resume(where isDue: (Waiter) -> Bool) {
         let due = state.withLock { state in
-            let due = state.waiters.filter { isDue($0.number, $0.since) }
-            state.waiters.removeAll { isDue($0.number, $0.since) }
+            let due = state.waiters.filter(isDue)
+            state.waiters.removeAll(where: isDue)
             return due
         }
         for waiter in due { waiter.task.resume() }
