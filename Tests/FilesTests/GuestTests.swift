@@ -26,12 +26,15 @@ import VirtualWorld
         }
     }
 
-    private func admit(_ code: String, token: String? = nil) throws -> Caller {
+    private func admit(_ code: String, token: String? = nil, firstRead: FirstRead? = nil) throws
+        -> Caller
+    {
         try node.run { [authenticator] _ in
             var credentials = Credentials(from: "192.0.2.1")
             (credentials.link, credentials.token) = ((code, nil), token)
             return try await authenticator.admit(
-                credentials, needing: AuthRequirement([.link, .session], writes: false))
+                credentials, needing: AuthRequirement([.link, .session], writes: false),
+                firstRead: firstRead)
         }
     }
 
@@ -42,6 +45,17 @@ import VirtualWorld
             .setAccountStatus(SetAccountStatus(account: anna.account.rawValue, status: .disabled)))
         node.simulator.run(for: .seconds(2))
         #expect(throws: Authenticator.noLink) { try admit(code) }
+    }
+
+    @Test func `a popular link saves a barrier, and still ends with its creator at once`() throws {
+        let code = try link().code
+        func savesBarrier() throws -> Bool {
+            try admit(code, firstRead: .drive(anna.drive)).takeReadPoint(for: anna.drive) != nil
+        }
+        #expect(try [savesBarrier(), savesBarrier()] == [false, true])
+        try node.command(
+            .setAccountStatus(SetAccountStatus(account: anna.account.rawValue, status: .disabled)))
+        for _ in 0..<2 { #expect(throws: Authenticator.noLink) { try savesBarrier() } }
     }
 
     @Test func `guesses at a link's password are limited across all networks`() throws {

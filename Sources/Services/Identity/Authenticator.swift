@@ -43,6 +43,7 @@ package final class Authenticator: Sendable {
     let throttle: PasswordGuessThrottle
     let rateLimiter: RequestRateLimiter
     let tokens = TokenCache()
+    let linkCreators = LinkCreatorCache()
     private let knownFormatVersion = Atomic<UInt32>(0)
     private let cachedSealer = Mutex<TokenEncryptor?>(nil)
 

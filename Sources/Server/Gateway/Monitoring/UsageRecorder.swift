@@ -23,15 +23,16 @@ actor UsageRecorder {
     func run() async {
         var last = ContinuousClock.now
         var (schedule, index) = (nil as ClusterUsageAnswer?, nil as UInt64?)
-        while (try? await Task.sleep(for: .seconds(2))) != nil {
+        var interval = Self.intervalMax
+        while await node.replicas.pause(.seconds(2), hasWork: interval < Self.intervalMax) {
             if case let current = await node.replicas.controlIndex,
                 current != index || schedule == nil
             {
                 (schedule, index) = (await node.usageSchedule(), current)
             }
-            guard let schedule,
-                ContinuousClock.now - last >= min(.nanoseconds(schedule.interval), Self.intervalMax)
-            else { continue }
+            guard let schedule else { continue }
+            interval = min(.nanoseconds(schedule.interval), Self.intervalMax)
+            guard ContinuousClock.now - last >= interval else { continue }
             await storeDownloads()
             if await node.leadsControlGroup, await node.replicas.client.timeAgreed() >= schedule.due
             {

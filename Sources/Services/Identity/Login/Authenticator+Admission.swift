@@ -113,10 +113,11 @@ extension Authenticator {
         guard accepted.contains(.link) else {
             throw ServiceError(.forbidden, "forbidden", "a link gives access to its files only")
         }
-        let (code, row) = try await link(text)
-        guard let link = try await link(code, row, key: key) else {
+        let found = try await link(text, key: key, firstRead: firstRead)
+        guard let link = found.link else {
             throw ServiceError(.unauthenticated, "link_password", "this link asks for a password")
         }
+        let (code, row) = (link.code, link.row)
         // Authenticate the account as well, since it may have more rights than the public link
         // gives. A stale session cookie doesn't stop the link from working.
         let user = try await user(with: credentials)
@@ -127,6 +128,7 @@ extension Authenticator {
             caller = user
         } else {
             caller.credential = code.text
+            caller.earlyBarrier = found.barrier
         }
         caller.actor.link = link.actor
         (caller.actor.policy, caller.auditsReads) = (link.policy, link.auditsReads)

@@ -2,6 +2,7 @@ internal import KeyValue
 internal import Accounts
 internal import Cluster
 internal import Control
+internal import Replication
 package import Schema
 internal import World
 
@@ -27,13 +28,17 @@ extension Authenticator {
 
     /// Authenticates a public link. Returns nil if the link has a password and the request lacks
     /// the key that entering the password yields.
-    func link(_ code: PublicLinkSecret, _ row: LinkRow, key: String?) async throws -> Link? {
+    func link(_ code: PublicLinkSecret, _ row: LinkRow, key: String?, creator: AccountAnswer? = nil)
+        async throws -> Link?
+    {
         var link = ActorLink(token: code.token)
         if let password = row.password {
             guard key == code.key(forPassword: password) else { return nil }
             link.password = password
         }
-        guard let maker = try await account(AccountQuery(account: row.grantedBy)),
+        var maker = creator
+        if maker == nil { maker = try await account(AccountQuery(account: row.grantedBy)) }
+        guard let maker,
             maker.account.row.status == .active, maker.areLinksForbidden != true,
             maker.policy?.rule(blocking: row, at: now) == nil
         else { throw Self.noLink }
@@ -53,13 +58,16 @@ extension Authenticator {
 
     /// Looks up a public link. This happens for each request, so revocation takes effect at once
     /// (invariant 1).
-    func link(_ text: String, _ policy: DrivePolicy? = nil) async throws -> (
-        PublicLinkSecret, LinkRow
-    ) {
+    func link(_ text: String, _ policy: DrivePolicy? = nil, after point: ReadPoint? = nil)
+        async throws -> (
+            PublicLinkSecret, LinkRow
+        )
+    {
         guard let code = PublicLinkSecret(text) else { throw Self.noLink }
         let query = DriveQueryQuestion.link(LinkQuery(token: code.token))
         let answer = try await groups.query(
-            drive: code.drive, by: Schema.Actor(user: 0, policy: policy), query, until: deadline)
+            drive: code.drive, by: Schema.Actor(user: 0, policy: policy), query, after: point,
+            until: deadline)
         guard case .link(let found) = answer else { throw Self.noLink }
         // Invariant 4: refuse a link that has reached its download limit. The drive has already
         // refused disabled and expired links.
@@ -71,6 +79,30 @@ extension Authenticator {
                 "the link has reached its download limit; ask whoever sent it for another one")
         }
         return (code, found.link)
+    }
+
+    /// Authenticates the link of a request. A request that reads the link's drive needs only one
+    /// round trip, for the barriers of both groups, while the link's creator is cached.
+    func link(_ text: String, key: String?, firstRead: FirstRead?) async throws
+        -> (link: Link?, barrier: EarlyBarrier?)
+    {
+        let known = linkCreators.contents
+        guard case .drive(let drive) = firstRead, PublicLinkSecret(text)?.drive == drive.rawValue,
+            let points = await directory.passBarriers(including: drive),
+            let control = points.control
+        else {
+            let (code, row) = try await link(text)
+            return (try await link(code, row, key: key), nil)
+        }
+        let (code, row) = try await link(text, after: points.shard)
+        // As with tokens, the shard's barrier counts only with rights that are older than it.
+        if known.version == control.version, let creator = known.accounts[row.grantedBy] {
+            let barrier = points.shard.map { EarlyBarrier($0, of: drive) }
+            return (try await link(code, row, key: key, creator: creator), barrier)
+        }
+        let creator = try await account(AccountQuery(account: row.grantedBy), after: control)
+        if let creator { linkCreators.add(creator, at: control.version) }
+        return (try await link(code, row, key: key, creator: creator), nil)
     }
 
     /// Looks up a public link for its landing page. The returned `guest` is nil until the link's
