@@ -177,6 +177,7 @@ package struct Model {
         case .recordReview, .changeBackupSchedule: throw Refusal(.malformed)  // never sent here
         case .createClusterKey(let command): create(command)
         case .changeAlerts, .containAccount, .provision: throw Refusal(.malformed)  // never sent here
+        case .changeLogins: throw Refusal(.malformed)  // never sent here
         case .raiseVersion(let command): try raise(command)
         case .recordUsage: throw Refusal(.malformed)  // never sent here
         case .putSetting(let command): try put(command)

@@ -97,6 +97,8 @@ import Testing
             .accountContained, .administratorProtected,
             .malformed, .noCluster, .forbidden, .lastCertificate, .nodeRemoved, .roleMissing,
             .shardTooSmall, .tokenUsedUp, .tooManyNodes, .requestReused, .readLimit,
+            .challengeUsed, .ssoRequired, .identityTaken, .otherIdentity, .noPasskey,
+            .tooManyPasskeys,
         ]
         var done: Set<String> = []
         var errors: Set<ControlErrorCode> = []

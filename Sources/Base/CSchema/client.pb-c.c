@@ -599,7 +599,7 @@ const ProtobufCMessageDescriptor cairn__client_requests__descriptor =
   (ProtobufCMessageInit) cairn__client_requests__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[23] =
+static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[24] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -877,8 +877,20 @@ static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[2
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    600,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ClientRequest, body_case),
+    offsetof(Cairn__ClientRequest, check_provider),
+    &cairn__client_check_provider__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__client_request__number_ranges[6 + 1] =
+static const ProtobufCIntRange cairn__client_request__number_ranges[7 + 1] =
 {
   { 1, 0 },
   { 20, 9 },
@@ -886,17 +898,18 @@ static const ProtobufCIntRange cairn__client_request__number_ranges[6 + 1] =
   { 65, 20 },
   { 110, 21 },
   { 430, 22 },
-  { 0, 23 }
+  { 600, 23 },
+  { 0, 24 }
 };
 const ProtobufCMessageDescriptor cairn__client_request__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClientRequest),
-  23,
+  24,
   cairn__client_request__field_descriptors,
   NULL, /* CODE_SIZE */
-  6,  cairn__client_request__number_ranges,
+  7,  cairn__client_request__number_ranges,
   (ProtobufCMessageInit) cairn__client_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -367,7 +367,7 @@ void   cairn__control_error__init
   static const Cairn__ControlError init_value = CAIRN__CONTROL_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[63] =
+static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[64] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1079,6 +1079,18 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    600,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, change_logins),
+    &cairn__change_logins__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     620,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1126,7 +1138,7 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__control_command__number_ranges[8 + 1] =
+static const ProtobufCIntRange cairn__control_command__number_ranges[9 + 1] =
 {
   { 1, 0 },
   { 60, 50 },
@@ -1134,19 +1146,20 @@ static const ProtobufCIntRange cairn__control_command__number_ranges[8 + 1] =
   { 100, 53 },
   { 110, 56 },
   { 500, 57 },
-  { 620, 59 },
-  { 640, 62 },
-  { 0, 63 }
+  { 600, 59 },
+  { 620, 60 },
+  { 640, 63 },
+  { 0, 64 }
 };
 const ProtobufCMessageDescriptor cairn__control_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlCommand),
-  63,
+  64,
   cairn__control_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  8,  cairn__control_command__number_ranges,
+  9,  cairn__control_command__number_ranges,
   (ProtobufCMessageInit) cairn__control_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4528,7 +4541,7 @@ const ProtobufCMessageDescriptor cairn__control_error__descriptor =
   (ProtobufCMessageInit) cairn__control_error__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[90] =
+static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[96] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4618,20 +4631,26 @@ static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number
   { NULL, NULL, 100 }, /* CODE_SIZE */
   { NULL, NULL, 110 }, /* CODE_SIZE */
   { NULL, NULL, 500 }, /* CODE_SIZE */
+  { NULL, NULL, 600 }, /* CODE_SIZE */
+  { NULL, NULL, 601 }, /* CODE_SIZE */
+  { NULL, NULL, 602 }, /* CODE_SIZE */
+  { NULL, NULL, 603 }, /* CODE_SIZE */
+  { NULL, NULL, 604 }, /* CODE_SIZE */
+  { NULL, NULL, 605 }, /* CODE_SIZE */
   { NULL, NULL, 620 }, /* CODE_SIZE */
   { NULL, NULL, 621 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__control_error_code__value_ranges[] = {
-{1, 0},{100, 85},{110, 86},{500, 87},{620, 88},{0, 90}
+{1, 0},{100, 85},{110, 86},{500, 87},{600, 88},{620, 94},{0, 96}
 };
 const ProtobufCEnumDescriptor cairn__control_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  90,
+  96,
   cairn__control_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  5,
+  6,
   cairn__control_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

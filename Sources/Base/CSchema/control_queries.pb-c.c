@@ -343,7 +343,7 @@ void   cairn__control_due_answer__init
   static const Cairn__ControlDueAnswer init_value = CAIRN__CONTROL_DUE_ANSWER__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[29] =
+static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[30] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -647,6 +647,18 @@ static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[29
   },
   {
     NULL, /* CODE_SIZE */
+    600,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQuery, question_case),
+    offsetof(Cairn__ControlQuery, identity_provider),
+    &cairn__identity_provider_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     620,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -694,29 +706,30 @@ static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[29
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__control_query__number_ranges[6 + 1] =
+static const ProtobufCIntRange cairn__control_query__number_ranges[7 + 1] =
 {
   { 1, 0 },
   { 30, 22 },
   { 100, 23 },
   { 110, 24 },
-  { 620, 25 },
-  { 640, 27 },
-  { 0, 29 }
+  { 600, 25 },
+  { 620, 26 },
+  { 640, 28 },
+  { 0, 30 }
 };
 const ProtobufCMessageDescriptor cairn__control_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQuery),
-  29,
+  30,
   cairn__control_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  6,  cairn__control_query__number_ranges,
+  7,  cairn__control_query__number_ranges,
   (ProtobufCMessageInit) cairn__control_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[26] =
+static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[27] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -984,6 +997,18 @@ static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descrip
   },
   {
     NULL, /* CODE_SIZE */
+    600,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQueryAnswer, answer_case),
+    offsetof(Cairn__ControlQueryAnswer, identity_provider),
+    &cairn__identity_provider_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     620,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1031,25 +1056,26 @@ static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descrip
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__control_query_answer__number_ranges[6 + 1] =
+static const ProtobufCIntRange cairn__control_query_answer__number_ranges[7 + 1] =
 {
   { 1, 0 },
   { 30, 19 },
   { 100, 20 },
   { 110, 21 },
-  { 620, 22 },
-  { 640, 24 },
-  { 0, 26 }
+  { 600, 22 },
+  { 620, 23 },
+  { 640, 25 },
+  { 0, 27 }
 };
 const ProtobufCMessageDescriptor cairn__control_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQueryAnswer),
-  26,
+  27,
   cairn__control_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  6,  cairn__control_query_answer__number_ranges,
+  7,  cairn__control_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__control_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

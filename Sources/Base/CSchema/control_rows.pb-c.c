@@ -1704,7 +1704,7 @@ const ProtobufCMessageDescriptor cairn__placement_change_row__descriptor =
   (ProtobufCMessageInit) cairn__placement_change_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[11] =
+static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[12] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1828,6 +1828,18 @@ static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[11] 
   },
   {
     NULL, /* CODE_SIZE */
+    600,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AccountRow, identity),
+    &cairn__external_identity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     620,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1839,22 +1851,23 @@ static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[11] 
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__account_row__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__account_row__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 500, 9 },
-  { 620, 10 },
-  { 0, 11 }
+  { 600, 10 },
+  { 620, 11 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor cairn__account_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__AccountRow),
-  11,
+  12,
   cairn__account_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__account_row__number_ranges,
+  4,  cairn__account_row__number_ranges,
   (ProtobufCMessageInit) cairn__account_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1902,7 +1915,7 @@ const ProtobufCMessageDescriptor cairn__team_mark__descriptor =
   (ProtobufCMessageInit) cairn__team_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__account_token_row__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__account_token_row__field_descriptors[12] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2000,22 +2013,71 @@ static const ProtobufCFieldDescriptor cairn__account_token_row__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    600,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AccountTokenRow, refresh),
+    &cairn__session_refresh__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    601,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Cairn__AccountTokenRow, has_method),
+    offsetof(Cairn__AccountTokenRow, method),
+    &cairn__login_method__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    602,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__AccountTokenRow, n_logout_keys),
+    offsetof(Cairn__AccountTokenRow, logout_keys),
+    &cairn__logout_key__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    603,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__AccountTokenRow, has_confirmed),
+    offsetof(Cairn__AccountTokenRow, confirmed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__account_token_row__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__account_token_row__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 70, 7 },
-  { 0, 8 }
+  { 600, 8 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor cairn__account_token_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__AccountTokenRow),
-  8,
+  12,
   cairn__account_token_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__account_token_row__number_ranges,
+  3,  cairn__account_token_row__number_ranges,
   (ProtobufCMessageInit) cairn__account_token_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2175,7 +2237,7 @@ const ProtobufCMessageDescriptor cairn__second_factor__descriptor =
   (ProtobufCMessageInit) cairn__second_factor__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__credentials_row__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__credentials_row__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2201,21 +2263,46 @@ static const ProtobufCFieldDescriptor cairn__credentials_row__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    600,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__CredentialsRow, n_passkeys),
+    offsetof(Cairn__CredentialsRow, passkeys),
+    &cairn__passkey__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    601,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__CredentialsRow, n_claimed_groups),
+    offsetof(Cairn__CredentialsRow, claimed_groups),
+    &cairn__claimed_group__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__credentials_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__credentials_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 600, 2 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__credentials_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CredentialsRow),
-  2,
+  4,
   cairn__credentials_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__credentials_row__number_ranges,
+  2,  cairn__credentials_row__number_ranges,
   (ProtobufCMessageInit) cairn__credentials_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2860,7 +2947,7 @@ const ProtobufCEnumDescriptor cairn__account_token_kind__descriptor =
   cairn__account_token_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[53] =
+static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[61] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -2912,21 +2999,29 @@ static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[53] =
   { NULL, NULL, 500 }, /* CODE_SIZE */
   { NULL, NULL, 501 }, /* CODE_SIZE */
   { NULL, NULL, 502 }, /* CODE_SIZE */
+  { NULL, NULL, 600 }, /* CODE_SIZE */
+  { NULL, NULL, 601 }, /* CODE_SIZE */
+  { NULL, NULL, 602 }, /* CODE_SIZE */
+  { NULL, NULL, 603 }, /* CODE_SIZE */
+  { NULL, NULL, 604 }, /* CODE_SIZE */
+  { NULL, NULL, 605 }, /* CODE_SIZE */
+  { NULL, NULL, 606 }, /* CODE_SIZE */
+  { NULL, NULL, 607 }, /* CODE_SIZE */
   { NULL, NULL, 620 }, /* CODE_SIZE */
   { NULL, NULL, 621 }, /* CODE_SIZE */
   { NULL, NULL, 622 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__audit_kind__value_ranges[] = {
-{1, 0},{60, 43},{110, 45},{500, 47},{620, 50},{0, 53}
+{1, 0},{60, 43},{110, 45},{500, 47},{600, 50},{620, 58},{0, 61}
 };
 const ProtobufCEnumDescriptor cairn__audit_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  53,
+  61,
   cairn__audit_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  5,
+  6,
   cairn__audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -5212,7 +5212,7 @@ const ProtobufCEnumDescriptor cairn__notice_kind__descriptor =
   cairn__notice_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__security_event__enum_values_by_number[8] =
+static const ProtobufCEnumValue cairn__security_event__enum_values_by_number[10] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -5221,19 +5221,21 @@ static const ProtobufCEnumValue cairn__security_event__enum_values_by_number[8] 
   { NULL, NULL, 5 }, /* CODE_SIZE */
   { NULL, NULL, 110 }, /* CODE_SIZE */
   { NULL, NULL, 500 }, /* CODE_SIZE */
+  { NULL, NULL, 600 }, /* CODE_SIZE */
+  { NULL, NULL, 601 }, /* CODE_SIZE */
   { NULL, NULL, 620 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__security_event__value_ranges[] = {
-{1, 0},{110, 5},{500, 6},{620, 7},{0, 8}
+{1, 0},{110, 5},{500, 6},{600, 7},{620, 9},{0, 10}
 };
 const ProtobufCEnumDescriptor cairn__security_event__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  8,
+  10,
   cairn__security_event__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  4,
+  5,
   cairn__security_event__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

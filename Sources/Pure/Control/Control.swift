@@ -168,6 +168,7 @@ extension Transaction {
         case .useRecoveryCode(let command): try useRecoveryCode(command)
         case .revokeSessions(let command): try revokeSessions(command)
         case .recordLogin(let command): try recordLogin(command)
+        case .changeLogins(let command): try changeLogins(command)
         case .createAccountToken(let command): try createAccountToken(command)
         case .revokeAccountToken(let command): try revokeAccountToken(command)
         case .setPushSubscription(let command): try setPushSubscription(command)
@@ -212,6 +213,8 @@ extension Transaction {
         case .accounts(let query): .accounts(try accounts(query))
         case .account(let query): .account(try account(query))
         case .credentials(let query): .credentials(try credentials(query))
+        case .identityProvider:
+            .identityProvider(IdentityProviderAnswer(provider: try identityProvider()))
         case .accountTokens(let query): .accountTokens(try accountTokens(query))
         case .groups(let query): .groups(try groups(query))
         case .group(let query): .groups(try group(query))

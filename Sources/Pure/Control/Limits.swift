@@ -78,6 +78,8 @@ package struct ControlLimits: Sendable {
     /// The maximum number of recovery codes per account. Exceeding the limit fails with
     /// `recoveryCodesMalformed`.
     package static let recoveryCodeCountMax = 20
+    /// The maximum number of passkeys per account. Exceeding the limit fails with `tooManyPasskeys`.
+    package static let passkeyCountMax = 20
     /// The maximum number of user groups. Exceeding the limit fails with `tooManyGroups`.
     package var groupCountMax: UInt32 = 100_000
     /// The maximum number of accounts in a user group. One command must be able to remove a group

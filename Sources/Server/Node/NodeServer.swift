@@ -201,6 +201,7 @@ package final class NodeServer: Sendable {
 
     package var jobs: JobReports { native.jobs }
     package var mail: GatewayAccess<ClientMail> { native.mail }
+    package var identityProvider: GatewayAccess<ClientCheckProvider> { native.identityProvider }
     package var backups: GatewayAccess<ClientTestBackups> { native.backups }
 
     /// The HTTP address of each gateway in the cluster.

@@ -75,6 +75,9 @@ extension ControlError: ServiceErrorConvertible {
             .forbidden
         case .requestReused: .keyReused
         case .accountContained, .administratorProtected: .forbidden
+        case .noPasskey: .notFound
+        case .identityTaken: .conflict
+        case .challengeUsed, .ssoRequired, .otherIdentity, .tooManyPasskeys: .forbidden
         case .noCluster: .unavailable
         default: .invalid
         }

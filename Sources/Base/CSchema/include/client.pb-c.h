@@ -19,6 +19,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "consensus.pb-c.h"
 #include "control_rows.pb-c.h"
 #include "failure.pb-c.h"
+#include "login_commands.pb-c.h"
 #include "storage.pb-c.h"
 
 typedef struct Cairn__ClientHello Cairn__ClientHello;
@@ -219,7 +220,8 @@ typedef enum {
   CAIRN__CLIENT_REQUEST__BODY_SKIP_ENTRY = 40,
   CAIRN__CLIENT_REQUEST__BODY_SEARCH_INDEXES = 430,
   CAIRN__CLIENT_REQUEST__BODY_MAIL = 65,
-  CAIRN__CLIENT_REQUEST__BODY_TEST_BACKUPS = 110
+  CAIRN__CLIENT_REQUEST__BODY_TEST_BACKUPS = 110,
+  CAIRN__CLIENT_REQUEST__BODY_CHECK_PROVIDER = 600
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CLIENT_REQUEST__BODY__CASE)
 } Cairn__ClientRequest__BodyCase;
 
@@ -254,6 +256,7 @@ struct  Cairn__ClientRequest
     Cairn__ClientSearchIndexes *search_indexes;
     Cairn__ClientMail *mail;
     Cairn__ClientTestBackups *test_backups;
+    Cairn__ClientCheckProvider *check_provider;
   };
 };
 #define CAIRN__CLIENT_REQUEST__INIT \

@@ -18,6 +18,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "backup_schedule.pb-c.h"
 #include "control_commands.pb-c.h"
 #include "control_rows.pb-c.h"
+#include "login_commands.pb-c.h"
 #include "policies.pb-c.h"
 #include "provisioning.pb-c.h"
 #include "scan.pb-c.h"
@@ -115,7 +116,8 @@ typedef enum {
   CAIRN__CONTROL_QUERY__QUESTION_ACCOUNT_TOKENS = 22,
   CAIRN__CONTROL_QUERY__QUESTION_REQUEST = 30,
   CAIRN__CONTROL_QUERY__QUESTION_CLUSTER_KEY = 100,
-  CAIRN__CONTROL_QUERY__QUESTION_BACKUP_SCHEDULE = 110
+  CAIRN__CONTROL_QUERY__QUESTION_BACKUP_SCHEDULE = 110,
+  CAIRN__CONTROL_QUERY__QUESTION_IDENTITY_PROVIDER = 600
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CONTROL_QUERY__QUESTION__CASE)
 } Cairn__ControlQuery__QuestionCase;
 
@@ -160,6 +162,7 @@ struct  Cairn__ControlQuery
     Cairn__ControlRequestQuery *request;
     Cairn__ClusterKeyQuery *cluster_key;
     Cairn__BackupScheduleQuery *backup_schedule;
+    Cairn__IdentityProviderQuery *identity_provider;
   };
 };
 #define CAIRN__CONTROL_QUERY__INIT \
@@ -194,7 +197,8 @@ typedef enum {
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_ACCOUNT_TOKENS = 19,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_REQUEST = 30,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_CLUSTER_KEY = 100,
-  CAIRN__CONTROL_QUERY_ANSWER__ANSWER_BACKUP_SCHEDULE = 110
+  CAIRN__CONTROL_QUERY_ANSWER__ANSWER_BACKUP_SCHEDULE = 110,
+  CAIRN__CONTROL_QUERY_ANSWER__ANSWER_IDENTITY_PROVIDER = 600
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CONTROL_QUERY_ANSWER__ANSWER__CASE)
 } Cairn__ControlQueryAnswer__AnswerCase;
 
@@ -229,6 +233,7 @@ struct  Cairn__ControlQueryAnswer
     Cairn__ControlRequestAnswer *request;
     Cairn__ClusterKeyAnswer *cluster_key;
     Cairn__BackupScheduleAnswer *backup_schedule;
+    Cairn__IdentityProviderAnswer *identity_provider;
   };
 };
 #define CAIRN__CONTROL_QUERY_ANSWER__INIT \

@@ -15,6 +15,7 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "alerts.pb-c.h"
+#include "login_rows.pb-c.h"
 
 typedef struct Cairn__ClusterRow Cairn__ClusterRow;
 typedef struct Cairn__ClusterKeyRow Cairn__ClusterKeyRow;
@@ -210,7 +211,15 @@ typedef enum _Cairn__AuditKind {
   CAIRN__AUDIT_KIND__AUDIT_KIND_SCIM_TOKEN_CREATED = 621,
   CAIRN__AUDIT_KIND__AUDIT_KIND_SCIM_TOKEN_REVOKED = 622,
   CAIRN__AUDIT_KIND__AUDIT_KIND_BACKUPS_SCHEDULED = 110,
-  CAIRN__AUDIT_KIND__AUDIT_KIND_BACKUPS_OFF = 111
+  CAIRN__AUDIT_KIND__AUDIT_KIND_BACKUPS_OFF = 111,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_SSO_SET = 600,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_SSO_OFF = 601,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_SSO_LOGOUT = 602,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_IDENTITY_LINKED = 603,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_IDENTITY_UNLINKED = 604,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_PASSKEY_ADDED = 605,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_PASSKEY_REMOVED = 606,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_SESSION_TOKEN_REUSED = 607
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__AUDIT_KIND)
 } Cairn__AuditKind;
 
@@ -710,10 +719,14 @@ struct  Cairn__AccountRow
   Cairn__TeamMark *team;
   uint64_t created;
   uint64_t revision;
+  /*
+   * The user of the identity provider who logs in to this account.
+   */
+  Cairn__ExternalIdentity *identity;
 };
 #define CAIRN__ACCOUNT_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__account_row__descriptor) \
-    , NULL, NULL, NULL, CAIRN__ACCOUNT_STATUS__ACCOUNT_STATUS_ACTIVE, 0, 0, 0, 0, NULL, NULL, 0, 0 }
+    , NULL, NULL, NULL, CAIRN__ACCOUNT_STATUS__ACCOUNT_STATUS_ACTIVE, 0, 0, 0, 0, NULL, NULL, 0, 0, NULL }
 
 
 /*
@@ -770,10 +783,26 @@ struct  Cairn__AccountTokenRow
    * Where the browser of a session gets push messages, from format version 5 on.
    */
   Cairn__PushSubscription *push;
+  /*
+   * Set once a session's first token has been replaced. `hash` then only finds the row.
+   */
+  Cairn__SessionRefresh *refresh;
+  protobuf_c_boolean has_method;
+  Cairn__LoginMethod method;
+  /*
+   * At most 2 items.
+   */
+  size_t n_logout_keys;
+  Cairn__LogoutKey **logout_keys;
+  /*
+   * When the session's user last logged in again, with a passkey or at the identity provider.
+   */
+  protobuf_c_boolean has_confirmed;
+  uint64_t confirmed;
 };
 #define CAIRN__ACCOUNT_TOKEN_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__account_token_row__descriptor) \
-    , CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_SESSION, {0,NULL}, NULL, 0, 0, 0, 0, NULL, NULL }
+    , CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_SESSION, {0,NULL}, NULL, 0, 0, 0, 0, NULL, NULL, NULL, 0, CAIRN__LOGIN_METHOD__LOGIN_METHOD_PROVIDER, 0,NULL, 0, 0 }
 
 
 /*
@@ -850,10 +879,20 @@ struct  Cairn__CredentialsRow
   ProtobufCMessage base;
   Cairn__PasswordVerifier *password;
   Cairn__SecondFactor *second_factor;
+  /*
+   * At most 20 items.
+   */
+  size_t n_passkeys;
+  Cairn__Passkey **passkeys;
+  /*
+   * The groups that the identity provider named at the last login. At most 256 items.
+   */
+  size_t n_claimed_groups;
+  Cairn__ClaimedGroup **claimed_groups;
 };
 #define CAIRN__CREDENTIALS_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__credentials_row__descriptor) \
-    , NULL, NULL }
+    , NULL, NULL, 0,NULL, 0,NULL }
 
 
 /*

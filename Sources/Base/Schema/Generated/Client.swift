@@ -215,6 +215,7 @@ package enum ClientRequestBody: Equatable, Sendable {
     case searchIndexes(ClientSearchIndexes)
     case mail(ClientMail)
     case testBackups(ClientTestBackups)
+    case checkProvider(ClientCheckProvider)
 }
 
 package struct ClientRequest: Message {
@@ -278,6 +279,8 @@ package struct ClientRequest: Message {
             body = unsafe try .mail(ClientMail(Native(c.pointee.mail)))
         case 110:
             body = unsafe try .testBackups(ClientTestBackups(Native(c.pointee.test_backups)))
+        case 600:
+            body = unsafe try .checkProvider(ClientCheckProvider(Native(c.pointee.check_provider)))
         default: throw .missing(field: "ClientRequest.body")
         }
     }
@@ -360,6 +363,10 @@ package struct ClientRequest: Message {
             unsafe c.pointee.body_case = .init(rawValue: 110)
             unsafe c.pointee.test_backups = try value.fill(arena).bound(
                 to: Cairn__ClientTestBackups.self)
+        case .checkProvider(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 600)
+            unsafe c.pointee.check_provider = try value.fill(arena).bound(
+                to: Cairn__ClientCheckProvider.self)
         }
         return unsafe Native(c)
     }

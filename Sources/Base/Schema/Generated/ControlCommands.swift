@@ -94,6 +94,12 @@ package enum ControlErrorCode: UInt32, CaseIterable, Sendable {
     case noAccountToken = 84
     case tooManyAccountTokens = 85
     case requestReused = 100
+    case challengeUsed = 600
+    case ssoRequired = 601
+    case identityTaken = 602
+    case otherIdentity = 603
+    case noPasskey = 604
+    case tooManyPasskeys = 605
 }
 
 package enum ControlCommandBody: Equatable, Sendable {
@@ -156,6 +162,7 @@ package enum ControlCommandBody: Equatable, Sendable {
     case setPushSubscription(SetPushSubscription)
     case createClusterKey(CreateClusterKey)
     case changeBackupSchedule(ChangeBackupSchedule)
+    case changeLogins(ChangeLogins)
 }
 
 /// A log entry of the control group. A command that names a revision is refused if the row has
@@ -321,6 +328,8 @@ package struct ControlCommand: Message {
         case 110:
             body = unsafe try .changeBackupSchedule(
                 ChangeBackupSchedule(Native(c.pointee.change_backup_schedule)))
+        case 600:
+            body = unsafe try .changeLogins(ChangeLogins(Native(c.pointee.change_logins)))
         default: throw .missing(field: "ControlCommand.body")
         }
     }
@@ -547,6 +556,10 @@ package struct ControlCommand: Message {
             unsafe c.pointee.body_case = .init(rawValue: 110)
             unsafe c.pointee.change_backup_schedule = try value.fill(arena).bound(
                 to: Cairn__ChangeBackupSchedule.self)
+        case .changeLogins(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 600)
+            unsafe c.pointee.change_logins = try value.fill(arena).bound(
+                to: Cairn__ChangeLogins.self)
         }
         return unsafe Native(c)
     }

@@ -32,6 +32,7 @@ package enum ControlQueryQuestion: Equatable, Sendable {
     case request(ControlRequestQuery)
     case clusterKey(ClusterKeyQuery)
     case backupSchedule(BackupScheduleQuery)
+    case identityProvider(IdentityProviderQuery)
 }
 
 /// A query to the control group. Lists are paginated: a query names the last entry that the caller
@@ -110,6 +111,9 @@ package struct ControlQuery: Message {
         case 110:
             question = unsafe try .backupSchedule(
                 BackupScheduleQuery(Native(c.pointee.backup_schedule)))
+        case 600:
+            question = unsafe try .identityProvider(
+                IdentityProviderQuery(Native(c.pointee.identity_provider)))
         default: throw .missing(field: "ControlQuery.question")
         }
     }
@@ -209,6 +213,10 @@ package struct ControlQuery: Message {
             unsafe c.pointee.question_case = .init(rawValue: 110)
             unsafe c.pointee.backup_schedule = try value.fill(arena).bound(
                 to: Cairn__BackupScheduleQuery.self)
+        case .identityProvider(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 600)
+            unsafe c.pointee.identity_provider = try value.fill(arena).bound(
+                to: Cairn__IdentityProviderQuery.self)
         }
         return unsafe Native(c)
     }
@@ -241,6 +249,7 @@ package enum ControlQueryAnswerAnswer: Equatable, Sendable {
     case request(ControlRequestAnswer)
     case clusterKey(ClusterKeyAnswer)
     case backupSchedule(BackupScheduleAnswer)
+    case identityProvider(IdentityProviderAnswer)
 }
 
 package struct ControlQueryAnswer: Message {
@@ -309,6 +318,9 @@ package struct ControlQueryAnswer: Message {
         case 110:
             answer = unsafe try .backupSchedule(
                 BackupScheduleAnswer(Native(c.pointee.backup_schedule)))
+        case 600:
+            answer = unsafe try .identityProvider(
+                IdentityProviderAnswer(Native(c.pointee.identity_provider)))
         default: throw .missing(field: "ControlQueryAnswer.answer")
         }
     }
@@ -402,6 +414,10 @@ package struct ControlQueryAnswer: Message {
             unsafe c.pointee.answer_case = .init(rawValue: 110)
             unsafe c.pointee.backup_schedule = try value.fill(arena).bound(
                 to: Cairn__BackupScheduleAnswer.self)
+        case .identityProvider(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 600)
+            unsafe c.pointee.identity_provider = try value.fill(arena).bound(
+                to: Cairn__IdentityProviderAnswer.self)
         }
         return unsafe Native(c)
     }

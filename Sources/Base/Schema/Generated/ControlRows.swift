@@ -123,6 +123,14 @@ package enum AuditKind: UInt32, CaseIterable, Sendable {
     case scimTokenRevoked = 622
     case backupsScheduled = 110
     case backupsOff = 111
+    case ssoSet = 600
+    case ssoOff = 601
+    case ssoLogout = 602
+    case identityLinked = 603
+    case identityUnlinked = 604
+    case passkeyAdded = 605
+    case passkeyRemoved = 606
+    case sessionTokenReused = 607
 }
 
 /// The cluster as a whole.
@@ -997,11 +1005,14 @@ package struct AccountRow: Message {
     package var team: TeamMark?
     package var created: UInt64
     package var revision: UInt64
+    /// The user of the identity provider who logs in to this account.
+    package var identity: ExternalIdentity?
 
     package init(
         name: String, displayName: String, email: String? = nil, status: AccountStatus,
         isAdministrator: Bool, byteCountMax: UInt64? = nil, hasSecondFactor: Bool,
-        containment: Containment? = nil, team: TeamMark? = nil, created: UInt64, revision: UInt64
+        containment: Containment? = nil, team: TeamMark? = nil, created: UInt64, revision: UInt64,
+        identity: ExternalIdentity? = nil
     ) {
         self.name = name
         self.displayName = displayName
@@ -1014,6 +1025,7 @@ package struct AccountRow: Message {
         self.team = team
         self.created = created
         self.revision = revision
+        self.identity = identity
     }
 
     package static let layout = unsafe Layout(cairn__account_row__init)
@@ -1036,6 +1048,9 @@ package struct AccountRow: Message {
         team = unsafe try c.pointee.team != nil ? TeamMark(Native(c.pointee.team)) : nil
         created = unsafe c.pointee.created
         revision = unsafe c.pointee.revision
+        identity =
+            unsafe try c.pointee.identity != nil
+            ? ExternalIdentity(Native(c.pointee.identity)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1062,6 +1077,10 @@ package struct AccountRow: Message {
         }
         unsafe c.pointee.created = created
         unsafe c.pointee.revision = revision
+        if let identity {
+            unsafe c.pointee.identity = try identity.fill(arena).bound(
+                to: Cairn__ExternalIdentity.self)
+        }
         return unsafe Native(c)
     }
 }
@@ -1111,11 +1130,19 @@ package struct AccountTokenRow: Message {
     package var origin: String?
     /// Where the browser of a session gets push messages, from format version 5 on.
     package var push: PushSubscription?
+    /// Set once a session's first token has been replaced. `hash` then only finds the row.
+    package var refresh: SessionRefresh?
+    package var method: LoginMethod?
+    /// At most 2 items.
+    package var logoutKeys: [LogoutKey]
+    /// When the session's user last logged in again, with a passkey or at the identity provider.
+    package var confirmed: UInt64?
 
     package init(
         kind: AccountTokenKind, hash: FixedBytes<32>, name: String, created: UInt64,
         expires: UInt64? = nil, isReadOnly: Bool, origin: String? = nil,
-        push: PushSubscription? = nil
+        push: PushSubscription? = nil, refresh: SessionRefresh? = nil, method: LoginMethod? = nil,
+        logoutKeys: [LogoutKey] = [], confirmed: UInt64? = nil
     ) {
         self.kind = kind
         self.hash = hash
@@ -1125,6 +1152,10 @@ package struct AccountTokenRow: Message {
         self.isReadOnly = isReadOnly
         self.origin = origin
         self.push = push
+        self.refresh = refresh
+        self.method = method
+        self.logoutKeys = logoutKeys
+        self.confirmed = confirmed
     }
 
     package static let layout = unsafe Layout(cairn__account_token_row__init)
@@ -1141,6 +1172,16 @@ package struct AccountTokenRow: Message {
             unsafe try c.pointee.origin != nil
             ? readText(c.pointee.origin, max: 64, "AccountTokenRow.origin") : nil
         push = unsafe try c.pointee.push != nil ? PushSubscription(Native(c.pointee.push)) : nil
+        refresh =
+            unsafe try c.pointee.refresh != nil ? SessionRefresh(Native(c.pointee.refresh)) : nil
+        method =
+            unsafe try c.pointee.has_method != 0
+            ? readValue(c.pointee.method.rawValue, "AccountTokenRow.method") : nil
+        logoutKeys = unsafe try readList(
+            c.pointee.logout_keys, count: c.pointee.n_logout_keys, max: 2,
+            "AccountTokenRow.logout_keys"
+        ) { item throws(SchemaError) in unsafe try LogoutKey(Native(item)) }
+        confirmed = unsafe c.pointee.has_confirmed != 0 ? c.pointee.confirmed : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1159,6 +1200,21 @@ package struct AccountTokenRow: Message {
         }
         if let push {
             unsafe c.pointee.push = try push.fill(arena).bound(to: Cairn__PushSubscription.self)
+        }
+        if let refresh {
+            unsafe c.pointee.refresh = try refresh.fill(arena).bound(to: Cairn__SessionRefresh.self)
+        }
+        if let method {
+            unsafe c.pointee.has_method = 1
+            unsafe c.pointee.method = Cairn__LoginMethod(rawValue: method.rawValue)
+        }
+        unsafe (c.pointee.logout_keys, c.pointee.n_logout_keys) = try arena.list(
+            logoutKeys, max: 2, "AccountTokenRow.logout_keys"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__LogoutKey.self)
+        }
+        if let confirmed {
+            unsafe c.pointee.has_confirmed = 1
+            unsafe c.pointee.confirmed = confirmed
         }
         return unsafe Native(c)
     }
@@ -1267,10 +1323,19 @@ package struct SecondFactor: Message {
 package struct CredentialsRow: Message {
     package var password: PasswordVerifier?
     package var secondFactor: SecondFactor?
+    /// At most 20 items.
+    package var passkeys: [Passkey]
+    /// The groups that the identity provider named at the last login. At most 256 items.
+    package var claimedGroups: [ClaimedGroup]
 
-    package init(password: PasswordVerifier? = nil, secondFactor: SecondFactor? = nil) {
+    package init(
+        password: PasswordVerifier? = nil, secondFactor: SecondFactor? = nil,
+        passkeys: [Passkey] = [], claimedGroups: [ClaimedGroup] = []
+    ) {
         self.password = password
         self.secondFactor = secondFactor
+        self.passkeys = passkeys
+        self.claimedGroups = claimedGroups
     }
 
     package static let layout = unsafe Layout(cairn__credentials_row__init)
@@ -1283,6 +1348,13 @@ package struct CredentialsRow: Message {
         secondFactor =
             unsafe try c.pointee.second_factor != nil
             ? SecondFactor(Native(c.pointee.second_factor)) : nil
+        passkeys = unsafe try readList(
+            c.pointee.passkeys, count: c.pointee.n_passkeys, max: 20, "CredentialsRow.passkeys"
+        ) { item throws(SchemaError) in unsafe try Passkey(Native(item)) }
+        claimedGroups = unsafe try readList(
+            c.pointee.claimed_groups, count: c.pointee.n_claimed_groups, max: 256,
+            "CredentialsRow.claimed_groups"
+        ) { item throws(SchemaError) in unsafe try ClaimedGroup(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1294,6 +1366,14 @@ package struct CredentialsRow: Message {
         if let secondFactor {
             unsafe c.pointee.second_factor = try secondFactor.fill(arena).bound(
                 to: Cairn__SecondFactor.self)
+        }
+        unsafe (c.pointee.passkeys, c.pointee.n_passkeys) = try arena.list(
+            passkeys, max: 20, "CredentialsRow.passkeys"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__Passkey.self) }
+        unsafe (c.pointee.claimed_groups, c.pointee.n_claimed_groups) = try arena.list(
+            claimedGroups, max: 256, "CredentialsRow.claimed_groups"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ClaimedGroup.self)
         }
         return unsafe Native(c)
     }

@@ -141,6 +141,8 @@ package enum SecurityEvent: UInt32, CaseIterable, Sendable {
     case backupsOverdue = 110
     /// The notification has a security alert, from format version 6 on.
     case alert = 620
+    case passkeyAdded = 600
+    case identityLinked = 601
 }
 
 /// A drive as a whole.

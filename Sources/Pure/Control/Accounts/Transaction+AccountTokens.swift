@@ -9,7 +9,9 @@ internal import Schema
 // 3. A password or a session that has been revoked creates no token, even if the gateway checked it
 //    before the revocation.
 extension Transaction {
-    func createAccountToken(_ create: CreateAccountToken) throws(Failure) -> ControlAnswer {
+    func createAccountToken(
+        _ create: CreateAccountToken, method: LoginMethod? = nil, logoutKeys: [LogoutKey] = []
+    ) throws(Failure) -> ControlAnswer {
         let account = try account(create.account)
         guard account.status == .active else { throw refusal(.accountNotActive, create.account) }
         if create.kind == .administrator, !account.isAdministrator {
@@ -30,6 +32,7 @@ extension Transaction {
         var expires = create.expires
         if let expires, expires <= time { throw refusal(.tokenTime, value: expires, limit: time) }
         if create.kind == .session {
+            if method != .provider { try requireLocalLogin(of: account) }
             let end = time + (try number(of: .sessionTime))
             expires = min(expires ?? end, end)
         }
@@ -37,7 +40,8 @@ extension Transaction {
         try makeSpace(for: create)
         let token = AccountTokenRow(
             kind: create.kind, hash: create.hash, name: create.name, created: time,
-            expires: expires, isReadOnly: create.isReadOnly, origin: origin)
+            expires: expires, isReadOnly: create.isReadOnly, origin: origin, method: method,
+            logoutKeys: logoutKeys)
         var next = cluster.accountTokenNext ?? revision
         let number = takeUniqueNumber(from: &next, at: time)
         cluster.accountTokenNext = next
@@ -156,6 +160,10 @@ extension Transaction {
                 Pair(
                     key: ControlKeys.expiry(expires, ofAccountToken: number, of: account),
                     value: []))
+        }
+        for key in token.logoutKeys {
+            let pair = Pair(key: ControlKeys.sessions(with: key) + pairs[0].value, value: [])
+            if !pairs.contains(pair) { pairs.append(pair) }
         }
         return pairs
     }

@@ -88,6 +88,7 @@ extension Transaction {
     /// Removes a deleted account's credentials, tokens, email address and groups (invariant 4).
     func erase(_ account: inout AccountRow, _ number: UInt64) throws(Failure) {
         account.email = nil
+        account.identity = nil
         account.isAdministrator = false
         account.hasSecondFactor = false
         remove(ControlKeys.credentials(number))
@@ -133,6 +134,9 @@ extension Transaction {
         guard let account, account.status != .deleted else { return [] }
         let value = [UInt8](fixed: number)
         var pairs = [Pair(key: ControlKeys.account(named: account.name), value: value)]
+        if let identity = account.identity {
+            pairs.append(Pair(key: ControlKeys.account(with: identity), value: value))
+        }
         if let email = account.email {
             let folded = Names.lowercased(email)
             let domain = ControlKeys.accounts(ofDomain: Names.domain(of: folded))

@@ -17,6 +17,10 @@ extension Transaction {
         try check(set.password)
         var credentials = try credentials(of: set.account)
         credentials.password = set.password
+        // A reset must also lock out an intruder who has added a passkey.
+        if set.revokesTokens == true || set.password?.isTemporary == true {
+            credentials.passkeys = []
+        }
         try put(credentials, of: set.account)
         var login = try login(of: set.account)
         login.failureCount = 0

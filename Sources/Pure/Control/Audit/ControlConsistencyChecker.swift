@@ -10,7 +10,8 @@ package final class ControlConsistencyChecker {
     private static let indexes: [ControlKeys.Table] = [
         .nodeName, .nodeKey, .certificate, .tokenHash, .tokenExpiry, .moving, .accountName,
         .accountEmail, .accountDomain, .groupName, .membership, .accountTokenHash,
-        .accountTokenExpiry, .answered, .selfService, .provisionedName,
+        .accountTokenExpiry, .answered, .selfService, .accountIdentity, .logoutKey,
+        .provisionedName,
     ]
 
     package private(set) var problems: [String] = []

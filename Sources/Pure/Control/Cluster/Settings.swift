@@ -86,7 +86,8 @@ package struct Setting: Sendable {
 
     /// All settings, sorted by name.
     package static let all = [
-        lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
+        lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionGraceTime,
+        sessionTime, sessionAgeMax, auditCount,
         auditReads, auditTime, backupFullInterval, backupGrace, backupInterval, backupKeepDaily,
         backupKeepHourly, backupKeepLast, backupKeepMonthly, backupLeaseTime, backupVerifyInterval,
         readOnlyReason, clusterTitle, trustedProxies, clusterURL, costCurrency,
@@ -101,6 +102,7 @@ package struct Setting: Sendable {
         searchEnabled,
         searchLanguage, automaticShards,
         replicaCount, replicaCountPerNode, shardSettleTime, membersOnly, concurrentMovesMax,
+        ssoLocalAdministrator, ssoRequired,
         teamRestoreTime, thumbnailsInAdvance, trashTime, manualUpgrades, downloadAlertSize,
         usageInterval, versionTime,
     ]
@@ -122,7 +124,13 @@ package struct Setting: Sendable {
         "Whether every user must set up two-factor authentication.")
     static let sessionTime = Setting(
         "account.session-lifetime", .duration(60 * second...365 * day, default: 7 * day),
-        "How long a session lasts before the user must log in again.")
+        "How long a session lasts after the login or its last refresh.")
+    static let sessionGraceTime = Setting(
+        "account.session-grace-period", .duration(second...hour, default: 60 * second),
+        since: FormatVersion.teams, "How long a session's previous token works after a refresh.")
+    static let sessionAgeMax = Setting(
+        "account.session-max-age", .duration(60 * second...3_650 * day, default: 90 * day),
+        since: FormatVersion.teams, "How long after the login refreshes can keep a session alive.")
     static let auditCount = Setting(
         "audit.max-entries", .count(100...10_000_000, default: 100_000),
         "The maximum number of entries in the audit log.")
@@ -282,6 +290,14 @@ package struct Setting: Sendable {
     package static let teamRestoreTime = Setting(
         "teams.restore-time", .duration(second...3_650 * day, default: 30 * day),
         since: FormatVersion.teams, "How long a deleted team drive can be restored.")
+    package static let ssoLocalAdministrator = Setting(
+        "sso.local-administrator", .text(byteCountMax: 63, default: "admin"),
+        since: FormatVersion.teams,
+        "The administrator who can log in without single sign-on while it is required.")
+    package static let ssoRequired = Setting(
+        "sso.required", .flag(default: false), since: FormatVersion.teams,
+        "Whether users must log in through the identity provider, and not with a password or passkey."
+    )
     package static let thumbnailsInAdvance = Setting(
         "thumbnails.pregenerate", .flag(default: true), since: FormatVersion.jobs,
         "Whether images and videos get a thumbnail after their upload, and not only on request.")

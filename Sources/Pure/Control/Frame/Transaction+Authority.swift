@@ -24,6 +24,7 @@ extension Transaction {
             default: throw refusal(.forbidden, actor)
             }
         case .setPassword(let set) where set.account == actor: return
+        case .changeLogins(let change): try authorise(change, by: account)
         case .setSecondFactor(let set) where set.account == actor: return
         case .revokeSessions(let revoke) where revoke.account == actor: return
         case .revokeAccountToken(let revoke) where revoke.account == actor: return

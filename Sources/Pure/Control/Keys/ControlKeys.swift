@@ -43,6 +43,10 @@ internal import Schema
 ///   105  usage            | day | account     → UsageRow
 ///   106  cluster usage    | day               → ClusterUsageRow
 ///   110  backup schedule                      → BackupScheduleRow
+///   111  identity provider                    → IdentityProviderRow
+///   112  account identity | issuer | 0 | subject → account
+///   113  logout key       | SHA-256 | account | token → nothing
+///   114  used challenge   | expiry | id (16)  → nothing
 ///   120  alert            | kind (1) | sequence → AlertRow
 ///   121  alert log                            → AlertLogRow
 ///   122  suspect networks                     → SuspectNetworksRow
@@ -89,6 +93,10 @@ enum ControlKeys {
         case usage = 105
         case clusterUsage = 106
         case backupSchedule = 110
+        case identityProvider = 111
+        case accountIdentity = 112
+        case logoutKey = 113
+        case usedChallenge = 114
         case alert = 120
         case alertLog = 121
         case suspectNetworks = 122

@@ -190,6 +190,11 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 Task { [self] in answer(request.ticket, await mail.answer(asked)) }
                 continue
             }
+            if case .checkProvider(let asked) = request.body {
+                let provider = service.identityProvider
+                Task { [self] in answer(request.ticket, await provider.answer(asked)) }
+                continue
+            }
             if case .testBackups(let asked) = request.body {
                 let backups = service.backups
                 Task { [self] in answer(request.ticket, await backups.answer(asked)) }
@@ -291,7 +296,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 }
                 return .success(.read(read))
             case .open, .status, .report, .locate, .readChunks, .verifyChunks, .transfer, .mark,
-                .export, .page, .log, .mail, .searchIndexes, .testBackups:
+                .export, .page, .log, .mail, .checkProvider, .searchIndexes, .testBackups:
                 return .success(body)
             case .recoveryReports, .recover, .skipEntry:
                 return .failure(

@@ -40,6 +40,7 @@ package final class NativeService: Sendable {
     let metrics: NodeMetrics
     let jobs = JobReports()
     let mail = GatewayAccess<ClientMail>()
+    let identityProvider = GatewayAccess<ClientCheckProvider>()
     let backups = GatewayAccess<ClientTestBackups>()
     private let software: String
     let isReady: @Sendable () -> Bool

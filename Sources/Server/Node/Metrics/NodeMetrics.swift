@@ -161,6 +161,7 @@ package final class NodeMetrics: ReplicaMetricsSink {
             case .verifyChunks: "verify_chunks"
             case .searchIndexes: "search_indexes"
             case .mail: "mail"
+            case .checkProvider: "check_provider"
             case .testBackups: "test_backups"
             case .transfer: "transfer"
             case .join: "join"

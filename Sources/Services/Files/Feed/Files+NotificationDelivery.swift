@@ -85,6 +85,8 @@ extension NoticeRow {
         case .passwordReset: "An administrator reset your password"
         case .twoFactorEnabled: "Two-factor authentication was turned on"
         case .twoFactorDisabled: "Two-factor authentication was turned off"
+        case .passkeyAdded: "A passkey was added to your account"
+        case .identityLinked: "Your account was linked to single sign-on"
         case .tokenCreated: "The access token \"\(name ?? "")\" was created"
         case .backupsOverdue: "Backups are overdue or failing; see the Administration page"
         case .alert: "Security alert"
