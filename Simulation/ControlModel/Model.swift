@@ -210,6 +210,7 @@ package struct Model {
         case .updateAccount(let command): try update(command)
         case .setAccountStatus(let command): try setStatus(command)
         case .changeAccount(let command): try change(command)
+        case .changeHold, .eraseData: throw Refusal(.malformed)  // never sent here
         case .forgetAccount(let command): try forget(command)
         case .setPassword(let command): try set(command)
         case .setSecondFactor(let command): try set(command)

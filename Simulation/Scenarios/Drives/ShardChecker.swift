@@ -142,6 +142,7 @@ final class ShardChecker: @unchecked Sendable {
         let drive: UInt64
         switch command.body {
         case .transaction(let transaction): drive = transaction.drive
+        case .setRetention(let set): drive = set.drive
         case .createDrive(let create): drive = create.drive
         case .setQuota(let set): drive = set.drive
         case .setTeam(let set): drive = set.drive
@@ -282,6 +283,7 @@ final class ShardChecker: @unchecked Sendable {
         // No caller in the simulation deletes a drive.
         case .createDrive, .deleteDrive, .openSlots, .stepSlot, .importRows, .job, .setTeam: break
         case .setQuota(let set): model?.byteCountMax = set.byteCountMax
+        case .setRetention: break
         case .sweep:
             model?.sweep(time: time, leaving: left)
             if let difference = left.flatMap({ model?.difference(from: $0) }) {

@@ -69,6 +69,10 @@ package struct Drive: Sendable {
                 try change(set.drive, time: time, on: state, ancestors) { (drive) throws(Failure) in
                     try drive.setTeam(set)
                 }
+            case .setRetention(let set):
+                try change(set.drive, time: time, on: state, ancestors) { (drive) throws(Failure) in
+                    try drive.setRetention(set)
+                }
             case .deliver(let delivery):
                 try change(
                     delivery.drive, time: time, on: state, ancestors, even: [.unmade, .deleted]
@@ -83,7 +87,7 @@ package struct Drive: Sendable {
             case .deleteDrive(let delete):
                 try change(delete.drive, time: time, on: state, ancestors, even: .deleted) {
                     (drive) throws(Failure) in
-                    drive.deleteDrive()
+                    try drive.deleteDrive()
                 }
             case .job(let job): try run(job, time: time, on: state, ancestors)
             case .openSlots(let open): try openSlots(open, on: state, ancestors)
@@ -164,6 +168,7 @@ package struct Drive: Sendable {
         guard try transaction.bytes(at: transaction.keys.drive) == nil else {
             throw refusal(.driveExists)
         }
+        transaction.drive.retention = create.rewindTime.map { DriveRetention(time: $0) }
         try transaction.createWellKnownItems()
         try transaction.acceptEarlyDeliveries()
         return (DriveAnswer(), try transaction.finish())
@@ -533,6 +538,7 @@ extension Transaction {
         case .policy(let query): .policy(try policies(query))
         case .locks(let query): .locks(try locks(query))
         case .comments(let query): .comments(try comments(query))
+        case .records(let query): .records(try records(query))
         case .devices(let query): .devices(try devices(query))
         case .search(let query): .found(try search(query))
         case .indexChanges(let query): .indexChanges(try indexChanges(query))

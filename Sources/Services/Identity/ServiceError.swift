@@ -73,6 +73,8 @@ extension ControlError: ServiceErrorConvertible {
         case .forbidden, .accountLocked, .tooManyAccounts, .tooManyAccountTokens, .tooManyGroups,
             .tooManyMemberships, .tooManyDomains, .groupFull:
             .forbidden
+        case .noHold: .notFound
+        case .onHold, .tooManyHolds: .conflict
         case .requestReused: .keyReused
         case .accountContained, .administratorProtected: .forbidden
         case .noPasskey: .notFound

@@ -61,6 +61,14 @@ extension Transaction {
         if let isAdministrator = update.isAdministrator {
             account.isAdministrator = isAdministrator
         }
+        if let isAuditor = update.isAuditor, isAuditor != (account.isAuditor ?? false),
+            cluster.formatVersion >= FormatVersion.teams
+        {
+            account.isAuditor = isAuditor ? true : nil
+            _ = try record(
+                isAuditor ? .auditorAdded : .auditorRemoved, update.account, name: account.name)
+            beginPart()
+        }
         if let byteCountMax = update.byteCountMax { account.byteCountMax = byteCountMax }
         if update.hasDefaultQuota == true { account.byteCountMax = nil }
         try replace(before, with: account, update.account)
@@ -90,6 +98,7 @@ extension Transaction {
         account.email = nil
         account.identity = nil
         account.isAdministrator = false
+        account.isAuditor = nil
         account.hasSecondFactor = false
         remove(ControlKeys.credentials(number))
         remove(ControlKeys.login(number))
@@ -154,6 +163,7 @@ extension Transaction {
         {
             try raise(Alert(kind: .newAdministrator, time: time, account: number))
         }
+        guard account.status != .deleted || !account.isOnHold else { throw refusal(.onHold, number) }
         let wasActing = before?.isActingAdministrator ?? false
         if account.isActingAdministrator, !wasActing { cluster.administratorCount += 1 }
         if wasActing, !account.isActingAdministrator {

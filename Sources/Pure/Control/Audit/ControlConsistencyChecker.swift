@@ -43,6 +43,7 @@ package final class ControlConsistencyChecker {
         try auditMoves()
         try auditPlacement()
         try auditUsage()
+        try auditHolds()
         try auditAccounts()
         try auditGroups()
         try auditTrail()

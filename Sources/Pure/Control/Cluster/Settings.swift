@@ -98,7 +98,7 @@ package struct Setting: Sendable {
         linksAllowed, linkAgeMax, linksNeedPassword, mailCredentials, mailDelay, mailSender,
         mailInterval, mailServer,
         nodeLostTime, pushAllowsPrivate, pushEnabled, repairRate,
-        repairRateBusy, requestsOfAccount, requestsOfAddress, scanMode, scanSizeMax, scrubTime,
+        repairRateBusy, requestsOfAccount, requestsOfAddress, rewindTime, scanMode, scanSizeMax, scrubTime,
         searchEnabled,
         searchLanguage, automaticShards,
         replicaCount, replicaCountPerNode, shardSettleTime, membersOnly, concurrentMovesMax,
@@ -250,6 +250,9 @@ package struct Setting: Sendable {
     package static let requestsOfAddress = Setting(
         "requests.per-minute-address", .count(0...1_000_000, default: 0),
         "The rate limit of unauthenticated requests from each address; 0 for no limit.")
+    package static let rewindTime = Setting(
+        "rewind.time", .duration(0...365 * day, default: 7 * day), since: FormatVersion.teams,
+        "How far back folders can be rewound. Permanently deleted data stays stored for this long.")
     package static let garbageCollectionInterval = Setting(
         "gc.interval", .duration(60 * second...30 * day, default: 6 * hour),
         "The time between two garbage collection runs.")

@@ -71,6 +71,9 @@ extension ControlErrorCode {
         case .accountNotActive: "account_not_active"
         case .accountLocked: "account_locked"
         case .isTeam: "is_team"
+        case .onHold: "on_hold"
+        case .noHold: "no_hold"
+        case .tooManyHolds: "too_many_holds"
         case .lastAdministrator: "last_administrator"
         case .accountContained: "account_contained"
         case .administratorProtected: "administrator_protected"
@@ -232,6 +235,9 @@ extension ControlError: CustomStringConvertible {
         case .accountLocked:
             "\(account) is locked after too many failed logins; wait, or set a new password"
         case .isTeam: "\(account) is a team drive, not a user; manage it with `cairn team`"
+        case .onHold: "\(account) is on legal hold; an auditor has to release it first"
+        case .noHold: "the case \(name) has no such hold; list the holds"
+        case .tooManyHolds: "\(account) has \(limit) holds, the most allowed; release some"
         case .lastAdministrator:
             "\(account) is the last active administrator; add another administrator first"
         case .tooManyAccounts:

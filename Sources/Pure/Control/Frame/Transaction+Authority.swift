@@ -10,6 +10,11 @@ internal import Schema
 //    tokens, end its own sessions, and read its own row and tokens.
 extension Transaction {
     func authorise(_ command: ControlCommandBody) throws(Failure) {
+        switch command {
+        case .changeHold, .eraseData:
+            guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
+        default: break
+        }
         guard actor != 0 else { return }
         let account = try actingAccount()
         switch command {
@@ -23,6 +28,8 @@ extension Transaction {
             case .set where account.isAdministrator, .request where account.isAdministrator: return
             default: throw refusal(.forbidden, actor)
             }
+        case .changeHold: guard account.isAuditor == true else { throw refusal(.forbidden, actor) }
+        case .eraseData(let erase) where erase.step == .advance: throw refusal(.forbidden, actor)
         case .setPassword(let set) where set.account == actor: return
         case .changeLogins(let change): try authorise(change, by: account)
         case .setSecondFactor(let set) where set.account == actor: return
@@ -51,6 +58,7 @@ extension Transaction {
         guard actor != 0 else { return }
         let account = try actingAccount()
         switch question {
+        case .holds: guard account.isAuditor == true else { throw refusal(.forbidden, actor) }
         case .request: return
         case .credentials, .clusterKey: throw refusal(.forbidden, actor)
         case .account(let query) where query.token != nil: throw refusal(.forbidden, actor)

@@ -36,6 +36,7 @@ internal import Schema
 ///    29  account token    | account | token   → AccountTokenRow
 ///    30  account token hash | SHA-256         → account | token
 ///    31  account token expiry | time | account | token → nothing
+///    95  hold             | case | 0 | account → HoldRow
 ///    40  request          | actor | id (16)   → ControlRequestRow
 ///    41  answered         | time | actor | id (16) → nothing
 ///    42  cluster key                          → ClusterKeyRow
@@ -86,6 +87,7 @@ enum ControlKeys {
         case accountToken = 29
         case accountTokenHash = 30
         case accountTokenExpiry = 31
+        case hold = 95
         case request = 40
         case answered = 41
         case clusterKey = 42

@@ -46,7 +46,7 @@ extension Transaction {
             },
             domain: knownDomain, byteCountMax: item.row.byteCountMax ?? defaultQuota,
             lockedUntil: try login(of: item.account).lockedUntil,
-            drive: SharedWithMeDrives.drive(ofAccount: item.account),
+            drive: SharedWithMeDrives.drive(ofAccount: item.account), rewindTime: try rewindTime(),
             domainDrive: knownDomain.map(SharedWithMeDrives.drive(ofDomain:)),
             token: try query.token.map { (hash) throws(Failure) in try accountToken(hash).item },
             needsSecondFactor: isFactorWanted && !item.row.hasSecondFactor ? true : nil,

@@ -7,6 +7,7 @@ extension ConsistencyChecker {
     func auditContent() throws(Failure) {
         var manifests = UnorderedChecksum()
         try auditVersions(&manifests)
+        try auditRetained(&manifests)
         try auditManifests(&manifests)
         try auditMultipartUploads(&manifests)
         if manifests != UnorderedChecksum() {

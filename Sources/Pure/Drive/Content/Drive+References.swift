@@ -79,9 +79,9 @@ extension Drive {
             rowCountLeft -= 2
             start = key + [0]
             var reader = KeyReader(key[(1 + ChunkList.idByteCount)...])
-            guard let drive = reader.fixed(), let table = reader.byte(),
-                let number = reader.ordered()
-            else { continue }
+            guard let drive = reader.fixed(), let table = reader.byte() else { continue }
+            if table == DriveKeys.Table.retained.rawValue { return true }
+            guard let number = reader.ordered() else { continue }
             if table == DriveKeys.Table.version.rawValue { return true }
             let row = try Failure.rethrowing { () throws(StoreError) in
                 try state.read(DriveKeys(drive: drive).manifest(number))
@@ -100,6 +100,7 @@ extension Drive {
     /// refused. Any other reference that a command adds is a copy of one that the shard has.
     package static func chunks(in operation: ArraySlice<UInt8>) -> [UInt8] {
         switch decoded(DriveCommand.self, operation)?.body {
+        case .setRetention: []
         case .transaction(let transaction): ids(in: transaction)
         case .importRows(let piece): piece.rows.flatMap { ids(in: $0) }
         case .createDrive, .sweep, .setQuota, .setTeam, .deliver, .clear, .deleteDrive, .openSlots,
@@ -114,6 +115,7 @@ extension Drive {
         guard let value = row.value else { return [] }
         switch DriveKeys.RowLocation(row.key)?.table {
         case .version: return ids(in: decoded(VersionRow.self, value)?.chunks ?? [])
+        case .retained: return ids(in: decoded(RetainedRow.self, value)?.version?.chunks ?? [])
         case .part: return ids(in: decoded(PartRow.self, value)?.chunks ?? [])
         case .page: return ids(in: decoded(ManifestPage.self, value)?.chunks ?? [])
         default: return []

@@ -76,7 +76,7 @@ extension Transaction {
         try scan(prefix) { (rest, _) throws(Failure) in
             var reader = KeyReader(rest)
             switch reader.byte().flatMap({ DriveKeys.Table(rawValue: $0) }) {
-            case .version: isHeld = true
+            case .version, .retained: isHeld = true
             case .page:
                 guard let number = reader.ordered() else { throw damaged("a reference", prefix) }
                 isHeld = try manifest(number).versionCount > 0

@@ -115,6 +115,7 @@ extension Transaction {
     /// shared bytes with them (invariant 2).
     func recharge(_ file: UInt64, afterRemoving removed: [UInt64]) throws(Failure) {
         guard let first = removed.min(), let last = removed.max() else { return }
+        let used = drive.byteCountUsed
         // Only the versions whose comparison reaches back to a removed one can change. They form
         // runs of consecutive versions.
         var run: [StoredVersion] = []
@@ -131,6 +132,7 @@ extension Transaction {
             }
         }
         try recharge(file, consecutive: run)
+        try discountRetained(removed, of: file, by: max(used, drive.byteCountUsed) - used)
     }
 
     private func recharge(_ file: UInt64, consecutive later: [StoredVersion]) throws(Failure) {

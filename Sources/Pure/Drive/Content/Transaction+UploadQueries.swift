@@ -153,7 +153,7 @@ extension Transaction {
             case .page:
                 guard let number = reader.ordered() else { throw damaged("a reference", prefix) }
                 let manifest = try manifest(number)
-                isSaved = manifest.versionCount > 0
+                isSaved = manifest.versionCount > manifest.retainedCount ?? 0
                 // A manifest doesn't list its versions, so a single chunk may be a blocked file.
                 if isSaved, mayBeBlocked, manifest.pageCount == 1 {
                     isSaved = try page(0, of: number).count > 1

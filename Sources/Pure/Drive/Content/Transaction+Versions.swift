@@ -34,20 +34,30 @@ extension Transaction {
 
     /// Removes one version of a file. Unless the whole file is removed, the caller must then call
     /// `recharge` to update the quota charges of later versions.
-    func drop(version number: UInt64, of file: UInt64) throws(Failure) {
+    func drop(version number: UInt64, of file: UInt64, withItemAt deleted: UInt64? = nil) throws(Failure) {
         let version = try storedVersion(number, of: file)
         drive.byteCountUsed -= version.byteCountCharged
         replaceFee(version.fee, with: nil)
         let key = keys.version(file, number)
         if let chunks = version.chunks.flatMap({ ChunkList($0) }) {
             try dropReferences(chunks, from: key)
-            try abandon(chunks, of: maker(of: version))
         }
-        if let manifest = version.manifest { try drop(manifest: manifest, of: maker(of: version)) }
-        try dropText(of: version)
+        if try !retain(version, number, of: file, withItemAt: deleted) {
+            try dropContent(of: version, by: maker(of: version))
+        }
         if version.isInfected { try setQuarantined(false, number, of: file) }
         if let checksum = version.checksum { try remove(keys.checksum(checksum, file, number)) }
         try remove(key)
+    }
+
+    /// Gives up the content of a version whose references are gone. Its bytes count as abandoned
+    /// by `maker`.
+    func dropContent(of version: VersionRow, by maker: VersionCreator?) throws(Failure) {
+        if let maker, let chunks = version.chunks.flatMap({ ChunkList($0) }) {
+            try abandon(chunks, of: maker)
+        }
+        if let manifest = version.manifest { try drop(manifest: manifest, of: maker) }
+        try dropText(of: version)
     }
 
     func storedVersion(_ number: UInt64, of file: UInt64) throws(Failure) -> VersionRow {
@@ -79,11 +89,16 @@ extension Transaction {
         if !version.needsScan, entry.scannedVersion ?? 0 == number - 1 {
             entry.scannedVersion = number
         }
-        if version.isInfected { try setQuarantined(true, number, of: entry.item) }
-        let key = keys.version(entry.item, number)
+        try put(version, number, of: entry.item)
+    }
+
+    /// Writes a version's row, its index rows and its references.
+    func put(_ version: VersionRow, _ number: UInt64, of file: UInt64) throws(Failure) {
+        if version.isInfected { try setQuarantined(true, number, of: file) }
+        let key = keys.version(file, number)
         try put(version, at: key, isNew: true)
         if let checksum = version.checksum {
-            try put(bytes: [], at: keys.checksum(checksum, entry.item, number), isNew: true)
+            try put(bytes: [], at: keys.checksum(checksum, file, number), isNew: true)
         }
         if let chunks = version.chunks.flatMap({ ChunkList($0) }) {
             try addReferences(chunks, from: key)
@@ -338,6 +353,7 @@ extension Transaction {
     }
 
     func manifest(_ query: ManifestQuery) throws(Failure) -> ManifestAnswer {
+        if actor.isAuditor == true { return try heldManifest(query) }
         let walk = try visible(ItemReference(number: query.item, path: query.path))
         let entry = try entry(of: walk)
         guard entry.kind == .file else { throw refusal(.notAFile, item: walk.number) }
@@ -351,10 +367,19 @@ extension Transaction {
         // Invariant 5: viewers see only the current version.
         if number != entry.version { try require(.editor, on: walk) }
         let version = try readableVersion(number, of: walk.number)
+        return try manifest(
+            query, of: version, number,
+            saved: number == entry.version ? entry.saved : version.created, info: info)
+    }
+
+    func manifest(
+        _ query: ManifestQuery, of version: VersionRow, _ number: UInt64, saved: UInt64?,
+        info: ItemInfo?
+    ) throws(Failure) -> ManifestAnswer {
         var answer = ManifestAnswer(
             version: number, byteCount: version.byteCount, chunks: [], pageCount: 1,
             page: query.page, start: 0, info: info, checksum: version.checksum,
-            saved: number == entry.version ? entry.saved : version.created)
+            saved: saved)
         answer.hashes = version.hashes
         if info != nil { answer.headers = version.headers }
         if query.prefersText == true, let text = version.text {

@@ -5,8 +5,8 @@ internal import Schema
 //
 // 1. Sequences of a trail count from 1 without gaps, from its `first` to before its `next`.
 // 2. The last `Limits.auditCountMax` rows are kept, for `Limits.auditTime`. Each new row removes
-//    two that are too old.
-// 3. A row is written by the command that it describes, and never changes.
+//    two that are too old, unless the drive is on hold.
+// 3. A row is written by the command that it describes. Only an erasure changes it.
 // 4. Downloads have a trail of their own, so that readers can't push out other rows.
 extension Transaction {
     func audit(_ kind: DriveAuditKind, _ number: UInt64? = nil, _ item: ItemRow? = nil)
@@ -23,7 +23,7 @@ extension Transaction {
         let sequence = drive[trail].next
         drive[trail].next += 1
         try put(row, at: keys.audit(sequence, in: trail.table))
-        for _ in 0..<2 {
+        for _ in 0..<2 where !isOnHold {
             let first = drive[trail].first
             guard first < sequence, try isAuditRowExpired(first, in: trail) else { return }
             try remove(keys.audit(first, in: trail.table))

@@ -55,6 +55,7 @@ extension DriveErrorCode {
         case .noVersion: "no_version"
         case .versionCurrent: "version_current"
         case .tooManyKept: "too_many_kept"
+        case .onHold: "on_hold"
         case .notInTrash: "not_in_trash"
         case .fileTooLarge: "file_too_large"
         case .principalMalformed: "principal_malformed"
@@ -134,6 +135,7 @@ extension DriveError: CustomStringConvertible {
                 + "release it"
         case .scanPending: "\(name) hasn't been scanned for viruses yet; try again in a moment"
         case .policy: policyDescription
+        case .onHold: "the drive is on legal hold; an auditor has to release it first"
         case .notInfected:
             "version \(value) of \(name) isn't in the quarantine; see `cairn admin quarantine list`"
         case .revisionGone: "the edits since this revision are no longer known; load the text again"

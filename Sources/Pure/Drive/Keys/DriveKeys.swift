@@ -49,6 +49,10 @@ internal import Schema
 ///    46  key index | parent | name | "/" for a folder | 0 → nothing
 ///    44  part     | upload | number               → PartRow
 ///    45  multipart | name | 0 | upload            → nothing: multipart uploads by name
+///    95  retained | kind (1) | rest of the live key → RetainedRow
+///    96  retained order | time (8) | sequence    → the rest of the retained row's key
+///    97  retained child | parent | item          → nothing
+///    98  erasure  | account (8)                  → the last audit row that was examined
 ///   130  checksum | checksum (32) | file | number → nothing: that version has the checksum
 ///    50  job      | kind (1) | subject           → JobRow
 ///    51  queued job | kind (1) | due (8) | subject → nothing
@@ -111,6 +115,10 @@ package struct DriveKeys: Sendable {
         case keyIndex = 46
         case part = 44
         case multipart = 45
+        case retained = 95
+        case retainedOrder = 96
+        case retainedChild = 97
+        case erasure = 98
         case job = 50
         case queuedJob = 51
         case editing = 100

@@ -200,7 +200,7 @@ final class SlotTransaction: TypedRows {
         let old = try bytes(at: key)
         guard let place = DriveKeys.RowLocation(key) else { throw damaged("a key", key) }
         switch place.table {
-        case .version, .page, .part:
+        case .version, .page, .part, .retained:
             let (before, after) = (try chunks(old, place, key), try chunks(value, place, key))
             try before?.forEachID { (id) throws(Failure) in
                 changes.remove(DriveKeys.reference(to: id, from: key))
@@ -232,6 +232,7 @@ final class SlotTransaction: TypedRows {
         let bytes =
             switch place.table {
             case .page: try decode(ManifestPage.self, value, at: key).chunks as [UInt8]?
+            case .retained: try decode(RetainedRow.self, value, at: key).version?.chunks
             case .part: try decode(PartRow.self, value, at: key).chunks
             default: try decode(VersionRow.self, value, at: key).chunks
             }

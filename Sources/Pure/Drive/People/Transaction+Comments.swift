@@ -11,6 +11,7 @@ extension Transaction {
             guard comment.user == actor.user else {
                 throw refusal(.noComment, item: walk.number, value: number)
             }
+            if comment.text != put.text { try retain(comment, number, on: walk.number) }
             comment.text = put.text
             comment.changed = time
             replaceFee(comment.fee, with: MetadataFee.comment(put.text))
@@ -47,8 +48,10 @@ extension Transaction {
         return try tell(walk, remove.comment)
     }
 
-    func removeComment(_ number: UInt64, on item: UInt64) throws(Failure) {
-        replaceFee(try storedComment(number, on: item).fee, with: nil)
+    func removeComment(_ number: UInt64, on item: UInt64, withItemAt deleted: UInt64? = nil) throws(Failure) {
+        let comment = try storedComment(number, on: item)
+        try retain(comment, number, on: item, withItemAt: deleted)
+        replaceFee(comment.fee, with: nil)
         try remove(keys.comment(item, number))
     }
 

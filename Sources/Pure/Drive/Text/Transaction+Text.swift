@@ -104,7 +104,7 @@ extension Transaction {
         (entry.text, entry.textArrival, entry.vectors) = (text, nil, nil)
     }
 
-    private var nextArrival: UInt64 { max(time, (drive.textLast ?? 0) + 1) }
+    var nextArrival: UInt64 { max(time, (drive.textLast ?? 0) + 1) }
 
     /// Moves the file to the end of the log of arrivals. The caller persists the changed entry.
     func logArrival(of entry: inout EntryRow) throws(Failure) {

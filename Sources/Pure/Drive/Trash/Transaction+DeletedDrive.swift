@@ -8,9 +8,11 @@ internal import Schema
 //    collection delete their chunks.
 // 3. The other rows are removed when all deliveries have arrived, and the drive's own row last.
 extension Transaction {
-    func deleteDrive() {
+    func deleteDrive() throws(Failure) {
+        guard !isOnHold else { throw refusal(.onHold) }
         guard drive.deleted == nil else { return }
         drive.deleted = time
+        drive.retention?.revival = nil
         drive.jobQueues = []
         requestSweep(at: time)
     }
@@ -24,6 +26,7 @@ extension Transaction {
             }
         }
         try sweepItems()
+        try sweepRetained()
         try sweepManifests()
         sweepWanted = nil
         guard try !hasContents() else { return try setSweepDue(time) }
@@ -51,6 +54,7 @@ extension Transaction {
         for prefix in [
             keys.entries(of: WellKnownItem.root), keys.entries(of: WellKnownItem.trash),
             keys.entries(of: WellKnownItem.doomed), keys.table(.doomed), keys.table(.expiring),
+            keys.table(.retained),
         ] where !isFound {
             try scan(prefix) { (_, _) throws(Failure) in
                 isFound = true

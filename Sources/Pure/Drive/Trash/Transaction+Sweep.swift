@@ -24,6 +24,8 @@ extension Transaction {
         try sweepAgingTimes()
         try sweepLocks()
         try sweepItems()
+        try sweepRetained()
+        try sweepErasures()
         try sweepManifests()
         sweepWanted = nil
         try setSweepDue(nextSweepDue())
@@ -53,6 +55,7 @@ extension Transaction {
     /// Schedules an earlier sweep if this command needs one. If its work is gone by then, the sweep
     /// finds nothing and computes the next due time.
     func updateSweepDue() throws(Failure) {
+        if let due = retentionDue { requestSweep(at: due) }
         if let wanted = sweepWanted, wanted < drive.sweepDue ?? .max { try setSweepDue(wanted) }
     }
 
@@ -75,6 +78,7 @@ extension Transaction {
         // Work remains, so the next sweep is due now. That queues it behind drives that have waited
         // longer.
         guard !isAnyDoomed, drive.uploadCheck == nil, drive.agingCheck == nil else { return time }
+        guard try nextErasure() == nil else { return time }
         var due: UInt64?
         try scan(keys.entries(of: WellKnownItem.trash)) { (rest, _) throws(Failure) in
             var reader = KeyReader(rest)
@@ -120,10 +124,13 @@ extension Transaction {
 
     /// Removes deleted items, leaves first. A folder is removed when it has become empty.
     func sweepItems() throws(Failure) {
+        guard drive.retention?.revival == nil else { return try continueRevival() }
+        var deleted = time
         var left = limits.sweptItemCount
         var number = WellKnownItem.doomed
         while left > 0, hasSweepBudget {
             if let child = try firstChild(of: number) {
+                if number == WellKnownItem.doomed { deleted = try item(child)?.deleted?.time ?? time }
                 number = child
                 continue
             }
@@ -133,7 +140,14 @@ extension Transaction {
                 throw damaged("an item", keys.item(number))
             }
             var entry = try entry(of: number, item)
-            guard try removeRows(of: entry, countMax: limits.sweptItemCount) else { return }
+            guard try removeRows(of: entry, deleted: deleted, countMax: limits.sweptItemCount) else {
+                // Pruning the remaining versions would leave gaps among the retained ones.
+                guard isRetaining, entry.aging != nil else { return }
+                try setAging(nil, of: &entry)
+                return try putEntry(entry, item)
+            }
+            try retain(item, entry, deleted: deleted)
+            if isRetaining { try removeDetails(of: entry) }
             try removeAccess(of: number, item)
             try removeJobs(of: number)
             try setAging(nil, of: &entry)
@@ -155,24 +169,28 @@ extension Transaction {
     }
 
     /// Removes all rows that belong to an item. Returns false if there are too many for one step.
-    private func removeRows(of entry: EntryRow, countMax: Int) throws(Failure) -> Bool {
+    private func removeRows(of entry: EntryRow, deleted: UInt64, countMax: Int) throws(Failure) -> Bool {
         let number = entry.item
-        // The marks of kept versions go first, so that none outlasts its version.
-        for version in try numbers(behind: keys.kept(of: number), countMax: .max) {
+        // The marks of kept versions go first, so that none outlasts its version. A retained version
+        // takes its mark with it.
+        for version in try numbers(behind: keys.kept(of: number), countMax: .max) where !isRetaining {
             try remove(keys.kept(number, version))
         }
         let versions = try numbers(behind: keys.versions(of: number), countMax: countMax)
-        for version in versions { try drop(version: version, of: number) }
+        for version in versions { try drop(version: version, of: number, withItemAt: deleted) }
         guard versions.count < countMax else { return false }
         let comments = try numbers(behind: keys.comments(on: number), countMax: countMax)
-        for comment in comments { try removeComment(comment, on: number) }
+        for comment in comments { try removeComment(comment, on: number, withItemAt: deleted) }
         guard comments.count < countMax else { return false }
-        let details = try details(of: entry)
-        if details != DetailsRow() {
-            try putDetails(DetailsRow(), of: number, before: details)
-        }
+        if !isRetaining { try removeDetails(of: entry) }
         guard entry.hasStars == true else { return true }
         return try removeStars(of: number, countMax: countMax)
+    }
+
+    private func removeDetails(of entry: EntryRow) throws(Failure) {
+        let details = try details(of: entry)
+        guard details != DetailsRow() else { return }
+        try putDetails(DetailsRow(), of: entry.item, before: details)
     }
 
     private func removeStars(of number: UInt64, countMax: Int) throws(Failure) -> Bool {
@@ -217,7 +235,7 @@ extension Transaction {
 
     /// Returns up to `countMax` numbers, parsed from the first keys that consist of `prefix` and a
     /// number.
-    private func numbers(behind prefix: [UInt8], countMax: Int) throws(Failure) -> [UInt64] {
+    func numbers(behind prefix: [UInt8], countMax: Int) throws(Failure) -> [UInt64] {
         var numbers: [UInt64] = []
         try scan(prefix) { (rest, _) throws(Failure) in
             var reader = KeyReader(rest)

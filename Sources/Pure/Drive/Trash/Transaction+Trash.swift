@@ -109,6 +109,10 @@ extension Transaction {
     func doom(_ walk: AncestorWalk) throws(Failure) -> DriveResult {
         try put(audit(.deleted, walk.number, walk.item))
         var item = walk.item
+        if drive.retention != nil {
+            item.deleted = TrashMark(
+                time: time, user: actor.user, parent: item.trashed?.parent ?? item.parent)
+        }
         item.trashed = nil
         item.parent = WellKnownItem.doomed
         return try moveOver(walk, item, recording: .deleted, parentBefore: nil)

@@ -28,6 +28,9 @@ package struct Caller: Sendable {
     package let quota: UInt64
     /// Whether `drive` is a team drive, which the request uses in place of the account's own.
     package private(set) var isInTeamDrive = false
+    /// How long a new drive retains deleted data. Nil before format version 6.
+    package internal(set) var rewindTime: UInt64?
+    package internal(set) var isAuditor = false
     package internal(set) var isAdministrator = false
     package internal(set) var isReadOnly = false
     package internal(set) var token: Token?
@@ -67,6 +70,8 @@ package struct Caller: Sendable {
         self.init(
             account: AccountID(rawValue: answer.account.account), name: answer.account.row.name,
             drive: DriveID(rawValue: answer.drive), quota: answer.byteCountMax)
+        rewindTime = answer.rewindTime
+        isAuditor = answer.account.row.isAuditor == true
         isAdministrator = answer.account.row.isAdministrator
         self.isReadOnly = isReadOnly
         readOnlyReason = answer.readOnlyReason
