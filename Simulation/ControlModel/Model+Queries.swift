@@ -262,6 +262,7 @@ extension Model {
             },
             domain: domain, byteCountMax: account.row.byteCountMax ?? self.number("account.quota"),
             lockedUntil: account.lockedUntil, drive: SharedWithMeDrives.drive(ofAccount: number),
+            rewindTime: version < FormatVersion.teams ? nil : self.number("rewind.time"),
             domainDrive: domain.map(SharedWithMeDrives.drive(ofDomain:)),
             needsSecondFactor: isFactorWanted && account.factor == nil ? true : nil,
             areLinksForbidden: settings["links.allowed"]?.value.flag == false ? true : nil,

@@ -1,4 +1,11 @@
 extension StorageReport {
     /// Whether less than a tenth of the space for chunks is free.
     package var isNearlyFull: Bool { byteCountFree < (byteCount + byteCountFree) / 10 }
+
+    /// The part of `rewind.time` for which this disk has space. It falls from 1 to 0 as the free
+    /// space falls from 10% to 5%.
+    package var retainedShare: Double {
+        guard isNearlyFull, diskFailure == nil else { return 1 }
+        return max(0, Double(byteCountFree) / Double(byteCount + byteCountFree) * 20 - 1)
+    }
 }

@@ -82,7 +82,7 @@ extension AccountRow {
 extension AccountInfo {
     /// The commands that make a team's drive agree with its account. They can be repeated: the
     /// first is then refused, because the drive exists.
-    package func teamDriveCommands(quota: UInt64) -> [DriveCommandBody] {
+    package func teamDriveCommands(quota: UInt64, rewindTime: UInt64? = nil) -> [DriveCommandBody] {
         guard let mark = row.team, let name = row.teamName, row.status != .deleted else {
             return []
         }
@@ -90,7 +90,7 @@ extension AccountInfo {
         let manager = TeamManager(
             user: mark.firstManager, drive: SharedWithMeDrives.drive(ofAccount: mark.firstManager))
         return [
-            .createDrive(CreateDrive(drive: drive, owner: account, byteCountMax: quota)),
+            .createDrive(CreateDrive(drive: drive, owner: account, rewindTime: rewindTime, byteCountMax: quota)),
             .setQuota(SetQuota(drive: drive, byteCountMax: quota)),
             .setTeam(
                 SetTeam(

@@ -50,6 +50,7 @@ actor AccountDriveReconciler {
         }
     }
 
+    private var retention: RetentionReconciler { RetentionReconciler(replicas: replicas) }
     private var now: Instant { SystemClock.shared.now() }
 
     private func lookIfChanged() async throws {
@@ -76,11 +77,12 @@ actor AccountDriveReconciler {
         }
         guard let latest = changes.first else { return }
         // A changed setting may be the default quota, so check all accounts.
-        if changes.contains(where: { [.settingSet, .settingReset].contains($0.row.kind) }) {
+        if changes.contains(where: { [.settingSet, .settingReset, .versionRaised].contains($0.row.kind) }) {
             try await settleAll()
         }
         let kinds: [AuditKind] = [
             .accountUpdated, .accountStatus, .teamCreated, .teamDeleted, .teamRestored,
+            .holdAdded, .holdReleased, .deletedDataPurged, .accountErased,
         ]
         let accounts = changes.filter { kinds.contains($0.row.kind) }
         for account in Set(accounts.compactMap(\.row.subject)).sorted() {
@@ -89,6 +91,7 @@ actor AccountDriveReconciler {
                     .account(AccountQuery(account: account)))
             else { continue }
             try await settle(found.account, found.byteCountMax)
+            try await retention.settle(found.account, found.byteCountMax, found.rewindTime)
         }
         self.seen = latest.sequence
     }
@@ -106,11 +109,15 @@ actor AccountDriveReconciler {
         }
         retentionTimes = settings.policy.retention
         let quota = try await control.number(of: .quota)
+        let rewindTime = try await retention.rewindTime()
         var last: UInt64 = 0
         while true {
             let query = AccountsQuery(after: last, countMax: 100)
             guard case .accounts(let page) = try await control.ask(.accounts(query)) else { return }
-            for item in page.accounts { try await settle(item, item.row.byteCountMax ?? quota) }
+            for item in page.accounts {
+try await settle(item, item.row.byteCountMax ?? quota)
+try await retention.settle(item, item.row.byteCountMax ?? quota, rewindTime)
+}
             last = page.accounts.last?.account ?? last
             guard page.hasMore else { return }
         }
@@ -128,7 +135,7 @@ actor AccountDriveReconciler {
             }
             return
         }
-        guard team.row.status == .disabled else { return }
+        guard team.row.status == .disabled, !team.row.isOnHold else { return }
         // The control group refuses this until the team's time is over, by its own clock.
         let delete = SetAccountStatus(
             account: team.account, revision: team.row.revision, status: .deleted)
