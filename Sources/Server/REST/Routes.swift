@@ -4,7 +4,7 @@ extension RESTService {
             serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
             adviceRoutes, usageRoutes, commentRoutes, transferRoutes, uploadRoutes, downloadRoutes,
             sharingRoutes, policyRoutes, auditRoutes, teamRoutes, feedRoutes, editingRoutes,
-            securityRoutes,
+            securityRoutes, holdRoutes,
             searchRoutes, subtreeRoutes, commitRoutes, loginFlowRoutes, pageRoutes,
         ].flatMap(\.self))
 }

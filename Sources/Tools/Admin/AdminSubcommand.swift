@@ -14,6 +14,7 @@ package enum AdminSubcommand: Sendable {
     case userList, userDescribe, userAdd, userSet, userDisable, userEnable, userRemove
     case userRevoke, userToken, userTokens, userPassword, userRecover
     case userGroupList, userGroupAdd, userGroupRemove, userGroupJoin, userGroupLeave
+    case userPurge, userErase
     case domainList, domainAdd, domainRemove
     case alerts, userContain, scimToken
     case settingsGet, settingsSet, settingsReset
@@ -66,6 +67,8 @@ package enum AdminSubcommand: Sendable {
         case .alerts: try await AlertsCommand(admin: AdminCommands(settings)).run()
         case .userContain: try await ContainCommand(admin: AdminCommands(settings)).run()
         case .scimToken: try await SCIMTokenCommand(admin: AdminCommands(settings)).run()
+        case .userPurge: try await ErasureCommands(admin: AdminCommands(settings)).purge()
+        case .userErase: try await ErasureCommands(admin: AdminCommands(settings)).erase()
         case .settingsGet, .settingsSet, .settingsReset:
             try await SettingsCommands(admin: AdminCommands(settings)).run(self)
         case .mailSet, .mailTest, .mailShow, .mailOff:

@@ -23,6 +23,10 @@ struct UserCommands {
     private static let administrator = Key(
         optional: "administrator", .boolean, help: "Whether the account is an administrator.",
         reach: .flag)
+    private static let auditor = Key(
+        optional: "auditor", .boolean,
+        help: "Whether the account may put any drive on legal hold, and then read all of it.",
+        reach: .flag)
     private static let disableTwoFactor = Key(
         "disable-two-factor", .boolean, default: false,
         help: "Turn off two-factor authentication, for a user who has lost the authenticator app "
@@ -72,7 +76,7 @@ struct UserCommands {
                 Command(
                     "set", summary: "Change an account.", arguments: [user],
                     sections: [
-                        about, HelpSection("Login", [disableTwoFactor]),
+                        about, HelpSection("Login", [disableTwoFactor]), HelpSection("Legal holds", [auditor]),
                         ClusterConnectionFlags.section,
                     ], action: .userSet),
                 one("disable", "Disable an account, and end its sessions.", .userDisable),
@@ -126,7 +130,7 @@ struct UserCommands {
                                 ClusterConnectionFlags.timeout, Terminal.json,
                             ]),
                     ], action: .userRecover),
-            ] + UserGroupCommands.commands)
+            ] + ErasureCommands.commands + UserGroupCommands.commands)
     }()
 
     let admin: AdminCommands
@@ -289,10 +293,11 @@ struct UserCommands {
             return try await change(
                 found, by: .setSecondFactor(remove), "no longer uses two-factor authentication")
         }
+        if settings[Self.auditor] != nil { try await named().requireRetention() }
         let update = UpdateAccount(
             account: found.account, revision: found.row.revision,
             displayName: settings[Self.displayName], email: settings[Self.email],
-            isAdministrator: settings[Self.administrator],
+            isAdministrator: settings[Self.administrator], isAuditor: settings[Self.auditor],
             byteCountMax: settings[Self.quota].map { UInt64($0) })
         try await change(found, by: .updateAccount(update), "is changed")
     }
@@ -411,6 +416,7 @@ extension AccountInfo {
             ("display_name", .string(row.displayName)),
             ("email", row.email.map { .string($0) } ?? .null), ("status", .string("\(row.status)")),
             ("is_administrator", .boolean(row.isAdministrator)),
+            ("is_auditor", .boolean(row.isAuditor == true)),
             ("has_second_factor", .boolean(row.hasSecondFactor)),
             ("created", .string(date(row.created))), ("revision", number(row.revision)),
         ])

@@ -16,4 +16,5 @@ package let clientCommands: [Command<CommandAction>] = [
     SharingCommands.commands,
     [TeamCommands.command.listed(under: "Sharing commands")],
     AuditCommands.commands,
+    [HoldCommands.command.listed(under: "Sharing commands")],
 ].flatMap(\.self)

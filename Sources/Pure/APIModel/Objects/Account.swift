@@ -6,6 +6,7 @@ extension API {
         package var id = ""
         package var name = ""
         package var isAdministrator = false
+        package var isAuditor = false
         package var displayName = ""
         package var hasTwoFactor = false
         package var clusterTitle: String?
@@ -18,6 +19,7 @@ extension API {
             .required("user_id", \.id),
             .required("name", \.name),
             .required("is_administrator", \.isAdministrator),
+            .defaulted("is_auditor", \.isAuditor),
             .required("display_name", \.displayName, "The name that other users see."),
             .required("has_two_factor", \.hasTwoFactor),
             .optional("cluster_title", \.clusterTitle),

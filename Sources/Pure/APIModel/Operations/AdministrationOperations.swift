@@ -64,6 +64,7 @@ extension API {
         package var status: Account.Status?
         package var email: String?
         package var quota: Int??
+        package var isAuditor: Bool?
         package var resetsPassword = false
         package var confirmation = Confirmation()
 
@@ -74,6 +75,7 @@ extension API {
                 .optional("status", \.status),
                 .optional("email", \.email),
                 .clearable("quota", \.quota, "Null for the default."),
+                .optional("is_auditor", \.isAuditor, "Appointing an auditor needs a recent login."),
                 .defaulted(
                     "reset_password", \.resetsPassword,
                     "Also revokes the sessions and API tokens of the account. Needs a session with "
@@ -198,6 +200,7 @@ extension API {
         package var status = Status.active
         package var isContained: Bool?
         package var isAdministrator = false
+        package var isAuditor = false
         package var hasTwoFactor = false
         package var quota: Int?
         package var effectiveQuota = 0
@@ -214,6 +217,7 @@ extension API {
             .required("status", \.status),
             .optional("is_contained", \.isContained, "The account may have been taken over."),
             .required("is_administrator", \.isAdministrator),
+            .defaulted("is_auditor", \.isAuditor),
             .required("has_two_factor", \.hasTwoFactor),
             .nullable("quota", \.quota, "Null if the default applies."),
             .required("effective_quota", \.effectiveQuota),

@@ -39,9 +39,11 @@ extension Transaction {
         let start = Self.holdKey(Names.lowercased(query.name), max(query.account, 1) - 1)
         let page = try page(of: prefix, after: start, countMax: query.countMax) {
             (key, value) throws(Failure) in
-            HoldInfo(
-                name: Self.text(key.dropLast(9)), account: try Self.number(key.suffix(8)),
-                row: try decode(HoldRow.self, value, at: prefix + key))
+            let account = try Self.number(key.suffix(8))
+            return HoldInfo(
+                name: Self.text(key.dropLast(9)), account: account,
+                row: try decode(HoldRow.self, value, at: prefix + key),
+                accountName: try accountOrTeam(account).name)
         }
         return HoldsAnswer(holds: page.items, hasMore: page.hasMore)
     }

@@ -176,6 +176,7 @@ extension API.User {
         name = account.user.name
         displayName = account.user.displayName
         isAdministrator = account.isAdministrator
+        isAuditor = account.isAuditor
         hasTwoFactor = account.hasTwoFactor
     }
 }

@@ -52,6 +52,7 @@ extension RESTService {
         var change = AccountChange()
         change.isActive = input.status.map { $0 == .active }
         change.email = input.email
+        change.isAuditor = input.isAuditor
         change.quota = input.quota.map { $0.map { UInt64($0) } }
         change.resetsPassword = input.resetsPassword
         let account = AccountID(parameter: input.user)
@@ -143,6 +144,7 @@ extension API.Account {
         email = account.email
         status = account.isActive ? .active : .disabled
         isAdministrator = account.isAdministrator
+        isAuditor = account.isAuditor
         hasTwoFactor = account.hasTwoFactor
         isContained = account.isContained ? true : nil
         quota = account.quota.map { Int(clamping: $0) }

@@ -183,7 +183,7 @@ extension ShareAccess {
 extension API.SharePermission {
     init(_ role: Role) { self.init(.role(role)) }
 
-    fileprivate init(_ access: ShareAccess) {
+    init(_ access: ShareAccess) {
         self =
             switch access {
             case .role(.denied): .denied

@@ -108,7 +108,7 @@ extension Files {
         return found
     }
 
-    private func events(_ rows: [DriveAuditRow], in drive: DriveID) async throws -> [AuditEvent] {
+    func events(_ rows: [DriveAuditRow], in drive: DriveID) async throws -> [AuditEvent] {
         let users = rows.map { $0.administrator ?? $0.user }
         let names = try await PrincipalNames(
             users.filter { $0 != 0 }.map { Principal(account: $0) } + rows.compactMap(\.principal),

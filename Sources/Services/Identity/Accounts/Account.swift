@@ -21,6 +21,7 @@ package struct Account: Sendable {
     package let isActive: Bool
     package let isContained: Bool
     package let isAdministrator: Bool
+    package let isAuditor: Bool
     package let hasTwoFactor: Bool
     /// The account's quota, or nil if the cluster's default applies.
     package let quota: UInt64?
@@ -36,6 +37,7 @@ package struct Account: Sendable {
         isActive = row.status == .active
         isContained = row.containment?.isActive == true
         isAdministrator = row.isAdministrator
+        isAuditor = row.isAuditor == true
         hasTwoFactor = row.hasSecondFactor
         quota = row.byteCountMax
         effectiveQuota = found.byteCountMax

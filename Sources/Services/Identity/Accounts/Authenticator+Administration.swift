@@ -17,6 +17,7 @@ package struct NewAccount: Sendable {
 /// Properties that are nil stay unchanged.
 package struct AccountChange: Sendable {
     package var isActive: Bool?
+    package var isAuditor: Bool?
     /// The new email address. An empty string removes the address.
     package var email: String?
     /// The account's new quota. `.some(nil)` restores the cluster's default.
@@ -88,9 +89,10 @@ extension Authenticator {
         parts.status = change.isActive.map {
             SetAccountStatus(account: id.rawValue, status: $0 ? .active : .disabled)
         }
-        if change.quota != nil || change.email != nil {
+        if change.isAuditor != nil { try await requireFormatVersion(FormatVersion.teams) }
+        if change.quota != nil || change.email != nil || change.isAuditor != nil {
             parts.update = UpdateAccount(
-                account: id.rawValue, email: change.email, byteCountMax: change.quota ?? nil,
+                account: id.rawValue, email: change.email, isAuditor: change.isAuditor, byteCountMax: change.quota ?? nil,
                 hasDefaultQuota: change.quota == .some(nil) ? true : nil)
         }
         guard change.resetsPassword else {
@@ -99,6 +101,7 @@ extension Authenticator {
                 guard try await account(AccountQuery(account: id.rawValue)) != nil else {
                     throw ControlError(code: .noAccount, subject: id.rawValue)
                 }
+                if change.isAuditor == true { try await confirm(confirmation, for: caller) }
                 return .changeAccount(parts)
             }
             return nil

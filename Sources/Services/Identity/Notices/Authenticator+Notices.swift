@@ -90,7 +90,7 @@ extension Authenticator {
     }
 
     /// An account that has never used its drive has none yet.
-    private func send(_ body: DriveCommandBody, toDriveOf owner: AccountAnswer) async throws {
+    func send(_ body: DriveCommandBody, toDriveOf owner: AccountAnswer) async throws {
         var answer = try await groups.command(drive: owner.drive, body, until: deadline)
         if answer.refused?.code == .noDrive {
             let create = CreateDrive(

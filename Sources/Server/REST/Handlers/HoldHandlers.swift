@@ -1,0 +1,143 @@
+internal import APIModel
+internal import Files
+internal import Frontend
+internal import HTTP
+internal import Identity
+
+// Handlers for legal holds, the records of exports, and erasure.
+extension RESTService {
+    static let holdRoutes = [
+        Route(listHolds), Route(addHold), Route(releaseHold), Route(listHeldRecords),
+        Route(listOwnRecords), Route(responding: downloadHeldVersion), Route(purgeDeletedData),
+        Route(eraseAccount),
+    ]
+
+    private func listHolds(_: API.ListHolds, _ call: APICall) async throws
+        -> API.ResultPage<API.Hold>
+    {
+        var holds: [API.Hold] = []
+        for found in try await authenticator.holds(for: call.caller) {
+            var hold = API.Hold()
+            (hold.caseName, hold.account, hold.created) = (found.caseName, "\(found.account)", found.created)
+            hold.name = found.name
+            hold.createdBy = await directory.name(of: found.createdBy)
+            holds.append(hold)
+        }
+        return API.ResultPage(holds, total: holds.count)
+    }
+
+    private func addHold(_ input: API.AddHold, _ call: APICall) async throws -> API.NoContent {
+        try await authenticator.addHold(
+            input.caseName, on: input.name, isDryRun: input.isDryRun,
+            confirmation: Confirmation(input.confirmation), for: call.caller)
+        return API.NoContent()
+    }
+
+    private func releaseHold(_ input: API.ReleaseHold, _ call: APICall) async throws
+        -> API.NoContent
+    {
+        try await authenticator.releaseHold(
+            input.caseName, on: AccountID(parameter: input.account),
+            confirmation: Confirmation(input.confirmation), for: call.caller)
+        return API.NoContent()
+    }
+
+    private func listHeldRecords(_ input: API.ListHeldRecords, _ call: APICall) async throws
+        -> API.ResultPage<API.HeldRecord>
+    {
+        let account = AccountID(parameter: input.account)
+        let auditor = try await authenticator.auditor(
+            of: account, in: input.caseName, isAudited: input.paging.cursor?.isEmpty ?? true,
+            call.caller)
+        return try await records(input.type, in: account.drive, input.paging, for: auditor)
+    }
+
+    private func listOwnRecords(_ input: API.ListOwnRecords, _ call: APICall) async throws
+        -> API.ResultPage<API.HeldRecord>
+    {
+        try await records(input.type, in: call.caller.drive, input.paging, for: call.caller)
+    }
+
+    private func records(
+        _ type: API.RecordType, in drive: DriveID, _ paging: API.Paging, for caller: Caller
+    ) async throws -> API.ResultPage<API.HeldRecord> {
+        let kind: ExportRecord.Kind =
+            switch type {
+            case .items: .items
+            case .versions: .versions
+            case .comments: .comments
+            case .shares: .shares
+            case .links: .links
+            case .audit: .audit
+            case .downloads: .downloads
+            }
+        let page = try await files.records(kind, in: drive, PageRequest(paging), for: caller)
+        return await API.ResultPage(page) {
+            API.HeldRecord($0, userName: await directory.name(of: $0.user))
+        }
+    }
+
+    private func downloadHeldVersion(_ input: API.DownloadHeldVersion, _ call: APICall) async throws
+        -> Response
+    {
+        let (id, version) = (try call.item(input.id), UInt64(clamping: input.version))
+        let auditor = try await authenticator.auditor(
+            of: id.drive.owner, in: input.caseName, call.caller)
+        let caching = [HeaderField("Cache-Control", "no-store")]
+        if input.isText {
+            let text = try await files.text(of: id, version: version, for: auditor).text
+            return Response(
+                status: 200, headers: caching + HeaderField.attachment("text", type: "text/plain"),
+                body: .bytes(Array(text.utf8)))
+        }
+        let content = try await files.content(of: id, version: version, for: auditor)
+        return try await .content(
+            content, tag: "\(content.tag)",
+            headers: caching + HeaderField.attachment(content.name, type: content.mediaType),
+            for: call.request, from: files, auditor)
+    }
+
+    private func purgeDeletedData(_ input: API.PurgeDeletedData, _ call: APICall) async throws
+        -> API.NoContent
+    {
+        try await authenticator.purgeDeletedData(
+            of: AccountID(parameter: input.user), confirmation: Confirmation(input.confirmation),
+            for: call.caller)
+        return API.NoContent()
+    }
+
+    private func eraseAccount(_ input: API.EraseAccount, _ call: APICall) async throws
+        -> API.NoContent
+    {
+        try await authenticator.eraseAccount(
+            AccountID(parameter: input.user), confirmation: Confirmation(input.confirmation),
+            for: call.caller)
+        return API.NoContent()
+    }
+}
+
+extension API.HeldRecord {
+    fileprivate init(_ record: ExportRecord, userName: String) {
+        self.init()
+        (item, deleted) = (record.item?.description, record.deleted)
+        state = deleted != nil ? .deleted : record.isTrashed ? .trashed : .live
+        (user, self.userName, time) = ("\(record.user)", userName, record.time)
+        switch record.content {
+        case .item(let found, let description, let tags):
+            let item = API.Item(found)
+            (parent, name, kind, mediaType) = (item.parent, item.name, item.kind, item.mediaType)
+            (modified, version, size) = (item.modified, item.version, item.size)
+            (text, self.tags) = (description, tags.isEmpty ? nil : tags)
+        case .version(let found):
+            (version, size) = (Int(clamping: found.number), Int(clamping: found.byteCount))
+            (checksum, modified, isInfected) = (found.checksum, found.modified, found.isInfected)
+            (hasText, isTextPartial) = (found.hasText, found.isTextPartial)
+        case .comment(let found):
+            (comment, replyTo) = ("\(found.id)", found.replyTo?.description)
+            (text, modified) = (found.text, found.edited)
+        case .share(let name, let access, let end):
+            (recipient, permission, expires) = (name, API.SharePermission(access), end)
+        case .event(let found): event = API.AuditEvent(found)
+        }
+    }
+}
