@@ -66,7 +66,7 @@ package struct WebPage: Sendable {
     /// The page's views. They match the kinds in `navigation/places.js`, except for folders.
     private static let views: Set<Substring> = [
         "photos", "recent", "starred", "shared", "shares", "trash", "search", "notifications",
-        "storage", "settings", "admin",
+        "storage", "settings", "holds", "admin",
     ]
 
     private static func isView(_ path: Substring) -> Bool {

@@ -11,6 +11,7 @@ import { backgroundJobs } from "./background-jobs.js";
 import { auditSection } from "./cluster-audit.js";
 import { renderClusterStatus } from "./cluster-status.js";
 import { containAccount, provisioningSection, securityAlerts } from "./security.js";
+import { erasureButtons } from "./erasure.js";
 import { table } from "./table.js";
 import { usageSections } from "./usage.js";
 
@@ -198,7 +199,8 @@ customElements.define(
                 user.name,
                 user.status[0].toUpperCase() + user.status.slice(1) +
                 (user.is_contained ? ", contained" : "") +
-                (user.is_administrator ? ", administrator" : ""),
+                (user.is_administrator ? ", administrator" : "") +
+                (user.is_auditor ? ", auditor" : ""),
                 `${sizeText(user.used)} of ${sizeText(user.effective_quota)}`,
                 groups.filter(({ group_id }) => user.group_ids.includes(group_id)).map((
                     { name },
@@ -300,6 +302,11 @@ customElements.define(
                 }),
                 field("Email address", { name: "email", type: "email", value: user.email ?? "" }),
                 checkbox("Account enabled", "isActive", user.status === "active"),
+                checkbox(
+                    "Auditor: may put any drive on legal hold, and read it",
+                    "isAuditor",
+                    user.is_auditor,
+                ),
                 groups.map((group) =>
                     checkbox(
                         `Member of ${group.name}`,
@@ -307,8 +314,12 @@ customElements.define(
                         memberships.has(group.group_id),
                     )
                 ),
+                erasureButtons(user, this.host, () => {
+                    dialog.close();
+                    this.#load();
+                }),
             ];
-            openDialog(
+            const dialog = openDialog(
                 `Edit ${user.name}`,
                 (close) =>
                     form(fields, "Save", async (values) => {
@@ -325,6 +336,17 @@ customElements.define(
                             email: values.email,
                             ...(status !== user.status && { status }),
                         });
+                        if ("isAuditor" in values !== user.is_auditor) {
+                            await sendConfirmed(
+                                this.host.api,
+                                "PATCH",
+                                `admin/users/${user.user_id}`,
+                                {
+                                    is_auditor: !user.is_auditor,
+                                },
+                            );
+                            this.#load();
+                        }
                         for (const { group_id: id } of groups) {
                             if (id in values === memberships.has(id)) continue;
                             const path = `groups/${id}/members/${user.user_id}`;

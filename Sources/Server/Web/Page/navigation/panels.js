@@ -15,6 +15,7 @@ const loaders = {
     settings: () => import("../account/settings.js"),
     admin: () => import("../admin/admin.js"),
     teams: () => import("../teams/teams.js"),
+    holds: () => import("../admin/holds.js"),
     notifications: () => import("../account/notifications.js"),
     storage: () => import("../account/storage.js"),
 };
@@ -34,6 +35,7 @@ export function setUpPanels(go) {
             run: () => go({ kind: "settings" }),
         },
         connect: { title: "Connect a device", icon: "link", run: connectDevice },
+        holds: { title: "Legal holds", icon: "lock", run: () => go({ kind: "holds" }) },
         admin: { title: "Administration", icon: "server", run: () => go({ kind: "admin" }) },
     });
     // The service worker sends this message when the user clicks a desktop notification.

@@ -93,6 +93,7 @@ export const placeKinds = {
     notifications: { title: "Notifications", icon: "bell", route: "GET notifications" },
     storage: { title: "Storage", icon: "server", route: "GET storage/advice" },
     settings: { title: "Settings", icon: "settings" },
+    holds: { title: "Legal holds", icon: "lock", route: "GET holds" },
     admin: { title: "Administration", icon: "server", route: "GET admin/status" },
 };
 

@@ -126,6 +126,9 @@ function openAccountMenu() {
         ...(state.user.is_administrator && hasRoute("GET admin/status")
             ? [{ title: placeKinds.admin.title, icon: "server", run: () => run("admin") }]
             : []),
+        ...(state.user.is_auditor
+            ? [{ title: placeKinds.holds.title, icon: "lock", run: () => run("holds") }]
+            : []),
         { title: "Keyboard shortcuts", icon: "keyboard", keys: "?", run: () => run("keys") },
         null,
         { title: "Log out", icon: "leave", run: logOut },

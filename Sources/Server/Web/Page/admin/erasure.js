@@ -1,0 +1,39 @@
+// The buttons with which an administrator destroys an account's data before it would expire.
+import { sendConfirmed } from "../account/confirm.js";
+import { confirmAction } from "../base/dialogs.js";
+import { h } from "../base/dom.js";
+
+export function erasureButtons({ name, user_id: id }, host, finish) {
+    function button(title, route, consequence, outcome) {
+        const send = async () => {
+            await sendConfirmed(host.api, "POST", `admin/users/${id}/${route}`);
+            finish();
+            host.showToast(outcome);
+        };
+        const onclick = () =>
+            confirmAction(
+                `${title} of ${name}?`,
+                `${consequence} This can't be undone.`,
+                title,
+                send,
+            );
+        return h("button.command.outlined", { type: "button", onclick }, `${title}…`);
+    }
+    return h(
+        "p.button-row",
+        {},
+        button(
+            "Purge deleted data",
+            "purge",
+            "A rewind will no longer bring back permanently deleted files and versions.",
+            "The deleted data is being purged.",
+        ),
+        button(
+            "Erase account",
+            "erase",
+            "The account, its files, its name and its IP addresses will be removed. " +
+                "Its files and comments in other drives stay. Backups keep its data until they expire.",
+            "The account is being erased.",
+        ),
+    );
+}

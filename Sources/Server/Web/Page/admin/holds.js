@@ -1,0 +1,141 @@
+// The auditors' page: legal holds, and the files of held drives. It is loaded on demand. `host` is
+// { api, showToast }.
+import { sendConfirmed } from "../account/confirm.js";
+import { errorMessage } from "../api/request.js";
+import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
+import { h, icon, replaceKeepingFocus } from "../base/dom.js";
+import { fullTimeText, sizeText } from "../base/format.js";
+import { table } from "./table.js";
+
+function fileRow(hold, file) {
+    const href = `/api/v1/holds/${hold.case}/files/${file.resource_id}/versions/${file.version}`;
+    const states = { live: "In the drive", trashed: "In the trash" };
+    return [
+        h("a", { href, download: "" }, file.name),
+        sizeText(file.size),
+        states[file.state] ?? `Deleted ${fullTimeText(file.deleted_at)}`,
+    ];
+}
+
+function showFiles(hold, api) {
+    const content = h("div", {}, h("p.hint", {}, "Loading…"));
+    const path = `holds/${hold.case}/accounts/${hold.account_id}/records`;
+
+    async function load(known, cursor) {
+        try {
+            const page = await api("GET", cursor ? `${path}?cursor=${cursor}` : path);
+            const files = [...known, ...page.items.filter((item) => item.version)];
+            if (files.length === known.length && page.cursor) return load(files, page.cursor);
+            const onclick = () => load(files, page.cursor);
+            replaceKeepingFocus(content, [
+                table(
+                    "Files",
+                    ["Name", "Size", "Status"],
+                    files.map((file) => fileRow(hold, file)),
+                ),
+                h(
+                    "p",
+                    {},
+                    page.cursor && h("button.command", { type: "button", onclick }, "Show more"),
+                ),
+            ]);
+        } catch (error) {
+            content.replaceChildren(h("p", { role: "alert" }, errorMessage(error)));
+        }
+    }
+
+    const command = h("code", {}, `cairn hold export ${hold.case} --to FOLDER`);
+    openDialog(`Files of ${hold.name}`, [
+        content,
+        h("p.hint", {}, "For all versions, comments and audit events, run ", command, "."),
+    ]);
+    load([], null);
+}
+
+customElements.define(
+    "cairn-holds",
+    class extends HTMLElement {
+        connectedCallback() {
+            this.className = "panel wide";
+            this.#load();
+        }
+
+        async #load() {
+            try {
+                const { items } = await this.host.api("GET", "holds");
+                replaceKeepingFocus(this, [this.#section(items)]);
+            } catch (error) {
+                const text = error.status === 403
+                    ? "Only auditors can view this page."
+                    : errorMessage(error);
+                this.replaceChildren(h("p", {}, text));
+            }
+        }
+
+        #section(holds) {
+            const rows = holds.map((hold) => {
+                const button = (title, onclick) =>
+                    h("button.command", {
+                        type: "button",
+                        "aria-label": `${title}: ${hold.name} in ${hold.case}`,
+                        onclick,
+                    }, title);
+                return [
+                    hold.case,
+                    hold.name,
+                    fullTimeText(hold.created_at),
+                    hold.created_by,
+                    button("View files", () => showFiles(hold, this.host.api)),
+                    button("Release", () => this.#release(hold)),
+                ];
+            });
+            const add = { type: "button", onclick: () => this.#add() };
+            return h(
+                "section",
+                {},
+                h("h2", {}, "Drives on hold"),
+                h(
+                    "p.hint",
+                    {},
+                    "A drive on hold keeps everything that is deleted. Its users aren't told.",
+                ),
+                table(
+                    "Drives on hold",
+                    ["Case", "Drive", "Since", "Added by", "Files", "Hold"],
+                    rows,
+                ),
+                h("p.button-row", {}, h("button.command.outlined", add, icon("plus"), "Add hold")),
+            );
+        }
+
+        #add() {
+            const plain = { autocapitalize: "none", spellcheck: "false", required: true };
+            const fields = [
+                field("Case, such as acme-2027", { name: "case", ...plain }),
+                field("Username, or team:NAME", { name: "name", ...plain }),
+            ];
+            openDialog("Add hold", (close) =>
+                form(fields, "Put on hold", async (values) => {
+                    const hold = { case: values.case.trim(), name: values.name.trim() };
+                    if (!hold.case || !hold.name) throw { message: "Enter a case and a name." };
+                    await sendConfirmed(this.host.api, "POST", "holds", hold);
+                    close();
+                    this.#load();
+                }));
+        }
+
+        #release(hold) {
+            confirmAction(
+                `Release the drive of ${hold.name}?`,
+                "Unless another case holds the drive, its expired data will be deleted forever.",
+                "Release hold",
+                async () => {
+                    const path = `holds/${hold.case}/accounts/${hold.account_id}/release`;
+                    await sendConfirmed(this.host.api, "POST", path);
+                    this.host.showToast("Hold released.");
+                    this.#load();
+                },
+            );
+        }
+    },
+);
