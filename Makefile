@@ -177,6 +177,7 @@ sim: deps ## Hunt with new seeds in the simulator (COUNT=500; SEEDS=… repeats 
 	.build/release/cairn-sim editing --seeds $(SEEDS)
 	.build/release/cairn-sim shards --seeds $(SEEDS)
 	.build/release/cairn-sim shards --seeds $(SEEDS) --locks
+	.build/release/cairn-sim shards --seeds $(SEEDS) --holds
 	.build/release/cairn-sim devices --seeds $(SEEDS)
 	.build/release/cairn-sim run --seeds $(SEEDS)
 

@@ -82,12 +82,19 @@ extension Model {
             name: result.item.flatMap { items[$0]?.name ?? deleted[$0]?.name })
         fill(&row)
         audits.append(row)
+        let isDownload = row.kind == .linkUsed
+        if let surplus = surplusAuditCounts[isDownload], !isOnHold {
+            surplusAuditCounts[isDownload] = max(0, surplus - 1)
+        } else if isOnHold {
+            let count = audits.count { ($0.kind == .linkUsed) == isDownload }
+            if count > limits.auditCountMax { surplusAuditCounts[isDownload, default: 0] += 1 }
+        }
     }
 
     /// The stored audit rows, newest first: either downloads through links, or all other events.
     package func keptAudits(ofDownloads: Bool = false) -> [DriveAuditRow] {
         audits.filter { ($0.kind == .linkUsed) == ofDownloads }
-            .suffix(Int(limits.auditCountMax)).reversed()
+            .suffix(Int(limits.auditCountMax) + surplusAuditCounts[ofDownloads, default: 0]).reversed()
     }
 
     /// Whether the drive's notifications match the model's. Quota notifications and access requests

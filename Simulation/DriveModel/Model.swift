@@ -117,6 +117,9 @@ package struct Model {
     package var items: [UInt64: Item] = [:]
     package var changes: [ChangeRow] = []
     package var audits: [DriveAuditRow] = []
+    package var isOnHold = false
+    /// The audit rows that a hold has kept beyond the limit: of downloads, and of other events.
+    var surplusAuditCounts: [Bool: Int] = [:]
     /// The notifications, except those about the quota.
     package var notices: [NoticeRow] = []
     package var uploads: [UInt64: Upload] = [:]

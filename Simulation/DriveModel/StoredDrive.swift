@@ -6,9 +6,9 @@ package import Schema
 /// drive that is being copied or removed may have any part of them.
 package struct StoredDrive {
     package private(set) var row: DriveRow?
-    private(set) var items: [UInt64: ItemRow] = [:]
+    package private(set) var items: [UInt64: ItemRow] = [:]
     /// The versions by file and number.
-    private(set) var versions: [UInt64: [UInt64: VersionRow]] = [:]
+    package private(set) var versions: [UInt64: [UInt64: VersionRow]] = [:]
     private(set) var keptVersions: [UInt64: Set<UInt64>] = [:]
     private(set) var manifests: [UInt64: ManifestRow] = [:]
     private(set) var pages: [UInt64: [ManifestPage]] = [:]
@@ -21,13 +21,14 @@ package struct StoredDrive {
     private(set) var grants: [UInt64: [GrantRow]] = [:]
     private(set) var links: [FixedBytes<32>: LinkRow] = [:]
     private(set) var locks: [Model.Lock] = []
+    package private(set) var retained: [RetainedRow] = []
 
     package init(_ drive: UInt64, in rows: some StoreReader) throws(StoreError) {
         let keys = DriveKeys(drive: drive)
         row = try rows.read(keys.drive).flatMap { decoded(DriveRow.self, $0) }
         let tables: [DriveKeys.Table] = [
             .item, .version, .kept, .manifest, .page, .data, .comment, .details, .grant, .link,
-            .lock, .part,
+            .lock, .part, .retained,
         ]
         for table in tables {
             let prefix = keys.table(table)
@@ -42,6 +43,9 @@ package struct StoredDrive {
     ) {
         guard table != .link else {
             return links[FixedBytes(array: Array(key))] = decoded(LinkRow.self, value)
+        }
+        if table == .retained, let row = decoded(RetainedRow.self, value) {
+            return retained.append(row)
         }
         var reader = KeyReader(key)
         let number = reader.ordered() ?? 0
@@ -74,9 +78,16 @@ package struct StoredDrive {
         }
     }
 
+    /// A version's chunk list, or the bytes of a small file.
+    package func content(of version: VersionRow) -> [UInt8] {
+        guard let number = version.manifest else { return version.chunks ?? [] }
+        return data[number] ?? pages[number]?.flatMap(\.chunks) ?? []
+    }
+
     /// The chunks that versions and manifests list. `ofFiles` leaves out unfinished uploads.
     package func chunks(ofFiles: Bool) -> Set<[UInt8]> {
         var lists = versions.values.flatMap(\.values).compactMap(\.chunks)
+        lists += retained.compactMap(\.version?.chunks)
         for (number, pages) in pages where !ofFiles || manifests[number]?.upload == nil {
             lists += pages.map(\.chunks)
         }

@@ -11,9 +11,9 @@ extension DriveSimulation {
         .kept, .device, .outgoing, .incoming, .early, .checksum, .pauses,
     ]
 
-    /// The tables that stay empty in this simulation.
+    /// The tables that are empty at the end of this simulation.
     private static let unusedTables: [DriveKeys.Table] = [
-        .job, .queuedJob, .vectors, .editing, .edit,
+        .job, .queuedJob, .vectors, .editing, .edit, .retained, .retainedOrder, .retainedChild, .erasure,
     ]
 
     /// Damages a copy of the rows. Queries may fail on it, but they must not trap.

@@ -63,7 +63,8 @@ extension DriveSimulation {
     func compareRows(of drive: UInt64, after cause: @autoclosure () -> Any) throws {
         guard var model = model(of: drive) else { return }
         let stored = try StoredDrive(drive, in: home(of: drive).rows)
-        let difference = model.difference(from: stored) ?? model.abandonedDifference(from: stored)
+        let difference = model.difference(from: stored) ?? (usesHolds ? nil : model.abandonedDifference(from: stored))
+        try ledgers[drive]?.observe(stored, model, DriveKeys(drive: drive), home(of: drive).rows)
         models[drive] = model
         guard let difference else { return }
         throw Flaw(checker: "rows", "in drive \(drive), \(difference), after \(cause())")
@@ -91,7 +92,9 @@ extension DriveSimulation {
     }
 
     private func drawQuota() -> UInt64 {
-        draws.pick(
+        // Retained data beyond the quota raises an alert, which the model doesn't know.
+        guard !usesHolds else { return .max }
+        return draws.pick(
             (limits.chargesMetadata ? [12_000, 24_000] : [700, 2_000]) + [60_000, 1 << 30, .max])
     }
 
@@ -111,6 +114,7 @@ extension DriveSimulation {
     }
 
     func deleteDrive(_ drive: UInt64) throws {
+        guard models[drive]?.isOnHold != true else { return try attemptDeletion(ofHeld: drive) }
         guard models[drive] != nil,
             try apply(.deleteDrive(DeleteDrive(drive: drive)), to: drive) != nil
         else { return }

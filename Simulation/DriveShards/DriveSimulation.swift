@@ -49,9 +49,12 @@ package final class DriveSimulation {
     let usesLocks: Bool
     /// Whether the users also make multipart uploads, and copy content.
     let usesParts: Bool
+    /// Whether drives retain deleted data, and are put on hold.
+    let usesHolds: Bool
+    var ledgers: [UInt64: RetentionLedger] = [:]
 
     package init(
-        seed: UInt64, usesLocks: Bool = false, usesParts: Bool = false, keepsTimeline: Bool = false
+        seed: UInt64, usesLocks: Bool = false, usesParts: Bool = false, usesHolds: Bool = false, keepsTimeline: Bool = false
     ) {
         var draws = SeededRandom(seed: seed)
         var drawn = Self.drawLimits(&draws)
@@ -59,6 +62,9 @@ package final class DriveSimulation {
         self.usesLocks = usesLocks
         if usesParts { drawn.partCountMax = 4 }
         self.usesParts = usesParts
+        // The model doesn't know when retained bytes count as abandoned.
+        if usesHolds { drawn.abandonedByteCountMin = .max }
+        self.usesHolds = usesHolds
         let machine = Drive(limits: drawn)
         let budget = AncestorCacheBudget(byteCountMax: draws.pick([100, 1_000, 4_000]) << 10)
         limits = machine.limits
@@ -120,8 +126,10 @@ package final class DriveSimulation {
                 if number == deletionStep, number > 100 { try deleteDrive(drawDrive()) }
                 try take(draws.pick(steps))
                 if draws.chance(40) { try follow() }
+                if usesHolds, draws.chance(5) { try changeRetention(of: drawDrive()) }
             }
             try settle()
+            if usesHolds { try endRetention() }
             for _ in 0..<10 { try damageCopy(of: busyDrive) }
             count("failures of stores", shards.reduce(0) { $0 + $1.failureCount })
             return nil

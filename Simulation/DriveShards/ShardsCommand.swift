@@ -2,7 +2,7 @@
 package enum ShardsCommand {
     /// Returns whether all seeds passed. For a single seed, also prints its commands.
     package static func run(
-        seeds: ClosedRange<UInt64>, usesLocks: Bool, usesParts: Bool, print: (String) -> Void
+        seeds: ClosedRange<UInt64>, usesLocks: Bool, usesParts: Bool, usesHolds: Bool, print: (String) -> Void
     )
         -> Bool
     {
@@ -12,7 +12,7 @@ package enum ShardsCommand {
         var failedCount = 0
         for seed in seeds {
             let run = DriveSimulation(
-                seed: seed, usesLocks: usesLocks, usesParts: usesParts,
+                seed: seed, usesLocks: usesLocks, usesParts: usesParts, usesHolds: usesHolds,
                 keepsTimeline: seeds.count == 1)
             let flaw = run.run()
             counts.merge(run.counts, uniquingKeysWith: +)

@@ -67,6 +67,9 @@ enum SimulatorFlags {
     static let usesLocks = Key(
         "locks", Kind<Bool>.boolean, default: false,
         help: "Let the users lock items, as WebDAV clients do.", reach: .flag)
+    static let usesHolds = Key(
+        "holds", Kind<Bool>.boolean, default: false,
+        help: "Let the drives retain deleted data, and put them on legal hold.", reach: .flag)
     static let usesParts = Key(
         "parts", Kind<Bool>.boolean, default: false,
         help: "Let the users upload in parts and copy content, as S3 clients do.", reach: .flag)
@@ -213,7 +216,7 @@ let program = Program<SimulatorSubcommand>(
             sections: [
                 HelpSection(
                     "Runs",
-                    [SimulatorFlags.seeds, SimulatorFlags.usesLocks, SimulatorFlags.usesParts])
+                    [SimulatorFlags.seeds, SimulatorFlags.usesLocks, SimulatorFlags.usesHolds, SimulatorFlags.usesParts])
             ],
             action: .shards),
         Command(

@@ -70,6 +70,11 @@ import Testing
         #expect(DriveSimulation(seed: seed, usesParts: true).run() == nil)
     }
 
+    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    func `a held drive loses nothing, and its users notice nothing`(_ seed: UInt64) {
+        #expect(DriveSimulation(seed: seed, usesHolds: true).run() == nil)
+    }
+
     /// A refusal contains no names, so the model must predict the name that the drive chose.
     @Test func `the model keeps an item's name where the drive does`() throws {
         var shard = try Shard(limits: Self.limits)

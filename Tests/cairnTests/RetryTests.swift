@@ -41,6 +41,9 @@ import Testing
     private static let group = #"POST admin/groups {"name":"{name}"}"#
     private static let team = #"POST teams {"name":"{name}","manager":"zoe"}"#
     private static let member = "admin/groups/{group_id}/members/{user_id}"
+    private static let auditor = #"PATCH admin/users/{user_id} {"is_auditor":true}"#
+    private static let hold = #"POST holds {"case":"case","name":"zoe"}"#
+    private static let release = "POST holds/{case}/accounts/{account_id}/release {}"
     private static let begin =
         #"POST files/upload/init {"name":"{name}","size":4,"chunk_hashes":["{hash}"]}"#
     private static let chunk = "PUT files/upload/{upload_id}/chunks/{hash} text"
@@ -117,6 +120,10 @@ import Testing
         Case(before: token, "GET me/tokens", send: "DELETE me/tokens/{token_id}"),
         Case(send: "DELETE me/push", between: subscribe),
         Case(send: subscribe, between: "DELETE me/push"),
+        Case(before: "GET me", auditor, send: hold, between: "GET holds", release),
+        Case(before: hold, send: release, between: hold),
+        Case(before: account, send: "POST admin/users/{user_id}/purge {}"),
+        Case(before: account, send: "POST admin/users/{user_id}/erase {}"),
         Case(send: account),
         Case(
             before: account, send: "POST admin/users/{user_id}/contain {}",

@@ -138,6 +138,8 @@ import Testing
             POST admin/users/{user_id}/contain {}
             POST admin/scim-token {}
             DELETE admin/scim-token
+            POST admin/users/{user_id}/purge {}
+            POST admin/users/{user_id}/erase {}
             GET admin/groups
             GET admin/teams
             POST teams {"name":"{name}"}
@@ -154,6 +156,17 @@ import Testing
             DELETE admin/domains/{name}
             GET admin/links
             DELETE admin/links/{share_id}
+            """
+        ),
+        // The stranger is an auditor.
+        (
+            [.stranger],
+            """
+            POST holds {"case":"case","name":"owner"}
+            GET holds
+            GET holds/{case}/accounts/{account_id}/records
+            GET holds/{case}/files/{file_id}/versions/{version}
+            POST holds/{case}/accounts/{account_id}/release {}
             """
         ),
         // These routes concern the caller's own account. The logout has to come last.
@@ -176,6 +189,7 @@ import Testing
             GET users
             POST files/check-hash {"checksum":"{hash}"}
             GET uploads
+            GET records
             POST sync/uploads/cancel {"folder":"root"}
             GET audit
             GET trash
@@ -276,6 +290,9 @@ import Testing
                     Login(gateway: url, token: token, name: nil, authority: nil))
             }
             values["user_id"] = try make("user_id", "GET me")
+            _ = try server.cairn("admin", "user", "set", "stranger", "--auditor")
+            values["account_id"] = values["user_id"]
+            (values["case"], values["version"]) = ("case", "1")
             values["hash"] = unsafe SHA256.digest(of: Array("text\n".utf8).span.bytes).hex
             values["folder_id"] = try make("file_id", #"POST folders {"name":"shared"}"#)
             values["code"] = try make(
@@ -319,6 +336,7 @@ import Testing
         /// removed them.
         private func prepare(_ request: String) throws {
             requestCount += 1
+            values["user_id"] = values["account_id"]
             values["name"] = "n\(requestCount).example"
             if request.contains("{file_id}") || request.contains("{share_id}") {
                 values["file_id"] = try make(
@@ -350,6 +368,13 @@ import Testing
             if request.contains(" teams/{name}") {
                 let create = #"POST teams {"name":"{name}","manager":"owner"}"#
                 try shareWithRoles(make("root_folder_id", create, as: .administrator))
+            }
+            if request.contains("/erase") {
+                values["user_id"] = try make(
+                    "user_id", #"POST admin/users {"name":"{name}"}"#, as: .administrator)
+            }
+            if request.contains("/release") {
+                try send(#"POST holds {"case":"case","name":"owner"}"#, as: .stranger)
             }
             if request.hasPrefix("DELETE admin/domains") {
                 try send("PUT admin/domains/{name}", as: .administrator)
