@@ -94,7 +94,8 @@ extension Model {
     /// The stored audit rows, newest first: either downloads through links, or all other events.
     package func keptAudits(ofDownloads: Bool = false) -> [DriveAuditRow] {
         audits.filter { ($0.kind == .linkUsed) == ofDownloads }
-            .suffix(Int(limits.auditCountMax) + surplusAuditCounts[ofDownloads, default: 0]).reversed()
+            .suffix(Int(limits.auditCountMax) + surplusAuditCounts[ofDownloads, default: 0])
+            .reversed()
     }
 
     /// Whether the drive's notifications match the model's. Quota notifications and access requests

@@ -84,11 +84,15 @@ package struct StoredDrive {
         return data[number] ?? pages[number]?.flatMap(\.chunks) ?? []
     }
 
-    /// The chunks that versions and manifests list. `ofFiles` leaves out unfinished uploads.
+    /// The chunks that versions and manifests list. `ofFiles` leaves out unfinished uploads and
+    /// retained versions.
     package func chunks(ofFiles: Bool) -> Set<[UInt8]> {
         var lists = versions.values.flatMap(\.values).compactMap(\.chunks)
-        lists += retained.compactMap(\.version?.chunks)
+        if !ofFiles { lists += retained.compactMap(\.version?.chunks) }
         for (number, pages) in pages where !ofFiles || manifests[number]?.upload == nil {
+            if ofFiles, let row = manifests[number], row.retainedCount == row.versionCount {
+                continue
+            }
             lists += pages.map(\.chunks)
         }
         for (number, parts) in parts where !ofFiles || manifests[number]?.upload == nil {

@@ -13,7 +13,8 @@ extension DriveSimulation {
 
     /// The tables that are empty at the end of this simulation.
     private static let unusedTables: [DriveKeys.Table] = [
-        .job, .queuedJob, .vectors, .editing, .edit, .retained, .retainedOrder, .retainedChild, .erasure,
+        .job, .queuedJob, .vectors, .editing, .edit, .retained, .retainedOrder, .retainedChild,
+        .erasure,
     ]
 
     /// Damages a copy of the rows. Queries may fail on it, but they must not trap.

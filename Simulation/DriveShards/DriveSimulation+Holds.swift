@@ -29,7 +29,8 @@ struct RetentionLedger {
             }
         }
         var facts: [Fact] = []
-        for item in stored.items.keys where item > 3 && (model.isOnHold || model.items[item] != nil) {
+        for item in stored.items.keys where item > 3 && (model.isOnHold || model.items[item] != nil)
+        {
             facts.append(Fact(kind: .item, item: item))
             facts += (stored.versions[item] ?? [:]).map {
                 Fact(kind: .version, item: item, number: $0, bytes: stored.content(of: $1))
@@ -41,9 +42,13 @@ struct RetentionLedger {
                 let first = key.ordered() ?? 0
                 if table == .comment {
                     let text = Array(try CommentRow(decoding: pair.value).text.utf8)
-                    facts.append(Fact(kind: .comment, item: first, number: key.ordered() ?? 0, bytes: text))
+                    facts.append(
+                        Fact(kind: .comment, item: first, number: key.ordered() ?? 0, bytes: text))
                 } else {
-                    facts.append(Fact(kind: table == .audit ? .audit : .download, number: first, bytes: pair.value))
+                    facts.append(
+                        Fact(
+                            kind: table == .audit ? .audit : .download, number: first,
+                            bytes: pair.value))
                 }
             }
         }
@@ -95,7 +100,8 @@ extension DriveSimulation {
         for drive in models.keys.sorted() {
             if models[drive]?.isOnHold == true { try checkHeld(drive) }
             time += 1
-            let set = SetRetention(drive: drive, time: 0, hold: DriveHold(isOnHold: false, changed: time))
+            let set = SetRetention(
+                drive: drive, time: 0, hold: DriveHold(isOnHold: false, changed: time))
             _ = try apply(.setRetention(set), on: home(of: drive))
             models[drive]?.isOnHold = false
             try sweep(home(of: drive), countMax: 5_000)
@@ -115,7 +121,8 @@ extension DriveSimulation {
                     throw Flaw(checker: "holds", "drive \(drive) refuses \(query)")
                 }
                 for info in page.records { missing[try fact(kind, info, in: drive)] = nil }
-                count("deleted records that auditors read", page.records.count { $0.deleted != nil })
+                count(
+                    "deleted records that auditors read", page.records.count { $0.deleted != nil })
                 query.cursor = page.cursor
             } while query.cursor != nil
         }

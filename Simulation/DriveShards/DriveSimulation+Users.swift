@@ -63,7 +63,9 @@ extension DriveSimulation {
     func compareRows(of drive: UInt64, after cause: @autoclosure () -> Any) throws {
         guard var model = model(of: drive) else { return }
         let stored = try StoredDrive(drive, in: home(of: drive).rows)
-        let difference = model.difference(from: stored) ?? (usesHolds ? nil : model.abandonedDifference(from: stored))
+        let difference =
+            model.difference(from: stored)
+            ?? (usesHolds ? nil : model.abandonedDifference(from: stored))
         try ledgers[drive]?.observe(stored, model, DriveKeys(drive: drive), home(of: drive).rows)
         models[drive] = model
         guard let difference else { return }

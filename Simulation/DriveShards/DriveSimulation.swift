@@ -54,7 +54,8 @@ package final class DriveSimulation {
     var ledgers: [UInt64: RetentionLedger] = [:]
 
     package init(
-        seed: UInt64, usesLocks: Bool = false, usesParts: Bool = false, usesHolds: Bool = false, keepsTimeline: Bool = false
+        seed: UInt64, usesLocks: Bool = false, usesParts: Bool = false, usesHolds: Bool = false,
+        keepsTimeline: Bool = false
     ) {
         var draws = SeededRandom(seed: seed)
         var drawn = Self.drawLimits(&draws)

@@ -2,7 +2,8 @@
 package enum ShardsCommand {
     /// Returns whether all seeds passed. For a single seed, also prints its commands.
     package static func run(
-        seeds: ClosedRange<UInt64>, usesLocks: Bool, usesParts: Bool, usesHolds: Bool, print: (String) -> Void
+        seeds: ClosedRange<UInt64>, usesLocks: Bool, usesParts: Bool, usesHolds: Bool,
+        print: (String) -> Void
     )
         -> Bool
     {

@@ -216,7 +216,10 @@ let program = Program<SimulatorSubcommand>(
             sections: [
                 HelpSection(
                     "Runs",
-                    [SimulatorFlags.seeds, SimulatorFlags.usesLocks, SimulatorFlags.usesHolds, SimulatorFlags.usesParts])
+                    [
+                        SimulatorFlags.seeds, SimulatorFlags.usesLocks, SimulatorFlags.usesHolds,
+                        SimulatorFlags.usesParts,
+                    ])
             ],
             action: .shards),
         Command(

@@ -35,7 +35,8 @@ do throws(TextFileError) {
             ShardsCommand.run(
                 seeds: settings[SimulatorFlags.seeds],
                 usesLocks: settings[SimulatorFlags.usesLocks],
-                usesParts: settings[SimulatorFlags.usesParts], usesHolds: settings[SimulatorFlags.usesHolds], print: put)
+                usesParts: settings[SimulatorFlags.usesParts],
+                usesHolds: settings[SimulatorFlags.usesHolds], print: put)
         case .devices:
             SyncHuntCommand.run(
                 seeds: settings[SimulatorFlags.seeds],

@@ -82,13 +82,15 @@ import Testing
             (1, "office", erase(.purge)),
         ]
         for (actor, origin, body) in commands {
-            _ = try group.apply(bytes: ControlCommand(actor: actor, origin: origin, body: body).encoded())
+            _ = try group.apply(
+                bytes: ControlCommand(actor: actor, origin: origin, body: body).encoded())
         }
         try group.done(erase(.begin))
         while try group.done(erase(.advance)).count == 1 {}
         #expect(try group.isIdle(erase(.begin)))
         #expect(try row()?.status == .deleted)
-        let text = String(decoding: try group.rows.pairs().flatMap { $0.key + $0.value }, as: UTF8.self)
+        let text = String(
+            decoding: try group.rows.pairs().flatMap { $0.key + $0.value }, as: UTF8.self)
         #expect(!text.contains("secret") && text.contains("office"))
         #expect(try group.audit().contains { $0.row.name == "ada" })
         #expect(try group.problems() == [])

@@ -60,16 +60,19 @@ import Testing
         #expect(try shard.problems() == [])
         let all = Array(1...9 as ClosedRange<UInt8>)
         let ids = all.map { Array(ContentTests.chunk($0).prefix(32)) }
-        return try zip(all, shard.areReferenced(ids, byFiles: true)).filter(\.1).map(\.0)
+        return try zip(all, shard.areReferenced(ids)).filter(\.1).map(\.0)
     }
 
     private func alertCount() throws -> Int {
-        guard case .notices(let found) = try shard.ask(.notices(NoticesQuery(after: 0, countMax: 99)))
+        guard
+            case .notices(let found) = try shard.ask(.notices(NoticesQuery(after: 0, countMax: 99)))
         else { return -1 }
         return found.notices.count { $0.row.alert?.kind == .hiddenDataDropped }
     }
 
-    private func ask(_ question: DriveQueryQuestion, as actor: Actor) throws -> DriveQueryAnswerAnswer {
+    private func ask(_ question: DriveQueryQuestion, as actor: Actor) throws
+        -> DriveQueryAnswerAnswer
+    {
         var copy = shard
         copy.actor = actor
         return try copy.ask(question)
@@ -124,7 +127,9 @@ import Testing
     }
 
     @Test mutating func `beyond the quota the oldest data goes, with an alert`() throws {
-        for chunk in 1...2 as ClosedRange<UInt8> { try delete(upload("a", chunk, byteCount: 40_000)) }
+        for chunk in 1...2 as ClosedRange<UInt8> {
+            try delete(upload("a", chunk, byteCount: 40_000))
+        }
         #expect(try alertCount() == 0)
         try delete(upload("a", 3, byteCount: 40_000))
         #expect(try stored() == [2, 3])
@@ -226,10 +231,13 @@ import Testing
             model.sweep(time: shard.time)
             items.formUnion(try StoredDrive(Shard.drive, in: shard.rows).items.keys)
         }
-        for child in try shard.items(in: WellKnownItem.root, by: .name, isDescending: false, countMax: 99) {
+        for child in try shard.items(
+            in: WellKnownItem.root, by: .name, isDescending: false, countMax: 99)
+        {
             try delete(child.entry.item, sweeps: seed % 2 == 0)
         }
-        for item in items.sorted(by: >) where try item >= WellKnownItem.firstNumber && shard.stat(item) == nil {
+        for item in items.sorted(by: >)
+        where try item >= WellKnownItem.firstNumber && shard.stat(item) == nil {
             #expect(try revive(item) == .done)
         }
     }
@@ -243,7 +251,8 @@ import Testing
         try delete(upload("a", 2, byteCount: 60_000))
         try set { ($0.purged, $0.evicted) = (.max, .max) }
         try hold(false, changed: 4)
-        #expect(try shard.apply(.deleteDrive(DeleteDrive(drive: Shard.drive))).refused?.code == .onHold)
+        #expect(
+            try shard.apply(.deleteDrive(DeleteDrive(drive: Shard.drive))).refused?.code == .onHold)
         try wait(1_000_000 * Self.rewindTime)
         #expect(try stored() == [1, 2])
         #expect(try shard.due() == nil)
@@ -259,7 +268,8 @@ import Testing
         let verdict = ScanVerdict(version: 1, scan: VersionScan(state: .infected))
         _ = try shard.done(.setScan(SetScan(item: file, verdicts: [verdict])))
         let review = ReviewVersion(action: .delete, item: file, version: 1, administrator: 1)
-        _ = try shard.apply(.job(JobCommand(drive: Shard.drive, kind: .scan, step: .review(review))))
+        _ = try shard.apply(
+            .job(JobCommand(drive: Shard.drive, kind: .scan, step: .review(review))))
         try wait(2 * Self.rewindTime)
         #expect(try shard.stat(file) == nil)
         #expect(try canRead(file))
@@ -303,7 +313,8 @@ import Testing
         for (user, recipient) in [(7, 8), (8, 9), (8, 10), (7, 11), (8, 12)] as [(UInt64, UInt64)] {
             shard.actor = Actor(user: user, address: "\(user)")
             _ = try shard.done(
-                .grantAccess(GrantAccess(item: .item(folder), principal: .user(recipient), role: .editor)))
+                .grantAccess(
+                    GrantAccess(item: .item(folder), principal: .user(recipient), role: .editor)))
         }
         func addresses() throws -> [String?]? {
             try records(.audit, as: Actor(user: Shard.owner))?.map { info -> String? in

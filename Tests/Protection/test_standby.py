@@ -390,6 +390,7 @@ def test_a_follower_outlasts_an_outage_and_drops_what_no_backup_names(primary, s
     wait_until(lambda: standby.status()["healthy"])
 
     anna.api("DELETE", f"files/{doomed}?permanent=true")
+    primary.admin("settings", "set", "rewind.time", "1s")
 
     def is_dropped():
         standby.back_up("--keep", "1")

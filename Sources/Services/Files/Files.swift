@@ -162,7 +162,8 @@ package struct Files: Sendable {
             return false
         }
         let create = CreateDrive(
-            drive: drive.rawValue, owner: caller.account.rawValue, rewindTime: caller.rewindTime, byteCountMax: caller.quota)
+            drive: drive.rawValue, owner: caller.account.rawValue, rewindTime: caller.rewindTime,
+            byteCountMax: caller.quota)
         let answer = try await groups.command(
             drive: drive.rawValue, .createDrive(create), until: deadline)
         if let refused = answer.refused, refused.code != .driveExists { throw refused }

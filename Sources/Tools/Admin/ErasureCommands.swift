@@ -64,12 +64,15 @@ struct ErasureCommands {
             try await admin.cluster.attempt(command)
             try admin.settings.confirm("permanently removes \(subject) \(found.row.name)")
         }
-        return try await admin.change(command, "remove \(subject) \(found.row.name)").map { _ in found }
+        return try await admin.change(command, "remove \(subject) \(found.row.name)").map { _ in
+            found
+        }
     }
 
     private func expiry() async throws -> (chunks: UInt64, backups: UInt64?) {
         guard
-            case .settings(let settings) = try await admin.cluster.control(.settings(SettingsQuery())),
+            case .settings(let settings) = try await admin.cluster.control(
+                .settings(SettingsQuery())),
             case .backupSchedule(let schedule) = try await admin.cluster.control(
                 .backupSchedule(BackupScheduleQuery()))
         else { throw ControlError(code: .malformed) }

@@ -76,7 +76,8 @@ struct UserCommands {
                 Command(
                     "set", summary: "Change an account.", arguments: [user],
                     sections: [
-                        about, HelpSection("Login", [disableTwoFactor]), HelpSection("Legal holds", [auditor]),
+                        about, HelpSection("Login", [disableTwoFactor]),
+                        HelpSection("Legal holds", [auditor]),
                         ClusterConnectionFlags.section,
                     ], action: .userSet),
                 one("disable", "Disable an account, and end its sessions.", .userDisable),

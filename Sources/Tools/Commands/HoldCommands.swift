@@ -24,9 +24,12 @@ struct HoldCommands {
                     action: CommandAction { try HoldCommands($0).list() }),
                 Command(
                     "add", summary: "Put a drive on hold.",
-                    discussion: "The drive keeps all files, versions, comments and audit rows, even "
+                    discussion:
+                        "The drive keeps all files, versions, comments and audit rows, even "
                         + "if they are deleted. Its users aren't told.",
-                    examples: [Example("cairn hold add acme-2027 --user ben", "Holds Ben's drive.")],
+                    examples: [
+                        Example("cairn hold add acme-2027 --user ben", "Holds Ben's drive.")
+                    ],
                     arguments: [caseName],
                     sections: [HelpSection("Options", [user, team, dryRun])] + login,
                     action: CommandAction { try HoldCommands($0).add() }),

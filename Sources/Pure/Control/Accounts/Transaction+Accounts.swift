@@ -163,7 +163,9 @@ extension Transaction {
         {
             try raise(Alert(kind: .newAdministrator, time: time, account: number))
         }
-        guard account.status != .deleted || !account.isOnHold else { throw refusal(.onHold, number) }
+        guard account.status != .deleted || !account.isOnHold else {
+            throw refusal(.onHold, number)
+        }
         let wasActing = before?.isActingAdministrator ?? false
         if account.isActingAdministrator, !wasActing { cluster.administratorCount += 1 }
         if wasActing, !account.isActingAdministrator {

@@ -90,7 +90,9 @@ extension AccountInfo {
         let manager = TeamManager(
             user: mark.firstManager, drive: SharedWithMeDrives.drive(ofAccount: mark.firstManager))
         return [
-            .createDrive(CreateDrive(drive: drive, owner: account, rewindTime: rewindTime, byteCountMax: quota)),
+            .createDrive(
+                CreateDrive(
+                    drive: drive, owner: account, rewindTime: rewindTime, byteCountMax: quota)),
             .setQuota(SetQuota(drive: drive, byteCountMax: quota)),
             .setTeam(
                 SetTeam(

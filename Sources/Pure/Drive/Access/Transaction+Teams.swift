@@ -17,7 +17,8 @@ extension Transaction {
     /// Whether the drive is closed to the actor (invariant 5). The system acts as user 0 without a
     /// link, or as the owning account.
     var isClosedToActor: Bool {
-        drive.team?.isClosed == true && !isOwningAccount && !isAuditor && (actor.user != 0 || actor.link != nil)
+        drive.team?.isClosed == true && !isOwningAccount && !isAuditor
+            && (actor.user != 0 || actor.link != nil)
     }
 
     /// The name that answers show for an item. The root of a team drive has the team's name.

@@ -21,10 +21,10 @@ extension ConsistencyChecker {
                 report("\(number) is both live and retained")
             }
             if let chunks = row.chunks { expectReferences(to: chunks, from: fullKey) }
-            if let manifest = row.version?.text?.manifest { manifests.add(manifest) }
-            guard let manifest = row.version?.manifest else { return }
-            manifests.add(manifest)
-            retainedCounts.add(manifest)
+            for manifest in row.manifests {
+                manifests.add(manifest)
+                retainedCounts.add(manifest)
+            }
         }
         try expect(count, rowsIn: .retainedOrder)
         if byteCount != retention?.byteCount ?? 0 { report("retained bytes are miscounted") }

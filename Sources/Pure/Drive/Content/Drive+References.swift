@@ -62,6 +62,7 @@ extension Drive {
     /// Whether a saved file version contains the chunk. Uploads in progress don't count, because
     /// the chunk's bytes may not have arrived yet. But any number of uploads may list a chunk, so
     /// once the read budget is spent, every reference counts.
+    /// Retained versions don't count either, or a lost chunk in a held drive would stop all backups.
     private func isInFile(
         _ chunk: ArraySlice<UInt8>, in state: some StoreReader, _ rowCountLeft: inout Int
     ) throws(Failure) -> Bool {
@@ -80,13 +81,16 @@ extension Drive {
             start = key + [0]
             var reader = KeyReader(key[(1 + ChunkList.idByteCount)...])
             guard let drive = reader.fixed(), let table = reader.byte() else { continue }
-            if table == DriveKeys.Table.retained.rawValue { return true }
+            if table == DriveKeys.Table.retained.rawValue { continue }
             guard let number = reader.ordered() else { continue }
             if table == DriveKeys.Table.version.rawValue { return true }
             let row = try Failure.rethrowing { () throws(StoreError) in
                 try state.read(DriveKeys(drive: drive).manifest(number))
             }
-            if row.flatMap({ decoded(ManifestRow.self, $0) })?.upload == nil { return true }
+            guard let manifest = row.flatMap({ decoded(ManifestRow.self, $0) }) else { return true }
+            if manifest.upload == nil, manifest.retainedCount != manifest.versionCount {
+                return true
+            }
         }
         return try hasReference(to: chunk, in: state)
     }

@@ -34,7 +34,9 @@ extension Transaction {
 
     /// Removes one version of a file. Unless the whole file is removed, the caller must then call
     /// `recharge` to update the quota charges of later versions.
-    func drop(version number: UInt64, of file: UInt64, withItemAt deleted: UInt64? = nil) throws(Failure) {
+    func drop(version number: UInt64, of file: UInt64, withItemAt deleted: UInt64? = nil)
+        throws(Failure)
+    {
         let version = try storedVersion(number, of: file)
         drive.byteCountUsed -= version.byteCountCharged
         replaceFee(version.fee, with: nil)

@@ -76,7 +76,9 @@ extension Drive {
         ).drive
         guard row.isCreated, row.deleted == nil else { return nil }
         return DriveJobQueues(
-            drive: drive, owner: row.owner, retainedSince: row.retention.flatMap { $0.isOnHold ? nil : $0.oldest }, queues: row.jobQueues, infectedCount: row.infectedCount)
+            drive: drive, owner: row.owner,
+            retainedSince: row.retention.flatMap { $0.isOnHold ? nil : $0.oldest },
+            queues: row.jobQueues, infectedCount: row.infectedCount)
     }
 
     private func firstKey(in range: KeyRange, _ state: some StoreReader) throws(Failure) -> [UInt8]?

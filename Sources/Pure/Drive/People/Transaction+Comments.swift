@@ -48,7 +48,9 @@ extension Transaction {
         return try tell(walk, remove.comment)
     }
 
-    func removeComment(_ number: UInt64, on item: UInt64, withItemAt deleted: UInt64? = nil) throws(Failure) {
+    func removeComment(_ number: UInt64, on item: UInt64, withItemAt deleted: UInt64? = nil)
+        throws(Failure)
+    {
         let comment = try storedComment(number, on: item)
         try retain(comment, number, on: item, withItemAt: deleted)
         replaceFee(comment.fee, with: nil)

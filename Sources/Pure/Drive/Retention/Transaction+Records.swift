@@ -49,7 +49,8 @@ extension Transaction {
         let number = kind == .version || kind == .comment ? reader.ordered() : nil
         if isRetained {
             let row: RetainedRow = try stored()
-            return RecordInfo(item: subject, number: number, deleted: row.deleted, record: row.record)
+            return RecordInfo(
+                item: subject, number: number, deleted: row.deleted, record: row.record)
         }
         let row: DriveRecordRow
         switch kind {
@@ -81,7 +82,8 @@ extension Transaction {
 
     /// Describes any version for an auditor, even a deleted or infected one.
     func heldManifest(_ query: ManifestQuery) throws(Failure) -> ManifestAnswer {
-        guard isAuditor, query.path == nil, let (item, entry) = try itemOrRetained(query.item) else {
+        guard isAuditor, query.path == nil, let (item, entry) = try itemOrRetained(query.item)
+        else {
             throw refusal(.noItem, item: query.item)
         }
         guard let number = query.version ?? entry.version,
@@ -89,7 +91,8 @@ extension Transaction {
         else { throw refusal(.noVersion, item: query.item, value: query.version) }
         return try manifest(
             query, of: version, number, saved: version.created,
-            info: query.page == 0 && query.offset == nil ? info(item.parent, item.name, entry) : nil)
+            info: query.page == 0 && query.offset == nil ? info(item.parent, item.name, entry) : nil
+        )
     }
 }
 

@@ -115,7 +115,7 @@ extension Transaction {
             bytes: Array(key[DriveKeys.prefixByteCount...]), at: keys.retainedOrder(row),
             isNew: true)
         if let chunks = row.chunks { try addReferences(chunks, from: key) }
-        if let manifest = row.version?.manifest { try countRetained(in: manifest, isAdded: true) }
+        for manifest in row.manifests { try countRetained(in: manifest, isAdded: true) }
     }
 
     /// Removes a retained row. The caller takes over a version's share of its manifests.
@@ -124,7 +124,7 @@ extension Transaction {
         try remove(key)
         try remove(keys.retainedOrder(row))
         if let chunks = row.chunks { try dropReferences(chunks, from: key) }
-        if let manifest = row.version?.manifest { try countRetained(in: manifest, isAdded: false) }
+        for manifest in row.manifests { try countRetained(in: manifest, isAdded: false) }
         if let record = row.item, record.item.parent != WellKnownItem.doomed {
             try remove(keys.retainedChild(record.entry.item, of: record.item.parent))
         }
@@ -179,7 +179,8 @@ extension Transaction {
     func sweepRetained() throws(Failure) {
         guard let due = retentionDue, due <= time, drive.retention?.revival == nil else { return }
         var evictedByteCount: UInt64?
-        let batch = try rows(behind: keys.table(.retainedOrder), countMax: limits.sweptItemCount + 1)
+        let batch = try rows(
+            behind: keys.table(.retainedOrder), countMax: limits.sweptItemCount + 1)
         drive.retention?.oldest = nil
         for (place, order) in batch.enumerated() {
             let key = keys.table(.retained) + order.value
@@ -232,6 +233,7 @@ extension DriveRetention {
 extension RetainedRow {
     package var version: VersionRow? { if case .version(let row) = record.row { row } else { nil } }
     package var item: ItemRecord? { if case .item(let row) = record.row { row } else { nil } }
+    var manifests: [UInt64] { [version?.manifest, version?.text?.manifest].compactMap(\.self) }
     var chunks: ChunkList? { version?.chunks.flatMap { ChunkList($0) } }
 }
 

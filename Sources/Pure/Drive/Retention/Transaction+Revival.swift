@@ -96,7 +96,9 @@ extension Transaction {
         }
         drive.itemCount += 1
         try link(number, item, entry)
-        if let details = record.details { try putDetails(details, of: number, before: DetailsRow()) }
+        if let details = record.details {
+            try putDetails(details, of: number, before: DetailsRow())
+        }
         let begun = drive.retention?.revival?.begun ?? time
         drive.retention?.revival = RevivalPosition(begun: begun, item: number, after: [])
     }
@@ -182,7 +184,8 @@ extension Transaction {
         }
         // Workers have dropped the jobs that they found while the tree was hidden.
         guard begun != time else { return }
-        for kind in [JobKind.scan, .text, .thumbnail, .embed, .ocr] where queue(of: kind).isEnabled {
+        for kind in [JobKind.scan, .text, .thumbnail, .embed, .ocr] where queue(of: kind).isEnabled
+        {
             changeQueue(kind) { ($0.backfill, $0.due) = (0, min($0.due ?? .max, time)) }
         }
     }

@@ -59,7 +59,9 @@ extension Transaction {
     func requireFollowable(_ position: IndexPosition) throws(Failure) {
         try requireHistory(position.head)
         try requireHistory(position.feed)
-        guard position.feed.sequence + 1 >= drive.changeFirst, position.text >= drive.retention?.reindexed ?? 0 else {
+        guard position.feed.sequence + 1 >= drive.changeFirst,
+            position.text >= drive.retention?.reindexed ?? 0
+        else {
             throw refusal(.resync, value: position.feed.sequence, limit: drive.changeFirst)
         }
     }

@@ -130,7 +130,9 @@ extension Transaction {
         var number = WellKnownItem.doomed
         while left > 0, hasSweepBudget {
             if let child = try firstChild(of: number) {
-                if number == WellKnownItem.doomed { deleted = try item(child)?.deleted?.time ?? time }
+                if number == WellKnownItem.doomed {
+                    deleted = try item(child)?.deleted?.time ?? time
+                }
                 number = child
                 continue
             }
@@ -140,7 +142,8 @@ extension Transaction {
                 throw damaged("an item", keys.item(number))
             }
             var entry = try entry(of: number, item)
-            guard try removeRows(of: entry, deleted: deleted, countMax: limits.sweptItemCount) else {
+            guard try removeRows(of: entry, deleted: deleted, countMax: limits.sweptItemCount)
+            else {
                 // Pruning the remaining versions would leave gaps among the retained ones.
                 guard isRetaining, entry.aging != nil else { return }
                 try setAging(nil, of: &entry)
@@ -169,11 +172,14 @@ extension Transaction {
     }
 
     /// Removes all rows that belong to an item. Returns false if there are too many for one step.
-    private func removeRows(of entry: EntryRow, deleted: UInt64, countMax: Int) throws(Failure) -> Bool {
+    private func removeRows(of entry: EntryRow, deleted: UInt64, countMax: Int) throws(Failure)
+        -> Bool
+    {
         let number = entry.item
         // The marks of kept versions go first, so that none outlasts its version. A retained version
         // takes its mark with it.
-        for version in try numbers(behind: keys.kept(of: number), countMax: .max) where !isRetaining {
+        for version in try numbers(behind: keys.kept(of: number), countMax: .max) where !isRetaining
+        {
             try remove(keys.kept(number, version))
         }
         let versions = try numbers(behind: keys.versions(of: number), countMax: countMax)

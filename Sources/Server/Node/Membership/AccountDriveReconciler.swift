@@ -77,7 +77,9 @@ actor AccountDriveReconciler {
         }
         guard let latest = changes.first else { return }
         // A changed setting may be the default quota, so check all accounts.
-        if changes.contains(where: { [.settingSet, .settingReset, .versionRaised].contains($0.row.kind) }) {
+        if changes.contains(where: {
+            [.settingSet, .settingReset, .versionRaised].contains($0.row.kind)
+        }) {
             try await settleAll()
         }
         let kinds: [AuditKind] = [
@@ -115,9 +117,9 @@ actor AccountDriveReconciler {
             let query = AccountsQuery(after: last, countMax: 100)
             guard case .accounts(let page) = try await control.ask(.accounts(query)) else { return }
             for item in page.accounts {
-try await settle(item, item.row.byteCountMax ?? quota)
-try await retention.settle(item, item.row.byteCountMax ?? quota, rewindTime)
-}
+                try await settle(item, item.row.byteCountMax ?? quota)
+                try await retention.settle(item, item.row.byteCountMax ?? quota, rewindTime)
+            }
             last = page.accounts.last?.account ?? last
             guard page.hasMore else { return }
         }

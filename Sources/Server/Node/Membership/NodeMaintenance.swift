@@ -92,7 +92,8 @@ package actor NodeMaintenance {
             async let isWatched: Void = self.watchReadiness()
             async let isAsked: Void = self.watchForRemoval()
             async let areDrivesSettled: Void = AccountDriveReconciler(self.replicas).run()
-            async let isSpaceWatched: Void = RetentionReconciler(replicas: self.replicas).watchSpace(of: self.environment.storage)
+            async let isSpaceWatched: Void = RetentionReconciler(replicas: self.replicas)
+                .watchSpace(of: self.environment.storage)
             await self.work()
             await isWatched
             await isAsked

@@ -37,7 +37,8 @@ struct RetentionReconciler {
         }
         try await send(
             SetRetention(
-                drive: id, time: rewindTime, hold: account.row.driveHold, purged: account.row.purged))
+                drive: id, time: rewindTime, hold: account.row.driveHold, purged: account.row.purged
+            ))
     }
 
     private func erase(_ erased: UInt64) async throws {
@@ -49,7 +50,8 @@ struct RetentionReconciler {
                 let row = try await drive(of: account)
                 guard row?.auditNext != nil || row?.downloadNext != nil else { continue }
                 try await send(
-                    SetRetention(drive: SharedWithMeDrives.drive(ofAccount: account), erased: erased))
+                    SetRetention(
+                        drive: SharedWithMeDrives.drive(ofAccount: account), erased: erased))
             }
             query.after = last.account
         }
@@ -78,9 +80,11 @@ struct RetentionReconciler {
         for shard in try await control.shards() where shard.row.slotCount > 0 {
             var next: UInt64? = 0
             while let first = next {
-                let query = JobsQuery(question: .drives(JobDrivesQuery(first: first, countMax: 500)))
+                let query = JobsQuery(
+                    question: .drives(JobDrivesQuery(first: first, countMax: 500)))
                 let bytes = try await replicas.client.query(
-                    group: shard.shard, encoded(ShardQuery(question: .jobs(query))), until: deadline)
+                    group: shard.shard, encoded(ShardQuery(question: .jobs(query))), until: deadline
+                )
                 guard case .jobs(let page) = try ShardQueryAnswer(decoding: bytes).answer else {
                     throw DriveError(code: .malformed)
                 }

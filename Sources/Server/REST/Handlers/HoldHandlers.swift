@@ -18,7 +18,9 @@ extension RESTService {
         var holds: [API.Hold] = []
         for found in try await authenticator.holds(for: call.caller) {
             var hold = API.Hold()
-            (hold.caseName, hold.account, hold.created) = (found.caseName, "\(found.account)", found.created)
+            (hold.caseName, hold.account, hold.created) = (
+                found.caseName, "\(found.account)", found.created
+            )
             hold.name = found.name
             hold.createdBy = await directory.name(of: found.createdBy)
             holds.append(hold)

@@ -67,7 +67,8 @@ extension Files {
         switch info.record.row {
         case .item(let row):
             let parent = (row.item.deleted ?? row.item.trashed)?.parent ?? row.item.parent
-            let item = Item(ItemInfo(parent: parent, name: row.item.name, entry: row.entry), in: drive)
+            let item = Item(
+                ItemInfo(parent: parent, name: row.item.name, entry: row.entry), in: drive)
             return record(
                 .item(item, description: row.details?.description, tags: row.details?.tags ?? []),
                 by: row.entry.user, at: row.entry.created)

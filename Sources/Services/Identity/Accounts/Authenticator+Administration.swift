@@ -92,7 +92,8 @@ extension Authenticator {
         if change.isAuditor != nil { try await requireFormatVersion(FormatVersion.teams) }
         if change.quota != nil || change.email != nil || change.isAuditor != nil {
             parts.update = UpdateAccount(
-                account: id.rawValue, email: change.email, isAuditor: change.isAuditor, byteCountMax: change.quota ?? nil,
+                account: id.rawValue, email: change.email, isAuditor: change.isAuditor,
+                byteCountMax: change.quota ?? nil,
                 hasDefaultQuota: change.quota == .some(nil) ? true : nil)
         }
         guard change.resetsPassword else {

@@ -52,7 +52,8 @@ extension Authenticator {
     ) async throws {
         try caller.requireAuditor()
         try await change(
-            ChangeHold(action: .release, name: caseName, account: id.rawValue), confirmation, caller)
+            ChangeHold(action: .release, name: caseName, account: id.rawValue), confirmation, caller
+        )
     }
 
     private func change(_ hold: ChangeHold, _ confirmation: Confirmation, _ caller: Caller)

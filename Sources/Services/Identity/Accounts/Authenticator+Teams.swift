@@ -96,7 +96,8 @@ extension Authenticator {
         guard let found = try await account(AccountQuery(account: answer.number ?? 0)),
             let team = Team(found.account, defaultQuota: found.byteCountMax)
         else { throw Team.notFound }
-        for body in found.account.teamDriveCommands(quota: team.quota, rewindTime: found.rewindTime) {
+        for body in found.account.teamDriveCommands(quota: team.quota, rewindTime: found.rewindTime)
+        {
             let answer = try await groups.command(drive: found.drive, body, until: deadline)
             if let refused = answer.refused, refused.code != .driveExists { throw refused }
         }

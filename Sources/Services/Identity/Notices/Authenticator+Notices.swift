@@ -94,7 +94,8 @@ extension Authenticator {
         var answer = try await groups.command(drive: owner.drive, body, until: deadline)
         if answer.refused?.code == .noDrive {
             let create = CreateDrive(
-                drive: owner.drive, owner: owner.account.account, rewindTime: owner.rewindTime, byteCountMax: owner.byteCountMax)
+                drive: owner.drive, owner: owner.account.account, rewindTime: owner.rewindTime,
+                byteCountMax: owner.byteCountMax)
             _ = try await groups.command(drive: owner.drive, .createDrive(create), until: deadline)
             answer = try await groups.command(drive: owner.drive, body, until: deadline)
         }
