@@ -59,7 +59,7 @@ import Testing
 
     private mutating func setCluster(_ policy: DrivePolicy) throws {
         let actor = exchange(&shard.actor, with: Actor(user: Shard.owner))
-        _ = try shard.done(.setRetention(SetRetention(policy: policy)))
+        _ = try shard.done(.setRetention(SetRetentionTimes(policy: policy)))
         shard.actor = actor
     }
 
@@ -113,7 +113,8 @@ import Testing
         #expect(try shard.refused(Self.set(.linkAge, .max)) == .malformed)
         shard.actor.policy = Self.policy(.linkAge, Self.minute)
         #expect(try shard.refused(Self.set(.linkAge, Self.minute + 1)) == .policy)
-        #expect(try shard.refused(.setRetention(SetRetention(policy: DrivePolicy()))) == .noDrive)
+        #expect(
+            try shard.refused(.setRetention(SetRetentionTimes(policy: DrivePolicy()))) == .noDrive)
         shard.actor = Actor(user: Self.member)
         #expect(try shard.refused(Self.set(.noLinks)) == .forbidden)
     }

@@ -15,7 +15,7 @@ extension Transaction {
         min(drive.clusterRetention?[kind] ?? time, drive.teamPolicy?[kind] ?? .max)
     }
 
-    func setRetention(_ set: SetRetention) throws(Failure) -> DriveResult {
+    func setRetention(_ set: SetRetentionTimes) throws(Failure) -> DriveResult {
         guard isOwningAccount else { throw refusal(.noDrive) }
         changingRetention { drive.clusterRetention = set.policy.retention }
         return DriveResult()

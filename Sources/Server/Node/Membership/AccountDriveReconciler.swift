@@ -155,7 +155,8 @@ actor AccountDriveReconciler {
         // The query is refused if the drive doesn't exist yet, or was deleted.
         guard case .driveStat(let found) = answer else { return }
         if found.drive.clusterRetention ?? DrivePolicy() != retentionTimes {
-            let set = DriveOperation(action: .setRetention(SetRetention(policy: retentionTimes)))
+            let set = DriveOperation(
+                action: .setRetention(SetRetentionTimes(policy: retentionTimes)))
             let transaction = DriveTransaction(
                 drive: drive, actor: Actor(user: account.account), operations: [set])
             _ = try await replicas.client.command(
