@@ -367,7 +367,7 @@ void   cairn__control_error__init
   static const Cairn__ControlError init_value = CAIRN__CONTROL_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[64] =
+static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[66] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1079,6 +1079,30 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, change_hold),
+    &cairn__change_hold__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    561,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, erase_data),
+    &cairn__erase_data__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     600,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1138,7 +1162,7 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__control_command__number_ranges[9 + 1] =
+static const ProtobufCIntRange cairn__control_command__number_ranges[10 + 1] =
 {
   { 1, 0 },
   { 60, 50 },
@@ -1146,20 +1170,21 @@ static const ProtobufCIntRange cairn__control_command__number_ranges[9 + 1] =
   { 100, 53 },
   { 110, 56 },
   { 500, 57 },
-  { 600, 59 },
-  { 620, 60 },
-  { 640, 63 },
-  { 0, 64 }
+  { 560, 59 },
+  { 600, 61 },
+  { 620, 62 },
+  { 640, 65 },
+  { 0, 66 }
 };
 const ProtobufCMessageDescriptor cairn__control_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlCommand),
-  64,
+  66,
   cairn__control_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  9,  cairn__control_command__number_ranges,
+  10,  cairn__control_command__number_ranges,
   (ProtobufCMessageInit) cairn__control_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2966,7 +2991,7 @@ const ProtobufCMessageDescriptor cairn__create_account__descriptor =
   (ProtobufCMessageInit) cairn__create_account__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__update_account__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__update_account__field_descriptors[9] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3064,21 +3089,34 @@ static const ProtobufCFieldDescriptor cairn__update_account__field_descriptors[8
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__UpdateAccount, has_is_auditor),
+    offsetof(Cairn__UpdateAccount, is_auditor),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__update_account__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__update_account__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 560, 8 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor cairn__update_account__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__UpdateAccount),
-  8,
+  9,
   cairn__update_account__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__update_account__number_ranges,
+  2,  cairn__update_account__number_ranges,
   (ProtobufCMessageInit) cairn__update_account__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4541,7 +4579,7 @@ const ProtobufCMessageDescriptor cairn__control_error__descriptor =
   (ProtobufCMessageInit) cairn__control_error__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[96] =
+static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[99] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4631,6 +4669,9 @@ static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number
   { NULL, NULL, 100 }, /* CODE_SIZE */
   { NULL, NULL, 110 }, /* CODE_SIZE */
   { NULL, NULL, 500 }, /* CODE_SIZE */
+  { NULL, NULL, 560 }, /* CODE_SIZE */
+  { NULL, NULL, 561 }, /* CODE_SIZE */
+  { NULL, NULL, 562 }, /* CODE_SIZE */
   { NULL, NULL, 600 }, /* CODE_SIZE */
   { NULL, NULL, 601 }, /* CODE_SIZE */
   { NULL, NULL, 602 }, /* CODE_SIZE */
@@ -4641,16 +4682,16 @@ static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number
   { NULL, NULL, 621 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__control_error_code__value_ranges[] = {
-{1, 0},{100, 85},{110, 86},{500, 87},{600, 88},{620, 94},{0, 96}
+{1, 0},{100, 85},{110, 86},{500, 87},{560, 88},{600, 91},{620, 97},{0, 99}
 };
 const ProtobufCEnumDescriptor cairn__control_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  96,
+  99,
   cairn__control_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  6,
+  7,
   cairn__control_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -343,7 +343,7 @@ void   cairn__control_due_answer__init
   static const Cairn__ControlDueAnswer init_value = CAIRN__CONTROL_DUE_ANSWER__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[30] =
+static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[31] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -647,6 +647,18 @@ static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[30
   },
   {
     NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQuery, question_case),
+    offsetof(Cairn__ControlQuery, holds),
+    &cairn__holds_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     600,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -706,30 +718,31 @@ static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[30
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__control_query__number_ranges[7 + 1] =
+static const ProtobufCIntRange cairn__control_query__number_ranges[8 + 1] =
 {
   { 1, 0 },
   { 30, 22 },
   { 100, 23 },
   { 110, 24 },
-  { 600, 25 },
-  { 620, 26 },
-  { 640, 28 },
-  { 0, 30 }
+  { 560, 25 },
+  { 600, 26 },
+  { 620, 27 },
+  { 640, 29 },
+  { 0, 31 }
 };
 const ProtobufCMessageDescriptor cairn__control_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQuery),
-  30,
+  31,
   cairn__control_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  7,  cairn__control_query__number_ranges,
+  8,  cairn__control_query__number_ranges,
   (ProtobufCMessageInit) cairn__control_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[27] =
+static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[28] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -997,6 +1010,18 @@ static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descrip
   },
   {
     NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQueryAnswer, answer_case),
+    offsetof(Cairn__ControlQueryAnswer, holds),
+    &cairn__holds_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     600,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1056,26 +1081,27 @@ static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descrip
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__control_query_answer__number_ranges[7 + 1] =
+static const ProtobufCIntRange cairn__control_query_answer__number_ranges[8 + 1] =
 {
   { 1, 0 },
   { 30, 19 },
   { 100, 20 },
   { 110, 21 },
-  { 600, 22 },
-  { 620, 23 },
-  { 640, 25 },
-  { 0, 27 }
+  { 560, 22 },
+  { 600, 23 },
+  { 620, 24 },
+  { 640, 26 },
+  { 0, 28 }
 };
 const ProtobufCMessageDescriptor cairn__control_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQueryAnswer),
-  27,
+  28,
   cairn__control_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  7,  cairn__control_query_answer__number_ranges,
+  8,  cairn__control_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__control_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2524,7 +2550,7 @@ const ProtobufCMessageDescriptor cairn__account_query__descriptor =
   (ProtobufCMessageInit) cairn__account_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[14] =
+static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[15] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2694,25 +2720,38 @@ static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[1
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__AccountAnswer, has_rewind_time),
+    offsetof(Cairn__AccountAnswer, rewind_time),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__account_answer__number_ranges[5 + 1] =
+static const ProtobufCIntRange cairn__account_answer__number_ranges[6 + 1] =
 {
   { 1, 0 },
   { 60, 9 },
   { 100, 10 },
   { 115, 11 },
   { 520, 12 },
-  { 0, 14 }
+  { 560, 14 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor cairn__account_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__AccountAnswer),
-  14,
+  15,
   cairn__account_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  5,  cairn__account_answer__number_ranges,
+  6,  cairn__account_answer__number_ranges,
   (ProtobufCMessageInit) cairn__account_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -1704,7 +1704,7 @@ const ProtobufCMessageDescriptor cairn__placement_change_row__descriptor =
   (ProtobufCMessageInit) cairn__placement_change_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[12] =
+static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[16] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1828,6 +1828,54 @@ static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[12] 
   },
   {
     NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__AccountRow, has_is_auditor),
+    offsetof(Cairn__AccountRow, is_auditor),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    561,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AccountRow, holds),
+    &cairn__account_holds__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    562,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__AccountRow, has_purged),
+    offsetof(Cairn__AccountRow, purged),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    563,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AccountRow, erasure),
+    &cairn__account_erasure__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     600,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1851,23 +1899,24 @@ static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[12] 
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__account_row__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__account_row__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 500, 9 },
-  { 600, 10 },
-  { 620, 11 },
-  { 0, 12 }
+  { 560, 10 },
+  { 600, 14 },
+  { 620, 15 },
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor cairn__account_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__AccountRow),
-  12,
+  16,
   cairn__account_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__account_row__number_ranges,
+  5,  cairn__account_row__number_ranges,
   (ProtobufCMessageInit) cairn__account_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2947,7 +2996,7 @@ const ProtobufCEnumDescriptor cairn__account_token_kind__descriptor =
   cairn__account_token_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[61] =
+static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[68] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -2999,6 +3048,13 @@ static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[61] =
   { NULL, NULL, 500 }, /* CODE_SIZE */
   { NULL, NULL, 501 }, /* CODE_SIZE */
   { NULL, NULL, 502 }, /* CODE_SIZE */
+  { NULL, NULL, 560 }, /* CODE_SIZE */
+  { NULL, NULL, 561 }, /* CODE_SIZE */
+  { NULL, NULL, 562 }, /* CODE_SIZE */
+  { NULL, NULL, 563 }, /* CODE_SIZE */
+  { NULL, NULL, 564 }, /* CODE_SIZE */
+  { NULL, NULL, 565 }, /* CODE_SIZE */
+  { NULL, NULL, 566 }, /* CODE_SIZE */
   { NULL, NULL, 600 }, /* CODE_SIZE */
   { NULL, NULL, 601 }, /* CODE_SIZE */
   { NULL, NULL, 602 }, /* CODE_SIZE */
@@ -3012,16 +3068,16 @@ static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[61] =
   { NULL, NULL, 622 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__audit_kind__value_ranges[] = {
-{1, 0},{60, 43},{110, 45},{500, 47},{600, 50},{620, 58},{0, 61}
+{1, 0},{60, 43},{110, 45},{500, 47},{560, 50},{600, 57},{620, 65},{0, 68}
 };
 const ProtobufCEnumDescriptor cairn__audit_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  61,
+  68,
   cairn__audit_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  6,
+  7,
   cairn__audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -571,7 +571,7 @@ void   cairn__drive_error__init
   static const Cairn__DriveError init_value = CAIRN__DRIVE_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_command__field_descriptors[12] =
+static const ProtobufCFieldDescriptor cairn__drive_command__field_descriptors[13] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -717,28 +717,41 @@ static const ProtobufCFieldDescriptor cairn__drive_command__field_descriptors[12
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveCommand, body_case),
+    offsetof(Cairn__DriveCommand, set_retention),
+    &cairn__set_retention__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_command__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__drive_command__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 20, 7 },
   { 400, 10 },
   { 500, 11 },
-  { 0, 12 }
+  { 560, 12 },
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor cairn__drive_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveCommand),
-  12,
+  13,
   cairn__drive_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__drive_command__number_ranges,
+  5,  cairn__drive_command__number_ranges,
   (ProtobufCMessageInit) cairn__drive_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__create_drive__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__create_drive__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -776,21 +789,34 @@ static const ProtobufCFieldDescriptor cairn__create_drive__field_descriptors[3] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__CreateDrive, has_rewind_time),
+    offsetof(Cairn__CreateDrive, rewind_time),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__create_drive__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__create_drive__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 560, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__create_drive__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CreateDrive),
-  3,
+  4,
   cairn__create_drive__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__create_drive__number_ranges,
+  2,  cairn__create_drive__number_ranges,
   (ProtobufCMessageInit) cairn__create_drive__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1917,7 +1943,7 @@ const ProtobufCMessageDescriptor cairn__version_reference__descriptor =
   (ProtobufCMessageInit) cairn__version_reference__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[11] =
+static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[12] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2051,24 +2077,37 @@ static const ProtobufCFieldDescriptor cairn__actor__field_descriptors[11] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__Actor, has_is_auditor),
+    offsetof(Cairn__Actor, is_auditor),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__actor__number_ranges[4 + 1] =
+static const ProtobufCIntRange cairn__actor__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 60, 7 },
   { 310, 9 },
   { 520, 10 },
-  { 0, 11 }
+  { 560, 11 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor cairn__actor__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__Actor),
-  11,
+  12,
   cairn__actor__field_descriptors,
   NULL, /* CODE_SIZE */
-  4,  cairn__actor__number_ranges,
+  5,  cairn__actor__number_ranges,
   (ProtobufCMessageInit) cairn__actor__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2861,7 +2900,7 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__DriveOperation, action_case),
     offsetof(Cairn__DriveOperation, set_retention),
-    &cairn__set_retention__descriptor,
+    &cairn__set_retention_times__descriptor,
     NULL,
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -7801,7 +7840,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[97] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[98] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -7894,6 +7933,7 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[9
   { NULL, NULL, 501 }, /* CODE_SIZE */
   { NULL, NULL, 502 }, /* CODE_SIZE */
   { NULL, NULL, 520 }, /* CODE_SIZE */
+  { NULL, NULL, 560 }, /* CODE_SIZE */
   { NULL, NULL, 580 }, /* CODE_SIZE */
   { NULL, NULL, 581 }, /* CODE_SIZE */
   { NULL, NULL, 582 }, /* CODE_SIZE */
@@ -7902,16 +7942,16 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[9
   { NULL, NULL, 585 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 59},{80, 60},{110, 63},{130, 64},{200, 67},{220, 68},{300, 73},{310, 75},{320, 78},{330, 82},{400, 84},{460, 86},{500, 87},{520, 90},{580, 91},{0, 97}
+{1, 0},{60, 54},{70, 59},{80, 60},{110, 63},{130, 64},{200, 67},{220, 68},{300, 73},{310, 75},{320, 78},{330, 82},{400, 84},{460, 86},{500, 87},{520, 90},{560, 91},{580, 92},{0, 98}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  97,
+  98,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  17,
+  18,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

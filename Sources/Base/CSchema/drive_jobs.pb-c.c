@@ -1059,7 +1059,7 @@ const ProtobufCMessageDescriptor cairn__jobs_answer__descriptor =
   (ProtobufCMessageInit) cairn__jobs_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_job_queues__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__drive_job_queues__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1109,22 +1109,35 @@ static const ProtobufCFieldDescriptor cairn__drive_job_queues__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveJobQueues, has_retained_since),
+    offsetof(Cairn__DriveJobQueues, retained_since),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_job_queues__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__drive_job_queues__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 60, 3 },
-  { 0, 4 }
+  { 560, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__drive_job_queues__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveJobQueues),
-  4,
+  5,
   cairn__drive_job_queues__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__drive_job_queues__number_ranges,
+  3,  cairn__drive_job_queues__number_ranges,
   (ProtobufCMessageInit) cairn__drive_job_queues__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

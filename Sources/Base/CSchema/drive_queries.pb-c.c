@@ -1474,7 +1474,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[45] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[46] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1994,6 +1994,18 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[45] 
   },
   {
     NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, records),
+    &cairn__records_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     580,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2017,7 +2029,7 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[45] 
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[16 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[17 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
@@ -2033,23 +2045,24 @@ static const ProtobufCIntRange cairn__drive_query__number_ranges[16 + 1] =
   { 330, 36 },
   { 430, 38 },
   { 520, 42 },
-  { 580, 43 },
-  { 640, 44 },
-  { 0, 45 }
+  { 560, 43 },
+  { 580, 44 },
+  { 640, 45 },
+  { 0, 46 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  45,
+  46,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  16,  cairn__drive_query__number_ranges,
+  17,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[39] =
+static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[40] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2497,6 +2510,18 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
   },
   {
     NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQueryAnswer, answer_case),
+    offsetof(Cairn__DriveQueryAnswer, records),
+    &cairn__records_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     580,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2520,7 +2545,7 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[14 + 1] =
+static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[15 + 1] =
 {
   { 1, 0 },
   { 20, 15 },
@@ -2534,19 +2559,20 @@ static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[14 + 1] 
   { 331, 31 },
   { 430, 32 },
   { 520, 36 },
-  { 580, 37 },
-  { 640, 38 },
-  { 0, 39 }
+  { 560, 37 },
+  { 580, 38 },
+  { 640, 39 },
+  { 0, 40 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQueryAnswer),
-  39,
+  40,
   cairn__drive_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  14,  cairn__drive_query_answer__number_ranges,
+  15,  cairn__drive_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

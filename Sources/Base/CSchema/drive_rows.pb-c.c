@@ -13,6 +13,18 @@ void   cairn__drive_row__init
   static const Cairn__DriveRow init_value = CAIRN__DRIVE_ROW__INIT;
   *message = init_value;
 }
+void   cairn__drive_retention__init
+                     (Cairn__DriveRetention         *message)
+{
+  static const Cairn__DriveRetention init_value = CAIRN__DRIVE_RETENTION__INIT;
+  *message = init_value;
+}
+void   cairn__revival_position__init
+                     (Cairn__RevivalPosition         *message)
+{
+  static const Cairn__RevivalPosition init_value = CAIRN__REVIVAL_POSITION__INIT;
+  *message = init_value;
+}
 void   cairn__job_queue__init
                      (Cairn__JobQueue         *message)
 {
@@ -289,7 +301,7 @@ void   cairn__notice_row__init
   static const Cairn__NoticeRow init_value = CAIRN__NOTICE_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[42] =
+static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[43] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -785,6 +797,18 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[42] =
   },
   {
     NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveRow, retention),
+    &cairn__drive_retention__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     620,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -796,7 +820,7 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[42] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_row__number_ranges[13 + 1] =
+static const ProtobufCIntRange cairn__drive_row__number_ranges[14 + 1] =
 {
   { 1, 0 },
   { 20, 14 },
@@ -810,19 +834,228 @@ static const ProtobufCIntRange cairn__drive_row__number_ranges[13 + 1] =
   { 410, 36 },
   { 500, 37 },
   { 520, 38 },
-  { 620, 41 },
-  { 0, 42 }
+  { 560, 41 },
+  { 620, 42 },
+  { 0, 43 }
 };
 const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRow),
-  42,
+  43,
   cairn__drive_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  13,  cairn__drive_row__number_ranges,
+  14,  cairn__drive_row__number_ranges,
   (ProtobufCMessageInit) cairn__drive_row__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__drive_retention__field_descriptors[11] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveRetention, time),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveRetention, is_on_hold),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveRetention, hold_changed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveRetention, byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveRetention, sequence_next),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRetention, has_oldest),
+    offsetof(Cairn__DriveRetention, oldest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRetention, has_purged),
+    offsetof(Cairn__DriveRetention, purged),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRetention, has_evicted),
+    offsetof(Cairn__DriveRetention, evicted),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    9,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRetention, has_lost),
+    offsetof(Cairn__DriveRetention, lost),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    10,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveRetention, revival),
+    &cairn__revival_position__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    11,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRetention, has_reindexed),
+    offsetof(Cairn__DriveRetention, reindexed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__drive_retention__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 11 }
+};
+const ProtobufCMessageDescriptor cairn__drive_retention__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__DriveRetention),
+  11,
+  cairn__drive_retention__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__drive_retention__number_ranges,
+  (ProtobufCMessageInit) cairn__drive_retention__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__revival_position__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RevivalPosition, begun),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RevivalPosition, item),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__RevivalPosition, has_after),
+    offsetof(Cairn__RevivalPosition, after),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__revival_position__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__revival_position__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__RevivalPosition),
+  3,
+  cairn__revival_position__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__revival_position__number_ranges,
+  (ProtobufCMessageInit) cairn__revival_position__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__job_queue__field_descriptors[9] =
@@ -1358,7 +1591,7 @@ const ProtobufCMessageDescriptor cairn__team_manager__descriptor =
   (ProtobufCMessageInit) cairn__team_manager__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__item_row__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__item_row__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1420,21 +1653,34 @@ static const ProtobufCFieldDescriptor cairn__item_row__field_descriptors[5] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ItemRow, deleted),
+    &cairn__trash_mark__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__item_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__item_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 560, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__item_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ItemRow),
-  5,
+  6,
   cairn__item_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__item_row__number_ranges,
+  2,  cairn__item_row__number_ranges,
   (ProtobufCMessageInit) cairn__item_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2733,7 +2979,7 @@ const ProtobufCMessageDescriptor cairn__version_header__descriptor =
   (ProtobufCMessageInit) cairn__version_header__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__manifest_row__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__manifest_row__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2807,23 +3053,36 @@ static const ProtobufCFieldDescriptor cairn__manifest_row__field_descriptors[6] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    560,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__ManifestRow, has_retained_count),
+    offsetof(Cairn__ManifestRow, retained_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__manifest_row__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__manifest_row__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 220, 4 },
   { 320, 5 },
-  { 0, 6 }
+  { 560, 6 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__manifest_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ManifestRow),
-  6,
+  7,
   cairn__manifest_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__manifest_row__number_ranges,
+  4,  cairn__manifest_row__number_ranges,
   (ProtobufCMessageInit) cairn__manifest_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

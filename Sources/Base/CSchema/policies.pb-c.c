@@ -25,10 +25,10 @@ void   cairn__set_policy__init
   static const Cairn__SetPolicy init_value = CAIRN__SET_POLICY__INIT;
   *message = init_value;
 }
-void   cairn__set_retention__init
-                     (Cairn__SetRetention         *message)
+void   cairn__set_retention_times__init
+                     (Cairn__SetRetentionTimes         *message)
 {
-  static const Cairn__SetRetention init_value = CAIRN__SET_RETENTION__INIT;
+  static const Cairn__SetRetentionTimes init_value = CAIRN__SET_RETENTION_TIMES__INIT;
   *message = init_value;
 }
 void   cairn__policy_query__init
@@ -163,7 +163,7 @@ const ProtobufCMessageDescriptor cairn__set_policy__descriptor =
   (ProtobufCMessageInit) cairn__set_policy__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__set_retention__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__set_retention_times__field_descriptors[1] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -171,28 +171,28 @@ static const ProtobufCFieldDescriptor cairn__set_retention__field_descriptors[1]
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__SetRetention, policy),
+    offsetof(Cairn__SetRetentionTimes, policy),
     &cairn__drive_policy__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__set_retention__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__set_retention_times__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 1 }
 };
-const ProtobufCMessageDescriptor cairn__set_retention__descriptor =
+const ProtobufCMessageDescriptor cairn__set_retention_times__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__SetRetention),
+  sizeof(Cairn__SetRetentionTimes),
   1,
-  cairn__set_retention__field_descriptors,
+  cairn__set_retention_times__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__set_retention__number_ranges,
-  (ProtobufCMessageInit) cairn__set_retention__init,
+  1,  cairn__set_retention_times__number_ranges,
+  (ProtobufCMessageInit) cairn__set_retention_times__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__policy_query__field_descriptors[1] =

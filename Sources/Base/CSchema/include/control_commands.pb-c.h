@@ -18,6 +18,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "backup_schedule.pb-c.h"
 #include "control_rows.pb-c.h"
 #include "login_commands.pb-c.h"
+#include "holds.pb-c.h"
 #include "provisioning.pb-c.h"
 #include "scan.pb-c.h"
 #include "usage.pb-c.h"
@@ -154,6 +155,9 @@ typedef enum _Cairn__ControlErrorCode {
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_ACCOUNT_NOT_ACTIVE = 65,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_ACCOUNT_LOCKED = 66,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_LAST_ADMINISTRATOR = 67,
+  CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_ON_HOLD = 560,
+  CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_NO_HOLD = 561,
+  CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_TOO_MANY_HOLDS = 562,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_ACCOUNT_CONTAINED = 620,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_ADMINISTRATOR_PROTECTED = 621,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_IS_TEAM = 500,
@@ -222,6 +226,8 @@ typedef enum {
   CAIRN__CONTROL_COMMAND__BODY_UPDATE_ACCOUNT = 31,
   CAIRN__CONTROL_COMMAND__BODY_SET_ACCOUNT_STATUS = 32,
   CAIRN__CONTROL_COMMAND__BODY_FORGET_ACCOUNT = 33,
+  CAIRN__CONTROL_COMMAND__BODY_CHANGE_HOLD = 560,
+  CAIRN__CONTROL_COMMAND__BODY_ERASE_DATA = 561,
   CAIRN__CONTROL_COMMAND__BODY_SET_PASSWORD = 34,
   CAIRN__CONTROL_COMMAND__BODY_SET_SECOND_FACTOR = 35,
   CAIRN__CONTROL_COMMAND__BODY_USE_SECOND_FACTOR = 36,
@@ -309,6 +315,8 @@ struct  Cairn__ControlCommand
     Cairn__UpdateAccount *update_account;
     Cairn__SetAccountStatus *set_account_status;
     Cairn__ForgetAccount *forget_account;
+    Cairn__ChangeHold *change_hold;
+    Cairn__EraseData *erase_data;
     Cairn__SetPassword *set_password;
     Cairn__SetSecondFactor *set_second_factor;
     Cairn__UseSecondFactor *use_second_factor;
@@ -961,6 +969,11 @@ struct  Cairn__UpdateAccount
   char *email;
   protobuf_c_boolean has_is_administrator;
   protobuf_c_boolean is_administrator;
+  /*
+   * From format version 6 on.
+   */
+  protobuf_c_boolean has_is_auditor;
+  protobuf_c_boolean is_auditor;
   protobuf_c_boolean has_byte_count_max;
   uint64_t byte_count_max;
   /*
@@ -971,7 +984,7 @@ struct  Cairn__UpdateAccount
 };
 #define CAIRN__UPDATE_ACCOUNT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__update_account__descriptor) \
-    , 0, 0, 0, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__SetAccountStatus

@@ -20,6 +20,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "control_rows.pb-c.h"
 #include "login_commands.pb-c.h"
 #include "policies.pb-c.h"
+#include "holds.pb-c.h"
 #include "provisioning.pb-c.h"
 #include "scan.pb-c.h"
 #include "usage.pb-c.h"
@@ -107,6 +108,7 @@ typedef enum {
   CAIRN__CONTROL_QUERY__QUESTION_GROUP = 15,
   CAIRN__CONTROL_QUERY__QUESTION_MEMBERS = 16,
   CAIRN__CONTROL_QUERY__QUESTION_DOMAINS = 17,
+  CAIRN__CONTROL_QUERY__QUESTION_HOLDS = 560,
   CAIRN__CONTROL_QUERY__QUESTION_SETTINGS = 18,
   CAIRN__CONTROL_QUERY__QUESTION_AUDIT = 19,
   CAIRN__CONTROL_QUERY__QUESTION_ALERTS = 620,
@@ -152,6 +154,7 @@ struct  Cairn__ControlQuery
     Cairn__GroupQuery *group;
     Cairn__MembersQuery *members;
     Cairn__DomainsQuery *domains;
+    Cairn__HoldsQuery *holds;
     Cairn__SettingsQuery *settings;
     Cairn__AuditQuery *audit;
     Cairn__AlertsQuery *alerts;
@@ -188,6 +191,7 @@ typedef enum {
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_CREDENTIALS = 12,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_GROUPS = 13,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_DOMAINS = 14,
+  CAIRN__CONTROL_QUERY_ANSWER__ANSWER_HOLDS = 560,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_SETTINGS = 15,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_AUDIT = 16,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_ALERTS = 620,
@@ -223,6 +227,7 @@ struct  Cairn__ControlQueryAnswer
     Cairn__CredentialsAnswer *credentials;
     Cairn__GroupsAnswer *groups;
     Cairn__DomainsAnswer *domains;
+    Cairn__HoldsAnswer *holds;
     Cairn__SettingsAnswer *settings;
     Cairn__AuditAnswer *audit;
     Cairn__AlertsAnswer *alerts;
@@ -740,6 +745,11 @@ struct  Cairn__AccountAnswer
    */
   uint64_t drive;
   /*
+   * The nanoseconds for which drives retain deleted data, from format version 6 on.
+   */
+  protobuf_c_boolean has_rewind_time;
+  uint64_t rewind_time;
+  /*
    * The drive that lists the items shared with the whole domain.
    */
   protobuf_c_boolean has_domain_drive;
@@ -778,7 +788,7 @@ struct  Cairn__AccountAnswer
 };
 #define CAIRN__ACCOUNT_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__account_answer__descriptor) \
-    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, NULL, NULL }
+    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, NULL, NULL }
 
 
 struct  Cairn__AccountTokensQuery

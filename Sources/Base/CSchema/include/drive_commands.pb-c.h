@@ -18,6 +18,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "drive_jobs.pb-c.h"
 #include "drive_rows.pb-c.h"
 #include "policies.pb-c.h"
+#include "retention.pb-c.h"
 #include "scan.pb-c.h"
 
 typedef struct Cairn__DriveCommand Cairn__DriveCommand;
@@ -209,6 +210,7 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_VERSION_CURRENT = 33,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_KEPT = 34,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NOT_IN_TRASH = 35,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_ON_HOLD = 560,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_FILE_TOO_LARGE = 36,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_PRINCIPAL_MALFORMED = 37,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_GRANTS = 38,
@@ -277,6 +279,7 @@ typedef enum {
   CAIRN__DRIVE_COMMAND__BODY_CREATE_DRIVE = 2,
   CAIRN__DRIVE_COMMAND__BODY_SWEEP = 3,
   CAIRN__DRIVE_COMMAND__BODY_SET_QUOTA = 4,
+  CAIRN__DRIVE_COMMAND__BODY_SET_RETENTION = 560,
   CAIRN__DRIVE_COMMAND__BODY_SET_TEAM = 500,
   CAIRN__DRIVE_COMMAND__BODY_DELIVER = 5,
   CAIRN__DRIVE_COMMAND__BODY_CLEAR = 6,
@@ -300,6 +303,7 @@ struct  Cairn__DriveCommand
     Cairn__CreateDrive *create_drive;
     Cairn__SweepDrives *sweep;
     Cairn__SetQuota *set_quota;
+    Cairn__SetRetention *set_retention;
     Cairn__SetTeam *set_team;
     Cairn__DeliverToDrive *deliver;
     Cairn__ClearDelivery *clear;
@@ -328,13 +332,18 @@ struct  Cairn__CreateDrive
    */
   uint64_t owner;
   /*
+   * The nanoseconds for which deleted data is retained, from format version 6 on.
+   */
+  protobuf_c_boolean has_rewind_time;
+  uint64_t rewind_time;
+  /*
    * The quota, in bytes of content.
    */
   uint64_t byte_count_max;
 };
 #define CAIRN__CREATE_DRIVE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__create_drive__descriptor) \
-    , 0, 0, 0 }
+    , 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__SetQuota
@@ -743,6 +752,11 @@ struct  Cairn__Actor
   char *domain;
   Cairn__ActorLink *link;
   /*
+   * The account is an auditor, who may read everything in a drive that is on hold.
+   */
+  protobuf_c_boolean has_is_auditor;
+  protobuf_c_boolean is_auditor;
+  /*
    * Where the request came from, for the audit rows. At most 64 bytes.
    */
   char *address;
@@ -772,7 +786,7 @@ struct  Cairn__Actor
 };
 #define CAIRN__ACTOR__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__actor__descriptor) \
-    , 0, 0, 0, 0,NULL, NULL, NULL, NULL, NULL, NULL, 0,NULL, NULL, 0, 0 }
+    , 0, 0, 0, 0,NULL, NULL, NULL, 0, 0, NULL, NULL, NULL, 0,NULL, NULL, 0, 0 }
 
 
 struct  Cairn__ActorLock
@@ -934,7 +948,7 @@ struct  Cairn__DriveOperation
     Cairn__RecordReads *record_reads;
     Cairn__RecordTakeout *record_takeout;
     Cairn__SetPolicy *set_policy;
-    Cairn__SetRetention *set_retention;
+    Cairn__SetRetentionTimes *set_retention;
     Cairn__LockItem *lock;
     Cairn__RefreshLock *refresh_lock;
     Cairn__UnlockItem *unlock;

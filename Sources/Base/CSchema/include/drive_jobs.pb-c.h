@@ -393,6 +393,11 @@ struct  Cairn__DriveJobQueues
   uint64_t drive;
   uint64_t owner;
   /*
+   * When the oldest retained data was deleted. Absent if there is none that may be dropped.
+   */
+  protobuf_c_boolean has_retained_since;
+  uint64_t retained_since;
+  /*
    * At most 32 items.
    */
   size_t n_queues;
@@ -405,7 +410,7 @@ struct  Cairn__DriveJobQueues
 };
 #define CAIRN__DRIVE_JOB_QUEUES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_job_queues__descriptor) \
-    , 0, 0, 0,NULL, 0, 0 }
+    , 0, 0, 0, 0, 0,NULL, 0, 0 }
 
 
 /* Cairn__JobCommand methods */

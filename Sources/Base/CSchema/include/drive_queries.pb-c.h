@@ -20,6 +20,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "drive_jobs.pb-c.h"
 #include "drive_rows.pb-c.h"
 #include "policies.pb-c.h"
+#include "retention.pb-c.h"
 
 typedef struct Cairn__ShardQuery Cairn__ShardQuery;
 typedef struct Cairn__ShardQueryAnswer Cairn__ShardQueryAnswer;
@@ -450,6 +451,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_LINK = 12,
   CAIRN__DRIVE_QUERY__QUESTION_LOCKS = 310,
   CAIRN__DRIVE_QUERY__QUESTION_COMMENTS = 13,
+  CAIRN__DRIVE_QUERY__QUESTION_RECORDS = 560,
   CAIRN__DRIVE_QUERY__QUESTION_DEVICES = 14,
   CAIRN__DRIVE_QUERY__QUESTION_SEARCH = 15,
   CAIRN__DRIVE_QUERY__QUESTION_INDEX_CHANGES = 430,
@@ -513,6 +515,7 @@ struct  Cairn__DriveQuery
     Cairn__LinkQuery *link;
     Cairn__LocksQuery *locks;
     Cairn__CommentsQuery *comments;
+    Cairn__RecordsQuery *records;
     Cairn__DevicesQuery *devices;
     Cairn__SearchQuery *search;
     Cairn__IndexChangesQuery *index_changes;
@@ -562,6 +565,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_LINK = 10,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_LOCKS = 310,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_COMMENTS = 11,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_RECORDS = 560,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_DEVICES = 12,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_FOUND = 13,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_INDEX_CHANGES = 430,
@@ -609,6 +613,7 @@ struct  Cairn__DriveQueryAnswer
     Cairn__LinkAnswer *link;
     Cairn__LocksAnswer *locks;
     Cairn__CommentsAnswer *comments;
+    Cairn__RecordsAnswer *records;
     Cairn__DevicesAnswer *devices;
     Cairn__SearchAnswer *found;
     Cairn__IndexChangesAnswer *index_changes;

@@ -19,6 +19,8 @@ PROTOBUF_C__BEGIN_DECLS
 #include "scan.pb-c.h"
 
 typedef struct Cairn__DriveRow Cairn__DriveRow;
+typedef struct Cairn__DriveRetention Cairn__DriveRetention;
+typedef struct Cairn__RevivalPosition Cairn__RevivalPosition;
 typedef struct Cairn__JobQueue Cairn__JobQueue;
 typedef struct Cairn__JobRow Cairn__JobRow;
 typedef struct Cairn__JobSchedule Cairn__JobSchedule;
@@ -432,6 +434,10 @@ struct  Cairn__DriveRow
   protobuf_c_boolean has_deleted;
   uint64_t deleted;
   /*
+   * Absent until the drive is told how long to retain deleted data, from format version 6 on.
+   */
+  Cairn__DriveRetention *retention;
+  /*
    * The quota bytes charged for metadata: the sum of the `fee` fields of versions, comments,
    * details and share links. The charges for items, grants and uploads follow from their counts.
    */
@@ -466,7 +472,75 @@ struct  Cairn__DriveRow
 };
 #define CAIRN__DRIVE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0,NULL }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0,NULL }
+
+
+/*
+ * A drive's retention of deleted data, and its legal hold.
+ */
+struct  Cairn__DriveRetention
+{
+  ProtobufCMessage base;
+  /*
+   * The nanoseconds for which deleted data is retained.
+   */
+  uint64_t time;
+  protobuf_c_boolean is_on_hold;
+  /*
+   * The `AccountHolds.changed` that `is_on_hold` comes from.
+   */
+  uint64_t hold_changed;
+  /*
+   * The sum of all `RetainedRow.byte_count`.
+   */
+  uint64_t byte_count;
+  uint64_t sequence_next;
+  /*
+   * No retained row was deleted before this time. Absent if there is no such row.
+   */
+  protobuf_c_boolean has_oldest;
+  uint64_t oldest;
+  /*
+   * Data that was deleted up to these times is dropped: for an administrator, and for a full disk.
+   */
+  protobuf_c_boolean has_purged;
+  uint64_t purged;
+  protobuf_c_boolean has_evicted;
+  uint64_t evicted;
+  /*
+   * The latest time of a deletion whose data was dropped early.
+   */
+  protobuf_c_boolean has_lost;
+  uint64_t lost;
+  Cairn__RevivalPosition *revival;
+  /*
+   * Search indexes before this position in the log of texts lack the items of a revived folder.
+   */
+  protobuf_c_boolean has_reindexed;
+  uint64_t reindexed;
+};
+#define CAIRN__DRIVE_RETENTION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_retention__descriptor) \
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0 }
+
+
+/*
+ * The progress of bringing a deleted tree back.
+ */
+struct  Cairn__RevivalPosition
+{
+  ProtobufCMessage base;
+  uint64_t begun;
+  uint64_t item;
+  /*
+   * The last of the item's retained rows that was examined; absent after all. At most 64 bytes.
+   */
+  protobuf_c_boolean has_after;
+  ProtobufCBinaryData after;
+};
+#define CAIRN__REVIVAL_POSITION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__revival_position__descriptor) \
+    , 0, 0, 0, {0,NULL} }
 
 
 /*
@@ -676,6 +750,10 @@ struct  Cairn__ItemRow
    */
   Cairn__TrashMark *trashed;
   /*
+   * Set if the item itself was permanently deleted, in a drive with retention.
+   */
+  Cairn__TrashMark *deleted;
+  /*
    * The number of grants on this item itself.
    */
   protobuf_c_boolean has_grant_count;
@@ -688,7 +766,7 @@ struct  Cairn__ItemRow
 };
 #define CAIRN__ITEM_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__item_row__descriptor) \
-    , 0, NULL, NULL, 0, 0, 0, 0 }
+    , 0, NULL, NULL, NULL, 0, 0, 0, 0 }
 
 
 struct  Cairn__TrashMark
@@ -1177,6 +1255,11 @@ struct  Cairn__ManifestRow
    * The number of versions that use this manifest.
    */
   uint64_t version_count;
+  /*
+   * How many of these versions are deleted and only retained; absent for none.
+   */
+  protobuf_c_boolean has_retained_count;
+  uint64_t retained_count;
   uint32_t page_count;
   uint64_t byte_count;
   /*
@@ -1196,7 +1279,7 @@ struct  Cairn__ManifestRow
 };
 #define CAIRN__MANIFEST_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__manifest_row__descriptor) \
-    , 0, 0, 0, NULL, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0 }
 
 
 struct  Cairn__UploadMark
@@ -1916,6 +1999,12 @@ struct  Cairn__NoticeRow
 /* Cairn__DriveRow methods */
 void   cairn__drive_row__init
                      (Cairn__DriveRow         *message);
+/* Cairn__DriveRetention methods */
+void   cairn__drive_retention__init
+                     (Cairn__DriveRetention         *message);
+/* Cairn__RevivalPosition methods */
+void   cairn__revival_position__init
+                     (Cairn__RevivalPosition         *message);
 /* Cairn__JobQueue methods */
 void   cairn__job_queue__init
                      (Cairn__JobQueue         *message);
@@ -2058,6 +2147,12 @@ void   cairn__notice_row__init
 
 typedef void (*Cairn__DriveRow_Closure)
                  (const Cairn__DriveRow *message,
+                  void *closure_data);
+typedef void (*Cairn__DriveRetention_Closure)
+                 (const Cairn__DriveRetention *message,
+                  void *closure_data);
+typedef void (*Cairn__RevivalPosition_Closure)
+                 (const Cairn__RevivalPosition *message,
                   void *closure_data);
 typedef void (*Cairn__JobQueue_Closure)
                  (const Cairn__JobQueue *message,
@@ -2215,6 +2310,8 @@ extern const ProtobufCEnumDescriptor    cairn__drive_audit_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__notice_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__security_event__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__drive_retention__descriptor;
+extern const ProtobufCMessageDescriptor cairn__revival_position__descriptor;
 extern const ProtobufCMessageDescriptor cairn__job_queue__descriptor;
 extern const ProtobufCMessageDescriptor cairn__job_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__job_schedule__descriptor;

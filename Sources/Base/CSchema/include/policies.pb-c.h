@@ -18,7 +18,7 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Cairn__DrivePolicy Cairn__DrivePolicy;
 typedef struct Cairn__PolicyRule Cairn__PolicyRule;
 typedef struct Cairn__SetPolicy Cairn__SetPolicy;
-typedef struct Cairn__SetRetention Cairn__SetRetention;
+typedef struct Cairn__SetRetentionTimes Cairn__SetRetentionTimes;
 typedef struct Cairn__PolicyQuery Cairn__PolicyQuery;
 typedef struct Cairn__PolicyAnswer Cairn__PolicyAnswer;
 
@@ -89,13 +89,13 @@ struct  Cairn__SetPolicy
 /*
  * Gives a drive the cluster's retention times, which its sweeps need.
  */
-struct  Cairn__SetRetention
+struct  Cairn__SetRetentionTimes
 {
   ProtobufCMessage base;
   Cairn__DrivePolicy *policy;
 };
-#define CAIRN__SET_RETENTION__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__set_retention__descriptor) \
+#define CAIRN__SET_RETENTION_TIMES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__set_retention_times__descriptor) \
     , NULL }
 
 
@@ -138,9 +138,9 @@ void   cairn__policy_rule__init
 /* Cairn__SetPolicy methods */
 void   cairn__set_policy__init
                      (Cairn__SetPolicy         *message);
-/* Cairn__SetRetention methods */
-void   cairn__set_retention__init
-                     (Cairn__SetRetention         *message);
+/* Cairn__SetRetentionTimes methods */
+void   cairn__set_retention_times__init
+                     (Cairn__SetRetentionTimes         *message);
 /* Cairn__PolicyQuery methods */
 void   cairn__policy_query__init
                      (Cairn__PolicyQuery         *message);
@@ -158,8 +158,8 @@ typedef void (*Cairn__PolicyRule_Closure)
 typedef void (*Cairn__SetPolicy_Closure)
                  (const Cairn__SetPolicy *message,
                   void *closure_data);
-typedef void (*Cairn__SetRetention_Closure)
-                 (const Cairn__SetRetention *message,
+typedef void (*Cairn__SetRetentionTimes_Closure)
+                 (const Cairn__SetRetentionTimes *message,
                   void *closure_data);
 typedef void (*Cairn__PolicyQuery_Closure)
                  (const Cairn__PolicyQuery *message,
@@ -177,7 +177,7 @@ extern const ProtobufCEnumDescriptor    cairn__policy_kind__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_policy__descriptor;
 extern const ProtobufCMessageDescriptor cairn__policy_rule__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_policy__descriptor;
-extern const ProtobufCMessageDescriptor cairn__set_retention__descriptor;
+extern const ProtobufCMessageDescriptor cairn__set_retention_times__descriptor;
 extern const ProtobufCMessageDescriptor cairn__policy_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__policy_answer__descriptor;
 

@@ -71,6 +71,9 @@ package enum ControlErrorCode: UInt32, CaseIterable, Sendable {
     case accountNotActive = 65
     case accountLocked = 66
     case lastAdministrator = 67
+    case onHold = 560
+    case noHold = 561
+    case tooManyHolds = 562
     case accountContained = 620
     case administratorProtected = 621
     case isTeam = 500
@@ -135,6 +138,8 @@ package enum ControlCommandBody: Equatable, Sendable {
     case updateAccount(UpdateAccount)
     case setAccountStatus(SetAccountStatus)
     case forgetAccount(ForgetAccount)
+    case changeHold(ChangeHold)
+    case eraseData(EraseData)
     case setPassword(SetPassword)
     case setSecondFactor(SetSecondFactor)
     case useSecondFactor(UseSecondFactor)
@@ -269,6 +274,10 @@ package struct ControlCommand: Message {
                 SetAccountStatus(Native(c.pointee.set_account_status)))
         case 33:
             body = unsafe try .forgetAccount(ForgetAccount(Native(c.pointee.forget_account)))
+        case 560:
+            body = unsafe try .changeHold(ChangeHold(Native(c.pointee.change_hold)))
+        case 561:
+            body = unsafe try .eraseData(EraseData(Native(c.pointee.erase_data)))
         case 34:
             body = unsafe try .setPassword(SetPassword(Native(c.pointee.set_password)))
         case 35:
@@ -459,6 +468,12 @@ package struct ControlCommand: Message {
             unsafe c.pointee.body_case = .init(rawValue: 33)
             unsafe c.pointee.forget_account = try value.fill(arena).bound(
                 to: Cairn__ForgetAccount.self)
+        case .changeHold(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 560)
+            unsafe c.pointee.change_hold = try value.fill(arena).bound(to: Cairn__ChangeHold.self)
+        case .eraseData(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 561)
+            unsafe c.pointee.erase_data = try value.fill(arena).bound(to: Cairn__EraseData.self)
         case .setPassword(let value):
             unsafe c.pointee.body_case = .init(rawValue: 34)
             unsafe c.pointee.set_password = try value.fill(arena).bound(to: Cairn__SetPassword.self)
@@ -1739,14 +1754,16 @@ package struct UpdateAccount: Message {
     /// An empty string removes the email address. At most 254 bytes.
     package var email: String?
     package var isAdministrator: Bool?
+    /// From format version 6 on.
+    package var isAuditor: Bool?
     package var byteCountMax: UInt64?
     /// Resets the quota to the cluster's default.
     package var hasDefaultQuota: Bool?
 
     package init(
         account: UInt64, revision: UInt64? = nil, name: String? = nil, displayName: String? = nil,
-        email: String? = nil, isAdministrator: Bool? = nil, byteCountMax: UInt64? = nil,
-        hasDefaultQuota: Bool? = nil
+        email: String? = nil, isAdministrator: Bool? = nil, isAuditor: Bool? = nil,
+        byteCountMax: UInt64? = nil, hasDefaultQuota: Bool? = nil
     ) {
         self.account = account
         self.revision = revision
@@ -1754,6 +1771,7 @@ package struct UpdateAccount: Message {
         self.displayName = displayName
         self.email = email
         self.isAdministrator = isAdministrator
+        self.isAuditor = isAuditor
         self.byteCountMax = byteCountMax
         self.hasDefaultQuota = hasDefaultQuota
     }
@@ -1775,6 +1793,7 @@ package struct UpdateAccount: Message {
             ? readText(c.pointee.email, max: 254, "UpdateAccount.email") : nil
         isAdministrator =
             unsafe c.pointee.has_is_administrator != 0 ? c.pointee.is_administrator != 0 : nil
+        isAuditor = unsafe c.pointee.has_is_auditor != 0 ? c.pointee.is_auditor != 0 : nil
         byteCountMax = unsafe c.pointee.has_byte_count_max != 0 ? c.pointee.byte_count_max : nil
         hasDefaultQuota =
             unsafe c.pointee.has_has_default_quota != 0 ? c.pointee.has_default_quota != 0 : nil
@@ -1800,6 +1819,10 @@ package struct UpdateAccount: Message {
         if let isAdministrator {
             unsafe c.pointee.has_is_administrator = 1
             unsafe c.pointee.is_administrator = isAdministrator ? 1 : 0
+        }
+        if let isAuditor {
+            unsafe c.pointee.has_is_auditor = 1
+            unsafe c.pointee.is_auditor = isAuditor ? 1 : 0
         }
         if let byteCountMax {
             unsafe c.pointee.has_byte_count_max = 1

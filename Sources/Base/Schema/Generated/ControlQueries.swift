@@ -22,6 +22,7 @@ package enum ControlQueryQuestion: Equatable, Sendable {
     case group(GroupQuery)
     case members(MembersQuery)
     case domains(DomainsQuery)
+    case holds(HoldsQuery)
     case settings(SettingsQuery)
     case audit(AuditQuery)
     case alerts(AlertsQuery)
@@ -89,6 +90,8 @@ package struct ControlQuery: Message {
             question = unsafe try .members(MembersQuery(Native(c.pointee.members)))
         case 17:
             question = unsafe try .domains(DomainsQuery(Native(c.pointee.domains)))
+        case 560:
+            question = unsafe try .holds(HoldsQuery(Native(c.pointee.holds)))
         case 18:
             question = unsafe try .settings(SettingsQuery(Native(c.pointee.settings)))
         case 19:
@@ -178,6 +181,9 @@ package struct ControlQuery: Message {
         case .domains(let value):
             unsafe c.pointee.question_case = .init(rawValue: 17)
             unsafe c.pointee.domains = try value.fill(arena).bound(to: Cairn__DomainsQuery.self)
+        case .holds(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 560)
+            unsafe c.pointee.holds = try value.fill(arena).bound(to: Cairn__HoldsQuery.self)
         case .settings(let value):
             unsafe c.pointee.question_case = .init(rawValue: 18)
             unsafe c.pointee.settings = try value.fill(arena).bound(to: Cairn__SettingsQuery.self)
@@ -239,6 +245,7 @@ package enum ControlQueryAnswerAnswer: Equatable, Sendable {
     case credentials(CredentialsAnswer)
     case groups(GroupsAnswer)
     case domains(DomainsAnswer)
+    case holds(HoldsAnswer)
     case settings(SettingsAnswer)
     case audit(AuditAnswer)
     case alerts(AlertsAnswer)
@@ -296,6 +303,8 @@ package struct ControlQueryAnswer: Message {
             answer = unsafe try .groups(GroupsAnswer(Native(c.pointee.groups)))
         case 14:
             answer = unsafe try .domains(DomainsAnswer(Native(c.pointee.domains)))
+        case 560:
+            answer = unsafe try .holds(HoldsAnswer(Native(c.pointee.holds)))
         case 15:
             answer = unsafe try .settings(SettingsAnswer(Native(c.pointee.settings)))
         case 16:
@@ -379,6 +388,9 @@ package struct ControlQueryAnswer: Message {
         case .domains(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 14)
             unsafe c.pointee.domains = try value.fill(arena).bound(to: Cairn__DomainsAnswer.self)
+        case .holds(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 560)
+            unsafe c.pointee.holds = try value.fill(arena).bound(to: Cairn__HoldsAnswer.self)
         case .settings(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 15)
             unsafe c.pointee.settings = try value.fill(arena).bound(to: Cairn__SettingsAnswer.self)
@@ -1396,6 +1408,8 @@ package struct AccountAnswer: Message {
     package var lockedUntil: UInt64?
     /// The account's own drive, which is created on first use.
     package var drive: UInt64
+    /// The nanoseconds for which drives retain deleted data, from format version 6 on.
+    package var rewindTime: UInt64?
     /// The drive that lists the items shared with the whole domain.
     package var domainDrive: UInt64?
     /// The token by which the account was found.
@@ -1415,8 +1429,8 @@ package struct AccountAnswer: Message {
 
     package init(
         account: AccountInfo, groups: [GroupNumber] = [], domain: String? = nil,
-        byteCountMax: UInt64, lockedUntil: UInt64? = nil, drive: UInt64, domainDrive: UInt64? = nil,
-        token: AccountTokenInfo? = nil, needsSecondFactor: Bool? = nil,
+        byteCountMax: UInt64, lockedUntil: UInt64? = nil, drive: UInt64, rewindTime: UInt64? = nil,
+        domainDrive: UInt64? = nil, token: AccountTokenInfo? = nil, needsSecondFactor: Bool? = nil,
         areLinksForbidden: Bool? = nil, policy: DrivePolicy? = nil, auditsReads: Bool? = nil,
         scan: ScanPolicy? = nil, readOnlyReason: String? = nil
     ) {
@@ -1426,6 +1440,7 @@ package struct AccountAnswer: Message {
         self.byteCountMax = byteCountMax
         self.lockedUntil = lockedUntil
         self.drive = drive
+        self.rewindTime = rewindTime
         self.domainDrive = domainDrive
         self.token = token
         self.needsSecondFactor = needsSecondFactor
@@ -1450,6 +1465,7 @@ package struct AccountAnswer: Message {
         byteCountMax = unsafe c.pointee.byte_count_max
         lockedUntil = unsafe c.pointee.has_locked_until != 0 ? c.pointee.locked_until : nil
         drive = unsafe c.pointee.drive
+        rewindTime = unsafe c.pointee.has_rewind_time != 0 ? c.pointee.rewind_time : nil
         domainDrive = unsafe c.pointee.has_domain_drive != 0 ? c.pointee.domain_drive : nil
         token = unsafe try c.pointee.token != nil ? AccountTokenInfo(Native(c.pointee.token)) : nil
         needsSecondFactor =
@@ -1481,6 +1497,10 @@ package struct AccountAnswer: Message {
             unsafe c.pointee.locked_until = lockedUntil
         }
         unsafe c.pointee.drive = drive
+        if let rewindTime {
+            unsafe c.pointee.has_rewind_time = 1
+            unsafe c.pointee.rewind_time = rewindTime
+        }
         if let domainDrive {
             unsafe c.pointee.has_domain_drive = 1
             unsafe c.pointee.domain_drive = domainDrive

@@ -98,6 +98,13 @@ package enum AuditKind: UInt32, CaseIterable, Sendable {
     case accountStatus = 26
     case accountForgotten = 27
     case accountLocked = 28
+    case accountErased = 560
+    case deletedDataPurged = 561
+    case auditorAdded = 562
+    case auditorRemoved = 563
+    case holdAdded = 564
+    case holdReleased = 565
+    case holdRead = 566
     case passwordSet = 29
     case secondFactorSet = 30
     case recoveryCodeUsed = 31
@@ -996,6 +1003,13 @@ package struct AccountRow: Message {
     package var email: String?
     package var status: AccountStatus
     package var isAdministrator: Bool
+    /// The account may place legal holds, and read the drives that are on hold.
+    package var isAuditor: Bool?
+    /// Absent if the account's drive has never been on hold.
+    package var holds: AccountHolds?
+    /// When an administrator last purged the deleted data of the account's drive.
+    package var purged: UInt64?
+    package var erasure: AccountErasure?
     /// The quota of the account's drive, in bytes. If absent, the cluster's default applies.
     package var byteCountMax: UInt64?
     package var hasSecondFactor: Bool
@@ -1010,15 +1024,20 @@ package struct AccountRow: Message {
 
     package init(
         name: String, displayName: String, email: String? = nil, status: AccountStatus,
-        isAdministrator: Bool, byteCountMax: UInt64? = nil, hasSecondFactor: Bool,
-        containment: Containment? = nil, team: TeamMark? = nil, created: UInt64, revision: UInt64,
-        identity: ExternalIdentity? = nil
+        isAdministrator: Bool, isAuditor: Bool? = nil, holds: AccountHolds? = nil,
+        purged: UInt64? = nil, erasure: AccountErasure? = nil, byteCountMax: UInt64? = nil,
+        hasSecondFactor: Bool, containment: Containment? = nil, team: TeamMark? = nil,
+        created: UInt64, revision: UInt64, identity: ExternalIdentity? = nil
     ) {
         self.name = name
         self.displayName = displayName
         self.email = email
         self.status = status
         self.isAdministrator = isAdministrator
+        self.isAuditor = isAuditor
+        self.holds = holds
+        self.purged = purged
+        self.erasure = erasure
         self.byteCountMax = byteCountMax
         self.hasSecondFactor = hasSecondFactor
         self.containment = containment
@@ -1040,6 +1059,11 @@ package struct AccountRow: Message {
             ? readText(c.pointee.email, max: 254, "AccountRow.email") : nil
         status = unsafe try readValue(c.pointee.status.rawValue, "AccountRow.status")
         isAdministrator = unsafe c.pointee.is_administrator != 0
+        isAuditor = unsafe c.pointee.has_is_auditor != 0 ? c.pointee.is_auditor != 0 : nil
+        holds = unsafe try c.pointee.holds != nil ? AccountHolds(Native(c.pointee.holds)) : nil
+        purged = unsafe c.pointee.has_purged != 0 ? c.pointee.purged : nil
+        erasure =
+            unsafe try c.pointee.erasure != nil ? AccountErasure(Native(c.pointee.erasure)) : nil
         byteCountMax = unsafe c.pointee.has_byte_count_max != 0 ? c.pointee.byte_count_max : nil
         hasSecondFactor = unsafe c.pointee.has_second_factor != 0
         containment =
@@ -1063,6 +1087,20 @@ package struct AccountRow: Message {
         }
         unsafe c.pointee.status = Cairn__AccountStatus(rawValue: status.rawValue)
         unsafe c.pointee.is_administrator = isAdministrator ? 1 : 0
+        if let isAuditor {
+            unsafe c.pointee.has_is_auditor = 1
+            unsafe c.pointee.is_auditor = isAuditor ? 1 : 0
+        }
+        if let holds {
+            unsafe c.pointee.holds = try holds.fill(arena).bound(to: Cairn__AccountHolds.self)
+        }
+        if let purged {
+            unsafe c.pointee.has_purged = 1
+            unsafe c.pointee.purged = purged
+        }
+        if let erasure {
+            unsafe c.pointee.erasure = try erasure.fill(arena).bound(to: Cairn__AccountErasure.self)
+        }
         if let byteCountMax {
             unsafe c.pointee.has_byte_count_max = 1
             unsafe c.pointee.byte_count_max = byteCountMax

@@ -78,6 +78,7 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case versionCurrent = 33
     case tooManyKept = 34
     case notInTrash = 35
+    case onHold = 560
     case fileTooLarge = 36
     case principalMalformed = 37
     case tooManyGrants = 38
@@ -140,6 +141,7 @@ package enum DriveCommandBody: Equatable, Sendable {
     case createDrive(CreateDrive)
     case sweep(SweepDrives)
     case setQuota(SetQuota)
+    case setRetention(SetRetention)
     case setTeam(SetTeam)
     case deliver(DeliverToDrive)
     case clear(ClearDelivery)
@@ -171,6 +173,8 @@ package struct DriveCommand: Message {
             body = unsafe try .sweep(SweepDrives(Native(c.pointee.sweep)))
         case 4:
             body = unsafe try .setQuota(SetQuota(Native(c.pointee.set_quota)))
+        case 560:
+            body = unsafe try .setRetention(SetRetention(Native(c.pointee.set_retention)))
         case 500:
             body = unsafe try .setTeam(SetTeam(Native(c.pointee.set_team)))
         case 5:
@@ -207,6 +211,10 @@ package struct DriveCommand: Message {
         case .setQuota(let value):
             unsafe c.pointee.body_case = .init(rawValue: 4)
             unsafe c.pointee.set_quota = try value.fill(arena).bound(to: Cairn__SetQuota.self)
+        case .setRetention(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 560)
+            unsafe c.pointee.set_retention = try value.fill(arena).bound(
+                to: Cairn__SetRetention.self)
         case .setTeam(let value):
             unsafe c.pointee.body_case = .init(rawValue: 500)
             unsafe c.pointee.set_team = try value.fill(arena).bound(to: Cairn__SetTeam.self)
@@ -242,12 +250,15 @@ package struct CreateDrive: Message {
     package var drive: UInt64
     /// The owner's account.
     package var owner: UInt64
+    /// The nanoseconds for which deleted data is retained, from format version 6 on.
+    package var rewindTime: UInt64?
     /// The quota, in bytes of content.
     package var byteCountMax: UInt64
 
-    package init(drive: UInt64, owner: UInt64, byteCountMax: UInt64) {
+    package init(drive: UInt64, owner: UInt64, rewindTime: UInt64? = nil, byteCountMax: UInt64) {
         self.drive = drive
         self.owner = owner
+        self.rewindTime = rewindTime
         self.byteCountMax = byteCountMax
     }
 
@@ -257,6 +268,7 @@ package struct CreateDrive: Message {
         let c = unsafe native.bound(to: Cairn__CreateDrive.self)
         drive = unsafe c.pointee.drive
         owner = unsafe c.pointee.owner
+        rewindTime = unsafe c.pointee.has_rewind_time != 0 ? c.pointee.rewind_time : nil
         byteCountMax = unsafe c.pointee.byte_count_max
     }
 
@@ -264,6 +276,10 @@ package struct CreateDrive: Message {
         let c = unsafe try arena.make(cairn__create_drive__init, for: "CreateDrive")
         unsafe c.pointee.drive = drive
         unsafe c.pointee.owner = owner
+        if let rewindTime {
+            unsafe c.pointee.has_rewind_time = 1
+            unsafe c.pointee.rewind_time = rewindTime
+        }
         unsafe c.pointee.byte_count_max = byteCountMax
         return unsafe Native(c)
     }
@@ -984,6 +1000,8 @@ package struct Actor: Message {
     /// The domain of the account's email address. At most 253 bytes.
     package var domain: String?
     package var link: ActorLink?
+    /// The account is an auditor, who may read everything in a drive that is on hold.
+    package var isAuditor: Bool?
     /// Where the request came from, for the audit rows. At most 64 bytes.
     package var address: String?
     /// The name under which the account has registered the requesting device. It appears in the names
@@ -1000,15 +1018,16 @@ package struct Actor: Message {
 
     package init(
         user: UInt64, device: UInt64? = nil, groups: [ActorGroup] = [], domain: String? = nil,
-        link: ActorLink? = nil, address: String? = nil, deviceName: String? = nil,
-        policy: DrivePolicy? = nil, locks: [ActorLock] = [], scan: ScanPolicy? = nil,
-        ignoresScan: Bool? = nil
+        link: ActorLink? = nil, isAuditor: Bool? = nil, address: String? = nil,
+        deviceName: String? = nil, policy: DrivePolicy? = nil, locks: [ActorLock] = [],
+        scan: ScanPolicy? = nil, ignoresScan: Bool? = nil
     ) {
         self.user = user
         self.device = device
         self.groups = groups
         self.domain = domain
         self.link = link
+        self.isAuditor = isAuditor
         self.address = address
         self.deviceName = deviceName
         self.policy = policy
@@ -1030,6 +1049,7 @@ package struct Actor: Message {
             unsafe try c.pointee.domain != nil
             ? readText(c.pointee.domain, max: 253, "Actor.domain") : nil
         link = unsafe try c.pointee.link != nil ? ActorLink(Native(c.pointee.link)) : nil
+        isAuditor = unsafe c.pointee.has_is_auditor != 0 ? c.pointee.is_auditor != 0 : nil
         address =
             unsafe try c.pointee.address != nil
             ? readText(c.pointee.address, max: 64, "Actor.address") : nil
@@ -1061,6 +1081,10 @@ package struct Actor: Message {
         }
         if let link {
             unsafe c.pointee.link = try link.fill(arena).bound(to: Cairn__ActorLink.self)
+        }
+        if let isAuditor {
+            unsafe c.pointee.has_is_auditor = 1
+            unsafe c.pointee.is_auditor = isAuditor ? 1 : 0
         }
         if let address {
             unsafe c.pointee.address = try arena.text(address, max: 64, "Actor.address")
@@ -1218,7 +1242,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case recordReads(RecordReads)
     case recordTakeout(RecordTakeout)
     case setPolicy(SetPolicy)
-    case setRetention(SetRetention)
+    case setRetention(SetRetentionTimes)
     case lock(LockItem)
     case refreshLock(RefreshLock)
     case unlock(UnlockItem)
@@ -1335,7 +1359,7 @@ package struct DriveOperation: Message {
         case 522:
             action = unsafe try .setPolicy(SetPolicy(Native(c.pointee.set_policy)))
         case 523:
-            action = unsafe try .setRetention(SetRetention(Native(c.pointee.set_retention)))
+            action = unsafe try .setRetention(SetRetentionTimes(Native(c.pointee.set_retention)))
         case 310:
             action = unsafe try .lock(LockItem(Native(c.pointee.lock)))
         case 311:
@@ -1507,7 +1531,7 @@ package struct DriveOperation: Message {
         case .setRetention(let value):
             unsafe c.pointee.action_case = .init(rawValue: 523)
             unsafe c.pointee.set_retention = try value.fill(arena).bound(
-                to: Cairn__SetRetention.self)
+                to: Cairn__SetRetentionTimes.self)
         case .lock(let value):
             unsafe c.pointee.action_case = .init(rawValue: 310)
             unsafe c.pointee.lock = try value.fill(arena).bound(to: Cairn__LockItem.self)

@@ -632,16 +632,20 @@ package struct JobsAnswer: Message {
 package struct DriveJobQueues: Message {
     package var drive: UInt64
     package var owner: UInt64
+    /// When the oldest retained data was deleted. Absent if there is none that may be dropped.
+    package var retainedSince: UInt64?
     /// At most 32 items.
     package var queues: [JobQueue]
     /// The number of infected versions; absent if there are none.
     package var infectedCount: UInt64?
 
     package init(
-        drive: UInt64, owner: UInt64, queues: [JobQueue] = [], infectedCount: UInt64? = nil
+        drive: UInt64, owner: UInt64, retainedSince: UInt64? = nil, queues: [JobQueue] = [],
+        infectedCount: UInt64? = nil
     ) {
         self.drive = drive
         self.owner = owner
+        self.retainedSince = retainedSince
         self.queues = queues
         self.infectedCount = infectedCount
     }
@@ -652,6 +656,7 @@ package struct DriveJobQueues: Message {
         let c = unsafe native.bound(to: Cairn__DriveJobQueues.self)
         drive = unsafe c.pointee.drive
         owner = unsafe c.pointee.owner
+        retainedSince = unsafe c.pointee.has_retained_since != 0 ? c.pointee.retained_since : nil
         queues = unsafe try readList(
             c.pointee.queues, count: c.pointee.n_queues, max: 32, "DriveJobQueues.queues"
         ) { item throws(SchemaError) in unsafe try JobQueue(Native(item)) }
@@ -662,6 +667,10 @@ package struct DriveJobQueues: Message {
         let c = unsafe try arena.make(cairn__drive_job_queues__init, for: "DriveJobQueues")
         unsafe c.pointee.drive = drive
         unsafe c.pointee.owner = owner
+        if let retainedSince {
+            unsafe c.pointee.has_retained_since = 1
+            unsafe c.pointee.retained_since = retainedSince
+        }
         unsafe (c.pointee.queues, c.pointee.n_queues) = try arena.list(
             queues, max: 32, "DriveJobQueues.queues"
         ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__JobQueue.self)

@@ -543,6 +543,7 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case link(LinkQuery)
     case locks(LocksQuery)
     case comments(CommentsQuery)
+    case records(RecordsQuery)
     case devices(DevicesQuery)
     case search(SearchQuery)
     case indexChanges(IndexChangesQuery)
@@ -633,6 +634,8 @@ package struct DriveQuery: Message {
             question = unsafe try .locks(LocksQuery(Native(c.pointee.locks)))
         case 13:
             question = unsafe try .comments(CommentsQuery(Native(c.pointee.comments)))
+        case 560:
+            question = unsafe try .records(RecordsQuery(Native(c.pointee.records)))
         case 14:
             question = unsafe try .devices(DevicesQuery(Native(c.pointee.devices)))
         case 15:
@@ -752,6 +755,9 @@ package struct DriveQuery: Message {
         case .comments(let value):
             unsafe c.pointee.question_case = .init(rawValue: 13)
             unsafe c.pointee.comments = try value.fill(arena).bound(to: Cairn__CommentsQuery.self)
+        case .records(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 560)
+            unsafe c.pointee.records = try value.fill(arena).bound(to: Cairn__RecordsQuery.self)
         case .devices(let value):
             unsafe c.pointee.question_case = .init(rawValue: 14)
             unsafe c.pointee.devices = try value.fill(arena).bound(to: Cairn__DevicesQuery.self)
@@ -845,6 +851,7 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case link(LinkAnswer)
     case locks(LocksAnswer)
     case comments(CommentsAnswer)
+    case records(RecordsAnswer)
     case devices(DevicesAnswer)
     case found(SearchAnswer)
     case indexChanges(IndexChangesAnswer)
@@ -918,6 +925,8 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .locks(LocksAnswer(Native(c.pointee.locks)))
         case 11:
             answer = unsafe try .comments(CommentsAnswer(Native(c.pointee.comments)))
+        case 560:
+            answer = unsafe try .records(RecordsAnswer(Native(c.pointee.records)))
         case 12:
             answer = unsafe try .devices(DevicesAnswer(Native(c.pointee.devices)))
         case 13:
@@ -1026,6 +1035,9 @@ package struct DriveQueryAnswer: Message {
         case .comments(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 11)
             unsafe c.pointee.comments = try value.fill(arena).bound(to: Cairn__CommentsAnswer.self)
+        case .records(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 560)
+            unsafe c.pointee.records = try value.fill(arena).bound(to: Cairn__RecordsAnswer.self)
         case .devices(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 12)
             unsafe c.pointee.devices = try value.fill(arena).bound(to: Cairn__DevicesAnswer.self)

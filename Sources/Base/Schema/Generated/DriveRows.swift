@@ -213,6 +213,8 @@ package struct DriveRow: Message {
     /// The time at which the owner's account was deleted. All access is refused, and background
     /// cleanup removes the drive.
     package var deleted: UInt64?
+    /// Absent until the drive is told how long to retain deleted data, from format version 6 on.
+    package var retention: DriveRetention?
     /// The quota bytes charged for metadata: the sum of the `fee` fields of versions, comments,
     /// details and share links. The charges for items, grants and uploads follow from their counts.
     package var fees: UInt64?
@@ -241,9 +243,9 @@ package struct DriveRow: Message {
         mutedNotices: MutedNotices? = nil, noticeMailed: UInt64? = nil, digestTime: UInt64? = nil,
         alertTallies: [AlertTally] = [], downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil,
         requestCount: UInt64? = nil, changeRaised: UInt64? = nil, deleted: UInt64? = nil,
-        fees: UInt64? = nil, infectedCount: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
-        abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil,
-        trimmedTime: UInt64? = nil, jobQueues: [JobQueue] = []
+        retention: DriveRetention? = nil, fees: UInt64? = nil, infectedCount: UInt64? = nil,
+        abandonedByOwner: AbandonedBytes? = nil, abandonedByOthers: AbandonedBytes? = nil,
+        uploadCheck: [UInt8]? = nil, trimmedTime: UInt64? = nil, jobQueues: [JobQueue] = []
     ) {
         self.owner = owner
         self.created = created
@@ -280,6 +282,7 @@ package struct DriveRow: Message {
         self.requestCount = requestCount
         self.changeRaised = changeRaised
         self.deleted = deleted
+        self.retention = retention
         self.fees = fees
         self.infectedCount = infectedCount
         self.abandonedByOwner = abandonedByOwner
@@ -339,6 +342,9 @@ package struct DriveRow: Message {
         requestCount = unsafe c.pointee.has_request_count != 0 ? c.pointee.request_count : nil
         changeRaised = unsafe c.pointee.has_change_raised != 0 ? c.pointee.change_raised : nil
         deleted = unsafe c.pointee.has_deleted != 0 ? c.pointee.deleted : nil
+        retention =
+            unsafe try c.pointee.retention != nil
+            ? DriveRetention(Native(c.pointee.retention)) : nil
         fees = unsafe c.pointee.has_fees != 0 ? c.pointee.fees : nil
         infectedCount = unsafe c.pointee.has_infected_count != 0 ? c.pointee.infected_count : nil
         abandonedByOwner =
@@ -469,6 +475,10 @@ package struct DriveRow: Message {
             unsafe c.pointee.has_deleted = 1
             unsafe c.pointee.deleted = deleted
         }
+        if let retention {
+            unsafe c.pointee.retention = try retention.fill(arena).bound(
+                to: Cairn__DriveRetention.self)
+        }
         if let fees {
             unsafe c.pointee.has_fees = 1
             unsafe c.pointee.fees = fees
@@ -497,6 +507,134 @@ package struct DriveRow: Message {
         unsafe (c.pointee.job_queues, c.pointee.n_job_queues) = try arena.list(
             jobQueues, max: 32, "DriveRow.job_queues"
         ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__JobQueue.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// A drive's retention of deleted data, and its legal hold.
+package struct DriveRetention: Message {
+    /// The nanoseconds for which deleted data is retained.
+    package var time: UInt64
+    package var isOnHold: Bool
+    /// The `AccountHolds.changed` that `is_on_hold` comes from.
+    package var holdChanged: UInt64
+    /// The sum of all `RetainedRow.byte_count`.
+    package var byteCount: UInt64
+    package var sequenceNext: UInt64
+    /// No retained row was deleted before this time. Absent if there is no such row.
+    package var oldest: UInt64?
+    /// Data that was deleted up to these times is dropped: for an administrator, and for a full disk.
+    package var purged: UInt64?
+    package var evicted: UInt64?
+    /// The latest time of a deletion whose data was dropped early.
+    package var lost: UInt64?
+    package var revival: RevivalPosition?
+    /// Search indexes before this position in the log of texts lack the items of a revived folder.
+    package var reindexed: UInt64?
+
+    package init(
+        time: UInt64, isOnHold: Bool, holdChanged: UInt64, byteCount: UInt64, sequenceNext: UInt64,
+        oldest: UInt64? = nil, purged: UInt64? = nil, evicted: UInt64? = nil, lost: UInt64? = nil,
+        revival: RevivalPosition? = nil, reindexed: UInt64? = nil
+    ) {
+        self.time = time
+        self.isOnHold = isOnHold
+        self.holdChanged = holdChanged
+        self.byteCount = byteCount
+        self.sequenceNext = sequenceNext
+        self.oldest = oldest
+        self.purged = purged
+        self.evicted = evicted
+        self.lost = lost
+        self.revival = revival
+        self.reindexed = reindexed
+    }
+
+    package static let layout = unsafe Layout(cairn__drive_retention__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__DriveRetention.self)
+        time = unsafe c.pointee.time
+        isOnHold = unsafe c.pointee.is_on_hold != 0
+        holdChanged = unsafe c.pointee.hold_changed
+        byteCount = unsafe c.pointee.byte_count
+        sequenceNext = unsafe c.pointee.sequence_next
+        oldest = unsafe c.pointee.has_oldest != 0 ? c.pointee.oldest : nil
+        purged = unsafe c.pointee.has_purged != 0 ? c.pointee.purged : nil
+        evicted = unsafe c.pointee.has_evicted != 0 ? c.pointee.evicted : nil
+        lost = unsafe c.pointee.has_lost != 0 ? c.pointee.lost : nil
+        revival =
+            unsafe try c.pointee.revival != nil ? RevivalPosition(Native(c.pointee.revival)) : nil
+        reindexed = unsafe c.pointee.has_reindexed != 0 ? c.pointee.reindexed : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__drive_retention__init, for: "DriveRetention")
+        unsafe c.pointee.time = time
+        unsafe c.pointee.is_on_hold = isOnHold ? 1 : 0
+        unsafe c.pointee.hold_changed = holdChanged
+        unsafe c.pointee.byte_count = byteCount
+        unsafe c.pointee.sequence_next = sequenceNext
+        if let oldest {
+            unsafe c.pointee.has_oldest = 1
+            unsafe c.pointee.oldest = oldest
+        }
+        if let purged {
+            unsafe c.pointee.has_purged = 1
+            unsafe c.pointee.purged = purged
+        }
+        if let evicted {
+            unsafe c.pointee.has_evicted = 1
+            unsafe c.pointee.evicted = evicted
+        }
+        if let lost {
+            unsafe c.pointee.has_lost = 1
+            unsafe c.pointee.lost = lost
+        }
+        if let revival {
+            unsafe c.pointee.revival = try revival.fill(arena).bound(
+                to: Cairn__RevivalPosition.self)
+        }
+        if let reindexed {
+            unsafe c.pointee.has_reindexed = 1
+            unsafe c.pointee.reindexed = reindexed
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The progress of bringing a deleted tree back.
+package struct RevivalPosition: Message {
+    package var begun: UInt64
+    package var item: UInt64
+    /// The last of the item's retained rows that was examined; absent after all. At most 64 bytes.
+    package var after: [UInt8]?
+
+    package init(begun: UInt64, item: UInt64, after: [UInt8]? = nil) {
+        self.begun = begun
+        self.item = item
+        self.after = after
+    }
+
+    package static let layout = unsafe Layout(cairn__revival_position__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__RevivalPosition.self)
+        begun = unsafe c.pointee.begun
+        item = unsafe c.pointee.item
+        after =
+            unsafe try c.pointee.has_after != 0
+            ? readBytes(c.pointee.after, max: 64, "RevivalPosition.after") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__revival_position__init, for: "RevivalPosition")
+        unsafe c.pointee.begun = begun
+        unsafe c.pointee.item = item
+        if let after {
+            unsafe c.pointee.has_after = 1
+            unsafe c.pointee.after = try arena.bytes(after, max: 64, "RevivalPosition.after")
         }
         return unsafe Native(c)
     }
@@ -844,18 +982,21 @@ package struct ItemRow: Message {
     package var name: String
     /// Set if the item itself was trashed, and not only one of its ancestors.
     package var trashed: TrashMark?
+    /// Set if the item itself was permanently deleted, in a drive with retention.
+    package var deleted: TrashMark?
     /// The number of grants on this item itself.
     package var grantCount: UInt32?
     /// For a conflicted copy: the original, whose grants apply to both files.
     package var accessOf: UInt64?
 
     package init(
-        parent: UInt64, name: String, trashed: TrashMark? = nil, grantCount: UInt32? = nil,
-        accessOf: UInt64? = nil
+        parent: UInt64, name: String, trashed: TrashMark? = nil, deleted: TrashMark? = nil,
+        grantCount: UInt32? = nil, accessOf: UInt64? = nil
     ) {
         self.parent = parent
         self.name = name
         self.trashed = trashed
+        self.deleted = deleted
         self.grantCount = grantCount
         self.accessOf = accessOf
     }
@@ -867,6 +1008,7 @@ package struct ItemRow: Message {
         parent = unsafe c.pointee.parent
         name = unsafe try readText(c.pointee.name, max: 255, "ItemRow.name")
         trashed = unsafe try c.pointee.trashed != nil ? TrashMark(Native(c.pointee.trashed)) : nil
+        deleted = unsafe try c.pointee.deleted != nil ? TrashMark(Native(c.pointee.deleted)) : nil
         grantCount = unsafe c.pointee.has_grant_count != 0 ? c.pointee.grant_count : nil
         accessOf = unsafe c.pointee.has_access_of != 0 ? c.pointee.access_of : nil
     }
@@ -877,6 +1019,9 @@ package struct ItemRow: Message {
         unsafe c.pointee.name = try arena.text(name, max: 255, "ItemRow.name")
         if let trashed {
             unsafe c.pointee.trashed = try trashed.fill(arena).bound(to: Cairn__TrashMark.self)
+        }
+        if let deleted {
+            unsafe c.pointee.deleted = try deleted.fill(arena).bound(to: Cairn__TrashMark.self)
         }
         if let grantCount {
             unsafe c.pointee.has_grant_count = 1
@@ -1759,6 +1904,8 @@ package struct VersionHeader: Message {
 package struct ManifestRow: Message {
     /// The number of versions that use this manifest.
     package var versionCount: UInt64
+    /// How many of these versions are deleted and only retained; absent for none.
+    package var retainedCount: UInt64?
     package var pageCount: UInt32
     package var byteCount: UInt64
     /// The upload's state. Set while the manifest belongs to an upload in progress.
@@ -1769,10 +1916,11 @@ package struct ManifestRow: Message {
     package var partCount: UInt32?
 
     package init(
-        versionCount: UInt64, pageCount: UInt32, byteCount: UInt64, upload: UploadMark? = nil,
-        committedBy: UInt64? = nil, partCount: UInt32? = nil
+        versionCount: UInt64, retainedCount: UInt64? = nil, pageCount: UInt32, byteCount: UInt64,
+        upload: UploadMark? = nil, committedBy: UInt64? = nil, partCount: UInt32? = nil
     ) {
         self.versionCount = versionCount
+        self.retainedCount = retainedCount
         self.pageCount = pageCount
         self.byteCount = byteCount
         self.upload = upload
@@ -1785,6 +1933,7 @@ package struct ManifestRow: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__ManifestRow.self)
         versionCount = unsafe c.pointee.version_count
+        retainedCount = unsafe c.pointee.has_retained_count != 0 ? c.pointee.retained_count : nil
         pageCount = unsafe c.pointee.page_count
         byteCount = unsafe c.pointee.byte_count
         upload = unsafe try c.pointee.upload != nil ? UploadMark(Native(c.pointee.upload)) : nil
@@ -1795,6 +1944,10 @@ package struct ManifestRow: Message {
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__manifest_row__init, for: "ManifestRow")
         unsafe c.pointee.version_count = versionCount
+        if let retainedCount {
+            unsafe c.pointee.has_retained_count = 1
+            unsafe c.pointee.retained_count = retainedCount
+        }
         unsafe c.pointee.page_count = pageCount
         unsafe c.pointee.byte_count = byteCount
         if let upload {

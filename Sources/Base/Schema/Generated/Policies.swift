@@ -98,22 +98,22 @@ package struct SetPolicy: Message {
 }
 
 /// Gives a drive the cluster's retention times, which its sweeps need.
-package struct SetRetention: Message {
+package struct SetRetentionTimes: Message {
     package var policy: DrivePolicy
 
     package init(policy: DrivePolicy) {
         self.policy = policy
     }
 
-    package static let layout = unsafe Layout(cairn__set_retention__init)
+    package static let layout = unsafe Layout(cairn__set_retention_times__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__SetRetention.self)
+        let c = unsafe native.bound(to: Cairn__SetRetentionTimes.self)
         policy = unsafe try DrivePolicy(Native(c.pointee.policy))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__set_retention__init, for: "SetRetention")
+        let c = unsafe try arena.make(cairn__set_retention_times__init, for: "SetRetentionTimes")
         unsafe c.pointee.policy = try policy.fill(arena).bound(to: Cairn__DrivePolicy.self)
         return unsafe Native(c)
     }

@@ -28,6 +28,11 @@ extension Transaction {
             account.erasure = AccountErasure(time: time, examined: 0)
             account.revision = revision
             try put(account, at: key)
+            for var row in try alerts(AlertsQuery(after: 0)).alerts
+            where row.alert.account == number {
+                row.alert.address = nil
+                try put(row, at: ControlKeys.alert(row.alert.kind, row.sequence))
+            }
             return try record(.accountErased, number)
         case .advance:
             guard let examined = account.erasure?.examined else { return ControlAnswer(count: 0) }
@@ -68,7 +73,9 @@ extension AuditKind {
         switch self {
         case .accountCreated, .accountUpdated, .accountStatus, .accountLocked, .passwordSet,
             .secondFactorSet, .recoveryCodeUsed, .sessionsRevoked, .accountTokenCreated,
-            .accountTokenRevoked, .deletedDataPurged, .auditorAdded, .auditorRemoved:
+            .accountTokenRevoked, .deletedDataPurged, .auditorAdded, .auditorRemoved,
+            .accountContained, .ssoLogout, .identityLinked, .identityUnlinked, .passkeyAdded,
+            .passkeyRemoved, .sessionTokenReused, .teamCreated, .teamDeleted, .teamRestored:
             true
         default: false
         }

@@ -65,7 +65,7 @@ struct RetentionReconciler {
     /// measurements in a row, so that a passing shortage drops nothing.
     func watchSpace(of storage: NodeStorage) async {
         var previous = 1.0
-        while (try? await Task.sleep(for: Self.spaceInterval)) != nil {
+        while await replicas.pause(Self.spaceInterval, hasWork: previous < 1) {
             let share = await storage.report().retainedShare
             // If a shard has no leader, the next pass retries.
             if max(share, previous) < 1 { try? await evict(keeping: max(share, previous)) }
