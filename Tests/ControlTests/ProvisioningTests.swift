@@ -69,6 +69,16 @@ import Testing
         #expect(try row(second).name == "anna-2")
     }
 
+    @Test mutating func `the external id is the subject, and the link outlasts the user`() throws {
+        let anna = try run(put("anna", id: "1"))
+        #expect(try row(anna).identity?.subject == "1")
+        for command in [put("anna", id: "2", at: anna), put("anna", at: anna), remove(anna)] {
+            try run(command)
+            #expect(try row(anna).identity?.subject == "2")
+        }
+        #expect(try run(put("anna", id: "2")) == anna)
+    }
+
     @Test mutating func `any name becomes a valid one`() throws {
         for (given, name) in [
             ("_Jo O'Neil", "jo-o-neil"), ("李", "user"), ("17", "user17"), ("team:a", "team-a"),

@@ -28,7 +28,7 @@ extension HTTPError {
     var scimResponse: Response {
         let type: ErrorType? =
             switch code {
-            case "name_taken", "email_taken": .uniqueness
+            case "name_taken", "email_taken", "identity_taken": .uniqueness
             default: status == 400 ? ErrorType(rawValue: code) ?? .invalidValue : nil
             }
         var body: Value = [

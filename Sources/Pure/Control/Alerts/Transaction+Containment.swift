@@ -3,7 +3,7 @@ package import Schema
 
 // Containing an account that may have been taken over.
 //
-// 1. The account is disabled, which suspends its links. It loses its password and all its tokens.
+// 1. The account is disabled, which suspends its links. It loses its password, passkeys and tokens.
 // 2. Only an administrator can enable it again. An identity provider can't.
 // 3. The links that it created during the takeover never work again.
 extension Transaction {
@@ -26,7 +26,7 @@ extension Transaction {
         try replace(before, with: account, contain.account)
         try removeTokens(of: contain.account) { _ in true }
         var credentials = try credentials(of: contain.account)
-        credentials.password = nil
+        (credentials.password, credentials.passkeys) = (nil, [])
         try put(credentials, of: contain.account)
         return try record(.accountContained, contain.account, name: account.name)
     }

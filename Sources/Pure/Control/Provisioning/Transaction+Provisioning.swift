@@ -52,16 +52,26 @@ extension Transaction {
                     email: put.email, isAdministrator: false))
         }
         let number = answer.number ?? 0
+        try follow(externalID: put.row.externalId, of: number)
         try replaceProvisioned(.user, number, with: put.row)
         try setActive(put.isActive != false, number)
         return answer
     }
 
-    /// The account that a new user already has, because the provider had deleted that user.
+    /// Links the account for single sign-on. An identity that its owner has linked stays, because
+    /// not every provider sends the subject as the external id.
+    private func follow(externalID: String?, of number: UInt64) throws(Failure) {
+        let former = try provisionedRow(.user, number)?.externalId
+        let linked = try account(number).identity?.subject
+        guard let externalID, externalID != former, linked == nil || linked == former else { return }
+        try link(number, toSubject: externalID)
+    }
+
+    /// The account that a new user already has, from a login or from before a deletion.
     private func returningUser(_ externalID: String?) throws(Failure) -> UInt64? {
-        guard let externalID, let number = try number(.user, externalID: externalID) else {
-            return nil
-        }
+        guard let externalID else { return nil }
+        let linked = try account(withSubject: externalID)
+        guard let number = try number(.user, externalID: externalID) ?? linked else { return nil }
         return try provisionedRow(.user, number).map { $0.isRemoved == true } ?? true ? number : nil
     }
 
@@ -87,8 +97,12 @@ extension Transaction {
 
     /// Enforces invariant 4.
     private func requireManageable(_ number: UInt64, as externalID: String?) throws(Failure) {
-        guard try account(number).isAdministrator else { return }
-        guard let row = try provisionedRow(.user, number), row.externalId == externalID else {
+        let (account, row) = (try account(number), try provisionedRow(.user, number))
+        guard account.isAdministrator else { return }
+        let subject = account.identity?.subject
+        guard try !isLocalAdministrator(account), row != nil || subject != nil,
+            externalID == row?.externalId || externalID == subject
+        else {
             throw refusal(.administratorProtected, number)
         }
     }

@@ -43,7 +43,7 @@ struct AlertMonitor: Sendable {
             } else if await node.leadsControlGroup {
                 await deliver(pending)
             }
-        } while (try? await Task.sleep(for: .seconds(2))) != nil
+        } while await node.replicas.pause(.seconds(2))
     }
 
     private func deliver(_ alerts: [AlertRow]) async {

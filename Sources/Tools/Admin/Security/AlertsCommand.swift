@@ -17,6 +17,7 @@ struct AlertsCommand {
     let admin: AdminCommands
 
     func run() async throws {
+        try await admin.requireFinishedUpgrade(to: FormatVersion.teams)
         guard
             case .alerts(let found) = try await admin.cluster.control(
                 .alerts(AlertsQuery(after: 0)))
