@@ -63,7 +63,9 @@ extension Transaction {
     private func follow(externalID: String?, of number: UInt64) throws(Failure) {
         let former = try provisionedRow(.user, number)?.externalId
         let linked = try account(number).identity?.subject
-        guard let externalID, externalID != former, linked == nil || linked == former else { return }
+        guard let externalID, externalID != former, linked == nil || linked == former else {
+            return
+        }
         try link(number, toSubject: externalID)
     }
 
