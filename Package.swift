@@ -149,7 +149,7 @@ let package = Package(
                 "APIModel", "Archives", "Backup", "BackupDriver", "Cluster", "Coding", "Control",
                 "Crypto", "DAV", "Embeddings", "Encryption", "Files",
                 "Frontend",
-                "HTTP", "Identity", "Jobs", "JSON", "Mail", "NativeClient", "Node", "Platform",
+                "HTTP", "Identity", "Jobs", "JSON", "Mail", "NativeClient", "Node", "Outbound", "Platform",
                 "Push",
                 "Replication",
                 "REST", "S3", "SCIM",
@@ -237,7 +237,7 @@ let package = Package(
         module(
             "Identity", in: "Services",
             uses: [
-                "Accounts", "Cluster", "Coding", "Control", "Crypto", "Drive", "KeyValue",
+                "Accounts", "Cluster", "Coding", "Control", "Crypto", "Drive", "JSON", "KeyValue",
                 "Replication", "Schema", "World",
             ]),
         module(

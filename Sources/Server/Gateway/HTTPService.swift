@@ -8,6 +8,7 @@ internal import Identity
 internal import Jobs
 internal import Mail
 package import Node
+internal import Outbound
 package import Platform
 internal import Push
 internal import Replication
@@ -69,6 +70,7 @@ package final class HTTPService: Sendable {
         let scanner = ScanJobs(socket: settings.clamdSocket, files, authenticator)
         let mailer = Mailer(authenticator)
         node.mail.setService { Array(try await mailer.answer($0).utf8) }
+        node.identityProvider.setService { try await authenticator.checked($0.provider, secret: $0.secret).encoded() }
         node.backups.setService { try await BackupWorker.test($0, on: node, authenticator) }
         let mailJobs = MailJobs(mailer, files, logger: log.logger(for: "mail"))
         let pushJobs = PushJobs(
@@ -196,6 +198,15 @@ package final class HTTPService: Sendable {
     ) throws -> Authenticator {
         var options = Authenticator.Options()
         options.notifiesOwners = true
+        options.providerTransport = { url, headers, body in
+            let response =
+                if let body {
+                    try await HTTPPost(url, headers: headers, body: body, timeout: .seconds(10)).send()
+                } else {
+                    try await httpGet(url, headers: headers, timeout: .seconds(10))
+                }
+            return (response.status, response.body)
+        }
         options.onFailedLogin = { login in
             logger.warning(
                 "login failed",

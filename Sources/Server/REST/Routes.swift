@@ -1,6 +1,7 @@
 extension RESTService {
     static let router = Router(
         [
+            sessionRoutes, singleSignOnRoutes, passkeyRoutes,
             serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
             adviceRoutes, usageRoutes, commentRoutes, transferRoutes, uploadRoutes, downloadRoutes,
             sharingRoutes, policyRoutes, auditRoutes, teamRoutes, feedRoutes, editingRoutes,

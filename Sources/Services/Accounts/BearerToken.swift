@@ -20,4 +20,13 @@ package struct BearerToken: Sendable {
         let digest = unsafe SHA256.digest(of: Array(text.utf8).span.bytes)
         hash = FixedBytes(bytes: digest.bytes)
     }
+
+    /// The token with which a session began. After a refresh, a dot and a new secret follow it.
+    package var first: BearerToken {
+        BearerToken(text: String(decoding: text.utf8.prefix { $0 != UInt8(ascii: ".") }, as: UTF8.self))
+    }
+
+    package func refreshed(with secret: [UInt8]) -> BearerToken {
+        BearerToken(text: "\(first.text).\(Base64URL.encode(secret))")
+    }
 }

@@ -24,6 +24,8 @@ package final class Authenticator: Sendable {
         package var recentLoginTime = Duration.seconds(600)
         /// Called for each wrong password or code, for the log.
         package var onFailedLogin: @Sendable (FailedLogin) -> Void = { _ in }
+        /// Sends requests to the identity provider.
+        package var providerTransport: ProviderTransport = { _, _, _ in throw CancellationError() }
         /// Whether changes of credentials are reported in the account's drive. That needs shards.
         package var notifiesOwners = false
         /// Answers the cluster's own queries about accounts, settings and keys in place of the
@@ -40,6 +42,7 @@ package final class Authenticator: Sendable {
     let clock: any Clock
     let options: Options
     let checker: PasswordChecker
+    let providerClient: ProviderClient
     let throttle: PasswordGuessThrottle
     let rateLimiter: RequestRateLimiter
     let tokens = TokenCache()
@@ -60,6 +63,7 @@ package final class Authenticator: Sendable {
         self.options = options
         directory = UserDirectory(groups, substitute: options.directory, clock: clock)
         checker = PasswordChecker(admission.passwordChecks, options.hashCost, random, on: lane)
+        providerClient = ProviderClient(options.providerTransport, clock: clock, on: admission.passwordChecks.lane)
         throttle = PasswordGuessThrottle(clock: clock)
         rateLimiter = RequestRateLimiter(directory, clock: clock)
     }

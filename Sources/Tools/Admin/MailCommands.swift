@@ -168,19 +168,7 @@ struct MailCommands {
         return all
     }
 
-    /// Asks the first gateway that is reachable, because gateways are the nodes that send mail.
     private func ask(_ step: ClientMailStep) async throws -> String {
-        for node in try await admin.cluster.nodes()
-        where node.row.state == .active && node.row.roles.gateway {
-            guard let address = node.row.addressForClients,
-                (try? await admin.cluster.ask(address, .status(ClientStatus()))) != nil
-            else { continue }
-            let answer = try await admin.cluster.ask(
-                [address], .mail(ClientMail(step: step)), isAlone: false, timeout: .seconds(45),
-                silenceMax: .seconds(45))
-            if case .done(let done) = answer { return String(decoding: done.answer, as: UTF8.self) }
-        }
-        throw AdminCommands.Refused(
-            description: "no gateway is reachable; see `cairn admin status`")
+        String(decoding: try await admin.askGateway(.mail(ClientMail(step: step))), as: UTF8.self)
     }
 }

@@ -25,6 +25,8 @@ struct LoginCommand {
         optional: "code", .string,
         help: "A two-factor authentication code or a recovery code. Prompted for if needed.",
         reach: .flag)
+    private static let web = Key(
+        flag: "web", help: "Log in through a browser, with single sign-on or a passkey.")
     private static let fingerprint = Key(
         optional: "fingerprint", .string,
         help: "Trust the certificate authority with this SHA-256 fingerprint, without a prompt.",
@@ -47,7 +49,7 @@ struct LoginCommand {
         ],
         arguments: [server],
         sections: [
-            HelpSection("Account", [user, password, newPassword, code]),
+            HelpSection("Account", [web, user, password, newPassword, code]),
             HelpSection("Certificate", [fingerprint]), FileCommands.connection,
         ],
         action: CommandAction { try LoginCommand($0).run() })
@@ -71,6 +73,38 @@ struct LoginCommand {
     func run() throws {
         var login = Login(gateway: url, token: "", name: nil, authority: try authority())
         let client = try APIClient(login)
+        if usesBrowser(client) {
+            (login.name, login.token) = try logInThroughBrowser(client)
+        } else {
+            try logInWithPassword(&login, client)
+        }
+        try login.write(to: UserConfigFolder())
+        try APIClient(login).refreshGateways()
+        let user = login.name ?? ""
+        settings.say(
+            "Logged in as \(Terminal.escaped(user)).", object([("name", .string(user)), ("url", .string(url))]))
+    }
+
+    /// With single sign-on most accounts have no password, so the browser is the default.
+    private func usesBrowser(_ client: APIClient) -> Bool {
+        if settings[Self.web] { return true }
+        guard linkCode == nil, settings[Self.user] == nil else { return false }
+        return (try? client.call(API.GetLoginOptions()))?.provider != nil
+    }
+
+    private func logInThroughBrowser(_ client: APIClient) throws -> (name: String?, token: String) {
+        let flow = try client.call(API.BeginLoginFlow { $0.appName = "cairn on \(hostName)" })
+        Terminal.say(
+            "Open this address in a browser, on any device, and grant access:\n\n\(Terminal.escaped(flow.url))\n\n")
+        for _ in 0..<20 * 60 {
+            sleep(1)
+            let answer = try client.call(API.PollLoginFlow { $0.pollToken = flow.pollToken })
+            if let token = answer.token { return (answer.name, token) }
+        }
+        throw FileCommandError("access wasn't granted within 20 minutes; run `cairn login` again")
+    }
+
+    private func logInWithPassword(_ login: inout Login, _ client: APIClient) throws {
         let (user, password) = try credentials(client)
         var request = API.LogIn()
         request.name = user
@@ -82,10 +116,6 @@ struct LoginCommand {
         login.name = user
         login.token = token
         login.passwordCheck = try PasswordCheck(of: request.newPassword ?? password)
-        try login.write(to: UserConfigFolder())
-        try APIClient(login).refreshGateways()
-        settings.say(
-            "Logged in as \(user).", object([("name", .string(user)), ("url", .string(url))]))
     }
 
     private func authority() throws -> String? {

@@ -75,6 +75,7 @@ package struct WebPage: Sendable {
         case (_, 0), ("welcome", 1), ("authorize", 1), ("drive", 1), ("s", 2): true
         case ("drive", 2): views.contains(names[1])
         case ("drive", 3): names[1] == "folder"
+        case ("login", 2): names[1] == "sso"
         case ("s", 4): names[2] == "folder"
         default: false
         }

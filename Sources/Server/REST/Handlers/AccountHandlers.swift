@@ -20,12 +20,16 @@ extension RESTService {
         login.newDisplayName = input.displayName
         if let name = input.clientName { login.clientName = name }
         let session = try await authenticator.logIn(login, for: call.caller)
-        if input.usesCookie {
+        return await hand(over: session, usesCookie: input.usesCookie, call)
+    }
+
+    func hand(over session: Session, usesCookie: Bool, _ call: APICall) async -> API.Session {
+        if usesCookie {
             call.responseHeaders.append(SessionCookie.header(session.token, for: call.origin))
         }
         let gateways = await gatewayURLs(call)
         return API.Session {
-            $0.token = input.usesCookie ? nil : session.token
+            $0.token = usesCookie ? nil : session.token
             $0.expires = session.expires
             $0.user = API.User(session.account)
             $0.gateways = gateways

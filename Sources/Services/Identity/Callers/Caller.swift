@@ -8,8 +8,8 @@ package struct Caller: Sendable {
     package struct Token: Sendable {
         package let number: UInt64
         package let isSession: Bool
-        /// The control group's time at the token's creation.
-        let created: UInt64
+        /// The control group's time at the token's creation, or at a later login that confirmed it.
+        let authenticated: UInt64
     }
 
     /// The public link that the caller has presented.

@@ -9,6 +9,9 @@ package struct Credentials: Sendable {
     package var link: (code: String, key: String?)?
     /// The id of an access key whose secret has signed the request.
     private(set) var accessKey: String?
+    /// Whether the token is from an earlier request: a waiting one, or one that got a signed URL. A
+    /// refresh since then is no sign of theft.
+    var wasAdmitted = false
     /// The client's IP address.
     package let address: String
 

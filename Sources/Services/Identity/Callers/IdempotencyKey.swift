@@ -76,7 +76,9 @@ extension Authenticator {
     package func idempotencyKey(
         _ text: String, content: [[UInt8]], for caller: Caller
     ) -> IdempotencyKey {
-        let secret = Array(caller.credential.utf8)
+        // A retry may follow a refresh of the session, which changes only the part after the dot.
+        let credential = caller.credential.utf8
+        let secret = Array(credential.prefix { caller.token == nil || $0 != UInt8(ascii: ".") })
         let sealer = TokenEncryptor(
             key: unsafe SecretBytes(copying: secret.span.bytes), random: random)
         // Guests have no account, so their keys are scoped by their link.

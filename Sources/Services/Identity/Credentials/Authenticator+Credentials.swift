@@ -142,6 +142,6 @@ extension Authenticator {
 
     private func isRecent(_ session: Caller.Token) async -> Bool {
         let now = await groups.timeAgreed()
-        return Duration.nanoseconds(now - min(now, session.created)) < options.recentLoginTime
+        return Duration.nanoseconds(now - min(now, session.authenticated)) < options.recentLoginTime
     }
 }

@@ -63,7 +63,11 @@ extension Authenticator {
         } catch let error as ControlError where [.changed, .accountNotActive].contains(error.code) {
             throw Self.wrongPassword
         }
-        guard let found = try await self.account(AccountQuery(token: token.hash)) else {
+        return try await session(with: token)
+    }
+
+    func session(with token: BearerToken) async throws -> Session {
+        guard let found = try await account(AccountQuery(token: token.first.hash)) else {
             throw Self.unauthorized
         }
         // Create the key that encrypts cursors now, so that backups include it and a restored

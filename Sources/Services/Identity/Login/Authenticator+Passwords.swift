@@ -11,6 +11,8 @@ package struct FailedLogin: Sendable {
         case locked = "account locked"
         case wrongPassword = "wrong password"
         case wrongCode = "wrong code"
+        case wrongPasskey = "wrong passkey"
+        case providerFailed = "single sign-on failed"
         case wrongLoginLink = "wrong login link"
         case wrongLinkPassword = "wrong link password"
     }

@@ -65,6 +65,7 @@ extension Authenticator {
         }
         var credentials = Credentials(from: address)
         credentials.token = next()
+        credentials.wasAdmitted = true
         if let code = next() { credentials.link = (code, next()) }
         return credentials
     }
