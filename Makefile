@@ -96,6 +96,7 @@ web-deps:
 	@cluster/deps $(SWIFT_VERSION_MIN) $(BROWSER_PACKAGES) $(THUMBNAIL_PACKAGES)
 
 web-test: cairn web-deps ## Run all tests of the web page in Chromium (WORDS="-k keyboard" picks some)
+	@cluster/deps $(SWIFT_VERSION_MIN) glewlwyd
 	@Tests/Web/run $(WORDS)
 
 sync-test: cairn ## Run all tests of sync and mount with real processes (WORDS="-k conflict" picks some)

@@ -20,6 +20,7 @@ final class VirtualGateway: @unchecked Sendable {
     static let password = "correct horse"
 
     let simulator = Simulator(seed: 1)
+    let provider = FakeProvider()
     private(set) var failures: [FailedLogin] = []
     private let machine: VirtualWorld.Machine
     private var parts: (authenticator: Authenticator, groups: LocalClient, lane: any Lane)?
@@ -70,6 +71,7 @@ final class VirtualGateway: @unchecked Sendable {
         var options = Authenticator.Options()
         options.hashCost = .negligible
         options.recentLoginTime = .seconds(20)
+        options.providerTransport = { [provider] url, _, body in try provider.answer(url, body) }
         options.onFailedLogin = { [unowned self] in failures.append($0) }
         let authenticator = Authenticator(
             groups, Admission(on: lane), clock: world.clock, random: world.random,

@@ -118,6 +118,7 @@ import Testing
         Case(send: #"POST me/access-keys {"name":"backup"}"#),
         Case(send: #"POST me/login-flows {"flow":"{flow}"}"#),
         Case(before: token, "GET me/tokens", send: "DELETE me/tokens/{token_id}"),
+        Case(send: "DELETE me/sso"), Case(send: "DELETE admin/sso"),
         Case(send: "DELETE me/push", between: subscribe),
         Case(send: subscribe, between: "DELETE me/push"),
         Case(before: "GET me", auditor, send: hold, between: "GET holds", release),
@@ -175,7 +176,19 @@ import Testing
                 send: #"PUT files/upload/{upload_id}/pages/{page} {"chunk_hashes":["{hash}"]}"#),
             200
         ),
+        (Case(send: #"POST login/flows {"app_name":"x"}"#), 200),
+        (Case(send: #"POST login/flows/poll {"poll_token":"x"}"#), 200),
+        (Case(send: "POST login/refresh"), 200),
         (Case(send: "POST logout"), 401),
+    ]
+
+    /// These routes need an identity provider or a passkey. `Tests/Teams/test_single_sign_on.py` and
+    /// `PasskeyTests` repeat those that change something.
+    private static let loginRoutes: Set = [
+        "PUT admin/sso", "POST admin/sso/check", "POST login/sso", "POST login/sso/finish",
+        "POST login/sso/logout", "POST me/sso", "POST me/confirm/sso", "POST login/passkey",
+        "POST login/passkey/finish", "POST me/confirm/passkey", "POST me/passkeys/challenge",
+        "POST me/passkeys", "DELETE me/passkeys/{passkey_id}",
     ]
 
     @Test func `a retry through another node gets the first answer, and changes nothing`() throws {
@@ -192,9 +205,11 @@ import Testing
                 #expect(
                     try fixture.send(request, key: "same", node: 1).status == status, "\(request)")
             }
-            #expect(try fixture.routes(withKey: true) == Set(Self.cases.map(Self.route)))
             #expect(
-                try fixture.routes(withKey: false)
+                try fixture.routes(withKey: true).subtracting(Self.loginRoutes)
+                    == Set(Self.cases.map(Self.route)))
+            #expect(
+                try fixture.routes(withKey: false).subtracting(Self.loginRoutes)
                     == Set(Self.casesWithoutKey.map { Self.route(of: $0.0) } + [Self.continuation]))
         }
     }

@@ -34,6 +34,14 @@ import Testing
             GET openapi.json
             POST login {}
             POST login/link {}
+            GET login/options
+            POST login/sso
+            POST login/sso/finish {}
+            POST login/sso/logout text
+            POST login/passkey
+            POST login/passkey/finish {}
+            POST login/flows {"app_name":"x"}
+            POST login/flows/poll {"poll_token":"x"}
             POST login/flow {"flow":"x"}
             GET links/{code}
             POST links/{code}/open {"password":""}
@@ -152,6 +160,10 @@ import Testing
             DELETE admin/groups/{group_id}/members/{user_id}
             DELETE admin/groups/{group_id}
             GET admin/domains
+            GET admin/sso
+            PUT admin/sso {}
+            POST admin/sso/check
+            DELETE admin/sso
             PUT admin/domains/{name}
             DELETE admin/domains/{name}
             GET admin/links
@@ -184,6 +196,14 @@ import Testing
             GET me/push
             POST me/push {}
             DELETE me/push
+            GET me/login-methods
+            POST me/sso {}
+            DELETE me/sso
+            POST me/confirm/sso
+            POST me/confirm/passkey
+            POST me/passkeys/challenge {}
+            POST me/passkeys {}
+            DELETE me/passkeys/{passkey_id}
             POST me/login-flows {"flow":"x"}
             GET gateways
             GET users
@@ -212,6 +232,7 @@ import Testing
             PATCH me/notification-settings {"mail":["shared"]}
             POST notifications/read {"notification_id":"0"}
             POST access-requests {"resource_id":"{file_id}"}
+            POST login/refresh
             POST logout
             """
         ),
@@ -245,7 +266,8 @@ import Testing
                     let isRead =
                         request.hasPrefix("GET") || request.contains("check-hash")
                         || request.contains("files/fetch")
-                    let managesCredentials = !isRead && request.contains(" me/")
+                    let managesCredentials =
+                        !isRead && (request.contains(" me/") || request == "POST login/refresh")
                     #expect(try fixture.admits(.readOnlyToken, request) == isRead, "\(request)")
                     #expect(try fixture.admits(.token, request) != managesCredentials, "\(request)")
                 }
@@ -289,6 +311,7 @@ import Testing
                 clients[caller] = try APIClient(
                     Login(gateway: url, token: token, name: nil, authority: nil))
             }
+            values["passkey_id"] = "0"
             values["user_id"] = try make("user_id", "GET me")
             _ = try server.cairn("admin", "user", "set", "stranger", "--auditor")
             values["account_id"] = values["user_id"]
@@ -326,7 +349,9 @@ import Testing
                 return !(hasParts && answer.contains(#""error""#))
             } catch let error as APIClient.Refused {
                 #expect(error.status < 500, "\(request): \(error)")
-                if ["no_thumbnail", "no_preview"].contains(error.code) { return true }
+                if ["no_thumbnail", "no_preview", "no_passkey"].contains(error.code) {
+                    return true
+                }
                 if error.code == "folder_gone" { return false }
                 return ![401, 403, 404].contains(error.status) && error.code != "no_account_token"
             }

@@ -70,7 +70,9 @@ package final class HTTPService: Sendable {
         let scanner = ScanJobs(socket: settings.clamdSocket, files, authenticator)
         let mailer = Mailer(authenticator)
         node.mail.setService { Array(try await mailer.answer($0).utf8) }
-        node.identityProvider.setService { try await authenticator.checked($0.provider, secret: $0.secret).encoded() }
+        node.identityProvider.setService {
+            try await authenticator.checked($0.provider, secret: $0.secret).encoded()
+        }
         node.backups.setService { try await BackupWorker.test($0, on: node, authenticator) }
         let mailJobs = MailJobs(mailer, files, logger: log.logger(for: "mail"))
         let pushJobs = PushJobs(
@@ -201,7 +203,8 @@ package final class HTTPService: Sendable {
         options.providerTransport = { url, headers, body in
             let response =
                 if let body {
-                    try await HTTPPost(url, headers: headers, body: body, timeout: .seconds(10)).send()
+                    try await HTTPPost(url, headers: headers, body: body, timeout: .seconds(10))
+                        .send()
                 } else {
                     try await httpGet(url, headers: headers, timeout: .seconds(10))
                 }

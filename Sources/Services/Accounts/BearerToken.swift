@@ -23,7 +23,8 @@ package struct BearerToken: Sendable {
 
     /// The token with which a session began. After a refresh, a dot and a new secret follow it.
     package var first: BearerToken {
-        BearerToken(text: String(decoding: text.utf8.prefix { $0 != UInt8(ascii: ".") }, as: UTF8.self))
+        BearerToken(
+            text: String(decoding: text.utf8.prefix { $0 != UInt8(ascii: ".") }, as: UTF8.self))
     }
 
     package func refreshed(with secret: [UInt8]) -> BearerToken {

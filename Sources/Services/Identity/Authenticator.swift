@@ -63,7 +63,8 @@ package final class Authenticator: Sendable {
         self.options = options
         directory = UserDirectory(groups, substitute: options.directory, clock: clock)
         checker = PasswordChecker(admission.passwordChecks, options.hashCost, random, on: lane)
-        providerClient = ProviderClient(options.providerTransport, clock: clock, on: admission.passwordChecks.lane)
+        providerClient = ProviderClient(
+            options.providerTransport, clock: clock, on: admission.passwordChecks.lane)
         throttle = PasswordGuessThrottle(clock: clock)
         rateLimiter = RequestRateLimiter(directory, clock: clock)
     }

@@ -22,7 +22,8 @@ struct AdminCommands {
             UpgradeCommands.command, DoctorCommand.command, BackupCommands.command,
             BackupCommands.export, RecoverCommand.command, JobCommands.command,
             QuarantineCommands.command, AlertsCommand.command,
-            SearchIndexCommands.command, EmbeddingsCommands.command, MailCommands.command, SingleSignOnCommands.command,
+            SearchIndexCommands.command, EmbeddingsCommands.command, MailCommands.command,
+            SingleSignOnCommands.command,
         ] + StorageCommands.commands + UsageCommands.commands)
 
     let settings: Settings

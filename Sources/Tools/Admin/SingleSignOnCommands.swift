@@ -13,17 +13,22 @@ struct SingleSignOnCommands {
     private static let client = Key(
         required: "client", .string, help: "Cairn's client ID at the provider.", reach: .flag)
     private static let credentials = Key(
-        required: "credentials", .path, help: "A file that contains the client secret.", reach: .flag)
+        required: "credentials", .path, help: "A file that contains the client secret.",
+        reach: .flag)
     private static let label = Key(
         optional: "label", .string, help: "The provider's name on the login page.", reach: .flag)
     private static let scopes = Key(
-        optional: "scopes", .string, help: "The scopes, instead of \"openid profile email\".", reach: .flag)
+        optional: "scopes", .string, help: "The scopes, instead of \"openid profile email\".",
+        reach: .flag)
     private static let subjectClaim = Key(
-        optional: "subject-claim", .string, help: "The claim with a user's permanent ID, instead of sub.", reach: .flag)
+        optional: "subject-claim", .string,
+        help: "The claim with a user's permanent ID, instead of sub.", reach: .flag)
     private static let groupsClaim = Key(
-        optional: "groups-claim", .string, help: "The claim that lists a user's groups.", reach: .flag)
+        optional: "groups-claim", .string, help: "The claim that lists a user's groups.",
+        reach: .flag)
     private static let administratorGroup = Key(
-        optional: "admin-group", .string, help: "The group in that claim whose members are administrators.", reach: .flag)
+        optional: "admin-group", .string,
+        help: "The group in that claim whose members are administrators.", reach: .flag)
     private static let user = Key(required: "name", .string, help: "The username.")
 
     static let command = AdminCLICommand(
@@ -42,7 +47,10 @@ struct SingleSignOnCommands {
                 sections: [
                     HelpSection(
                         "Options",
-                        [client, credentials, label, scopes, subjectClaim, groupsClaim, administratorGroup, AdminCommands.dryRun]),
+                        [
+                            client, credentials, label, scopes, subjectClaim, groupsClaim,
+                            administratorGroup, AdminCommands.dryRun,
+                        ]),
                     ClusterConnectionFlags.section,
                 ], action: .ssoSet),
             Command(
@@ -58,6 +66,7 @@ struct SingleSignOnCommands {
             Command(
                 "off", summary: "Turn single sign-on off. Accounts and sessions stay.",
                 sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .ssoOff),
+            SCIMTokenCommand.command,
         ])
 
     private static let off = "Single sign-on is off. `cairn admin sso set` turns it on."
@@ -65,28 +74,35 @@ struct SingleSignOnCommands {
     let admin: AdminCommands
 
     func run(_ job: AdminSubcommand) async throws {
-        guard case .settings(let values) = try await admin.cluster.control(.settings(SettingsQuery())),
+        guard
+            case .settings(let values) = try await admin.cluster.control(.settings(SettingsQuery())),
             values.settings.contains(where: { $0.name == Setting.ssoRequired.name }),
-            case .identityProvider(let stored) = try await admin.cluster.control(.identityProvider(IdentityProviderQuery()))
+            case .identityProvider(let stored) = try await admin.cluster.control(
+                .identityProvider(IdentityProviderQuery()))
         else {
             throw AdminCommands.Refused(
-                description: "single sign-on needs a finished upgrade; check `cairn admin upgrade status`")
+                description:
+                    "single sign-on needs a finished upgrade; check `cairn admin upgrade status`")
         }
         switch job {
         case .ssoSet: try await set(values)
         case .ssoCheck: try await check(stored.provider, values)
         case .ssoUnlink: try await unlink()
         case .ssoOff:
-            if try await change(.setProvider(SetIdentityProvider()), "turn single sign-on off") { show(nil, values) }
+            if try await change(.setProvider(SetIdentityProvider()), "turn single sign-on off") {
+                show(nil, values)
+            }
         default: show(stored.provider, values)
         }
     }
 
     private func set(_ values: SettingsAnswer) async throws {
         let settings = admin.settings
-        let lines = try SmallFile.text(at: settings[Self.credentials]).split(whereSeparator: \.isNewline)
+        let lines = try SmallFile.text(at: settings[Self.credentials]).split(
+            whereSeparator: \.isNewline)
         guard lines.count == 1, lines[0].utf8.count <= 512 else {
-            throw UsageError(description: "\(settings[Self.credentials]) must contain only the client secret")
+            throw UsageError(
+                description: "\(settings[Self.credentials]) must contain only the client secret")
         }
         let wanted = IdentityProviderRow(
             issuer: settings[Self.issuer], client: settings[Self.client], secret: [],
@@ -97,9 +113,12 @@ struct SingleSignOnCommands {
         guard (try? request.encoded()) != nil else {
             throw UsageError(description: "the label may have 63 bytes, and the other values 255")
         }
-        let provider = try IdentityProviderRow(decoding: await admin.askGateway(.checkProvider(request)))
+        let provider = try IdentityProviderRow(
+            decoding: await admin.askGateway(.checkProvider(request)))
         let set = SetIdentityProvider(provider: provider)
-        if try await change(.setProvider(set), "let users log in through \(provider.issuer)") { show(provider, values) }
+        if try await change(.setProvider(set), "let users log in through \(provider.issuer)") {
+            show(provider, values)
+        }
     }
 
     private func check(_ provider: IdentityProviderRow?, _ values: SettingsAnswer) async throws {
@@ -107,7 +126,8 @@ struct SingleSignOnCommands {
         _ = try await admin.askGateway(.checkProvider(ClientCheckProvider(provider: provider)))
         let name = values[.ssoLocalAdministrator].text ?? ""
         if values[.ssoRequired].flag == true {
-            guard let row = try? await account(name).row, row.isAdministrator, row.status == .active else {
+            guard let row = try? await account(name).row, row.isAdministrator, row.status == .active
+            else {
                 throw AdminCommands.Refused(
                     description: "the provider works, but nobody could log in during its outage; "
                         + "set sso.local-administrator to an active administrator")
@@ -137,7 +157,9 @@ struct SingleSignOnCommands {
             ("Back-channel logout URI", "logout_uri", site.map { "\($0)/api/v1/login/sso/logout" }),
         ]
         let isRequired = values[.ssoRequired].flag == true
-        var lines = [provider == nil ? Self.off : "Single sign-on is \(isRequired ? "required" : "on")."]
+        var lines = [
+            provider == nil ? Self.off : "Single sign-on is \(isRequired ? "required" : "on")."
+        ]
         var members: [(String, JSONValue.Content)] = [
             ("enabled", .boolean(provider != nil)), ("required", .boolean(isRequired)),
         ]
@@ -154,7 +176,9 @@ struct SingleSignOnCommands {
     }
 
     private func account(_ name: String) async throws -> AccountInfo {
-        guard case .account(let found) = try await admin.cluster.control(.account(AccountQuery(name: name)))
+        guard
+            case .account(let found) = try await admin.cluster.control(
+                .account(AccountQuery(name: name)))
         else { throw ControlError(code: .noAccount, name: name) }
         return found.account
     }

@@ -82,7 +82,8 @@ struct LoginCommand {
         try APIClient(login).refreshGateways()
         let user = login.name ?? ""
         settings.say(
-            "Logged in as \(Terminal.escaped(user)).", object([("name", .string(user)), ("url", .string(url))]))
+            "Logged in as \(Terminal.escaped(user)).",
+            object([("name", .string(user)), ("url", .string(url))]))
     }
 
     /// With single sign-on most accounts have no password, so the browser is the default.
@@ -95,7 +96,8 @@ struct LoginCommand {
     private func logInThroughBrowser(_ client: APIClient) throws -> (name: String?, token: String) {
         let flow = try client.call(API.BeginLoginFlow { $0.appName = "cairn on \(hostName)" })
         Terminal.say(
-            "Open this address in a browser, on any device, and grant access:\n\n\(Terminal.escaped(flow.url))\n\n")
+            "Open this address in a browser, on any device, and grant access:\n\n\(Terminal.escaped(flow.url))\n\n"
+        )
         for _ in 0..<20 * 60 {
             sleep(1)
             let answer = try client.call(API.PollLoginFlow { $0.pollToken = flow.pollToken })

@@ -44,51 +44,53 @@ extension API {
             + Field.embedding(\.confirmation, Confirmation.fields)
     }
 
-package struct NewLoginFlow: APIObject {
-package var url = ""
-package var pollToken = ""
+    package struct NewLoginFlow: APIObject {
+        package var url = ""
+        package var pollToken = ""
 
-package init() {}
-package static let fields: [Field<Self>] = [
-.required("url", \.url, "The consent screen, for the user to open."),
-.required("poll_token", \.pollToken)
-]
-}
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("url", \.url, "The consent screen, for the user to open."),
+            .required("poll_token", \.pollToken),
+        ]
+    }
 
-package struct BeginLoginFlow: APIOperation {
-package typealias Output = NewLoginFlow
-package static let definition = OperationDefinition(
-.post, "login/flows", "Ask for an API token through the browser.", access: .anonymous, retryWithoutKey: OperationDefinition.changesNothing)
+    package struct BeginLoginFlow: APIOperation {
+        package typealias Output = NewLoginFlow
+        package static let definition = OperationDefinition(
+            .post, "login/flows", "Ask for an API token through the browser.", access: .anonymous,
+            retryWithoutKey: OperationDefinition.changesNothing)
 
-package var appName = ""
+        package var appName = ""
 
-package init() {}
-package static let fields: [Field<Self>] = [
-.required("app_name", \.appName)
-]
-}
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("app_name", \.appName)
+        ]
+    }
 
-package struct LoginFlowToken: APIObject {
-package var name: String?
-package var token: String?
+    package struct LoginFlowToken: APIObject {
+        package var name: String?
+        package var token: String?
 
-package init() {}
-package static let fields: [Field<Self>] = [
-.nullable("name", \.name),
-.nullable("token", \.token, "Null until the user has granted access.")
-]
-}
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .nullable("name", \.name),
+            .nullable("token", \.token, "Null until the user has granted access."),
+        ]
+    }
 
-package struct PollLoginFlow: APIOperation {
-package typealias Output = LoginFlowToken
-package static let definition = OperationDefinition(
-.post, "login/flows/poll", "Fetch the API token that the user has granted.", access: .anonymous, retryWithoutKey: "The token is returned only once.")
+    package struct PollLoginFlow: APIOperation {
+        package typealias Output = LoginFlowToken
+        package static let definition = OperationDefinition(
+            .post, "login/flows/poll", "Fetch the API token that the user has granted.",
+            access: .anonymous, retryWithoutKey: "The token is returned only once.")
 
-package var pollToken = ""
+        package var pollToken = ""
 
-package init() {}
-package static let fields: [Field<Self>] = [
-.required("poll_token", \.pollToken)
-]
-}
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("poll_token", \.pollToken)
+        ]
+    }
 }

@@ -2,120 +2,123 @@ package import World
 
 // Operations on passkeys. WebAuthn's binary values travel in Base64URL.
 extension API {
-package struct Passkey: APIObject {
-package var id = ""
-package var name = ""
-package var created = WallTime.zero
-package var used: WallTime?
+    package struct Passkey: APIObject {
+        package var id = ""
+        package var name = ""
+        package var created = WallTime.zero
+        package var used: WallTime?
 
-package init() {}
-package static let fields: [Field<Self>] = [
-.required("passkey_id", \.id),
-.required("name", \.name),
-.required("created_at", \.created),
-.nullable("used_at", \.used)
-]
-}
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("passkey_id", \.id),
+            .required("name", \.name),
+            .required("created_at", \.created),
+            .nullable("used_at", \.used),
+        ]
+    }
 
-package struct PasskeyChallenge: APIObject {
-package var challenge = ""
+    package struct PasskeyChallenge: APIObject {
+        package var challenge = ""
 
-package init() {}
-package static let fields: [Field<Self>] = [
-.required("challenge", \.challenge, "It works once, within ten minutes.")
-]
-}
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("challenge", \.challenge, "It works once, within ten minutes.")
+        ]
+    }
 
-package struct BeginPasskeyLogin: APIOperation {
-package typealias Output = PasskeyChallenge
-package static let definition = OperationDefinition(
-.post, "login/passkey", "Begin a login with a passkey.", access: .anonymous, retryWithoutKey: OperationDefinition.changesNothing)
+    package struct BeginPasskeyLogin: APIOperation {
+        package typealias Output = PasskeyChallenge
+        package static let definition = OperationDefinition(
+            .post, "login/passkey", "Begin a login with a passkey.", access: .anonymous,
+            retryWithoutKey: OperationDefinition.changesNothing)
 
+        package init() {}
+        package static let fields: [Field<Self>] = []
+    }
 
+    package struct ConfirmWithPasskey: APIOperation {
+        package typealias Output = PasskeyChallenge
+        package static let definition = OperationDefinition(
+            .post, "me/confirm/passkey",
+            "Begin a login that counts as this session's recent login.", access: .session,
+            retryWithoutKey: OperationDefinition.changesNothing)
 
-package init() {}
-package static let fields: [Field<Self>] = []
-}
+        package init() {}
+        package static let fields: [Field<Self>] = []
+    }
 
-package struct ConfirmWithPasskey: APIOperation {
-package typealias Output = PasskeyChallenge
-package static let definition = OperationDefinition(
-.post, "me/confirm/passkey", "Begin a login that counts as this session's recent login.", access: .session, retryWithoutKey: OperationDefinition.changesNothing)
+    package struct FinishPasskeyLogin: APIOperation {
+        package typealias Output = FinishedLogin
+        package static let definition = OperationDefinition(
+            .post, "login/passkey/finish", "Finish a login with the passkey's signature.",
+            access: .anonymous, retryWithoutKey: "It works once. Begin the login again.")
 
+        package var credentialID = ""
+        package var clientData = ""
+        package var authenticatorData = ""
+        package var signature = ""
+        package var account = ""
+        package var clientName = "unnamed"
+        package var usesCookie = false
 
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("credential_id", \.credentialID),
+            .required("client_data", \.clientData),
+            .required("authenticator_data", \.authenticatorData),
+            .required("signature", \.signature),
+            .required("user_id", \.account, "The passkey's user handle, as text."),
+            .defaulted("client_name", \.clientName, "The name shown in the list of sessions."),
+            .defaulted("cookie", \.usesCookie, "Keep the token in a cookie, for browsers."),
+        ]
+    }
 
-package init() {}
-package static let fields: [Field<Self>] = []
-}
+    package struct BeginAddingPasskey: APIOperation {
+        package typealias Output = PasskeyChallenge
+        package static let definition = OperationDefinition(
+            .post, "me/passkeys/challenge", "Get the challenge for a new passkey.",
+            access: .session, retryWithoutKey: OperationDefinition.changesNothing)
 
-package struct FinishPasskeyLogin: APIOperation {
-package typealias Output = FinishedLogin
-package static let definition = OperationDefinition(
-.post, "login/passkey/finish", "Finish a login with the passkey's signature.", access: .anonymous, retryWithoutKey: "It works once. Begin the login again.")
+        package var confirmation = Confirmation()
 
-package var credentialID = ""
-package var clientData = ""
-package var authenticatorData = ""
-package var signature = ""
-package var account = ""
-package var clientName = "unnamed"
-package var usesCookie = false
+        package init() {}
+        package static let fields: [Field<Self>] = Field.embedding(
+            \.confirmation, Confirmation.fields)
+    }
 
-package init() {}
-package static let fields: [Field<Self>] = [
-.required("credential_id", \.credentialID),
-.required("client_data", \.clientData),
-.required("authenticator_data", \.authenticatorData),
-.required("signature", \.signature),
-.required("user_id", \.account, "The passkey's user handle, as text."),
-.defaulted("client_name", \.clientName, "The name shown in the list of sessions."),
-.defaulted("cookie", \.usesCookie, "Keep the token in a cookie, for browsers.")
-]
-}
+    package struct AddPasskey: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .post, "me/passkeys", "Add a passkey.", access: .session)
 
-package struct BeginAddingPasskey: APIOperation {
-package typealias Output = PasskeyChallenge
-package static let definition = OperationDefinition(
-.post, "me/passkeys/challenge", "Get the challenge for a new passkey.", access: .session, retryWithoutKey: OperationDefinition.changesNothing)
+        package var name = ""
+        package var credentialID = ""
+        package var clientData = ""
+        package var authenticatorData = ""
+        package var publicKey = ""
 
-package var confirmation = Confirmation()
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("name", \.name),
+            .required("credential_id", \.credentialID),
+            .required("client_data", \.clientData),
+            .required("authenticator_data", \.authenticatorData),
+            .required("public_key", \.publicKey, "The result of `getPublicKey()`."),
+        ]
+    }
 
-package init() {}
-package static let fields: [Field<Self>] = Field.embedding(\.confirmation, Confirmation.fields)
-}
+    package struct RemovePasskey: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .delete, "me/passkeys/{passkey_id}", "Remove a passkey.", access: .session)
 
-package struct AddPasskey: APIOperation {
-package typealias Output = NoContent
-package static let definition = OperationDefinition(
-.post, "me/passkeys", "Add a passkey.", access: .session)
+        package var id = ""
+        package var confirmation = Confirmation()
 
-package var name = ""
-package var credentialID = ""
-package var clientData = ""
-package var authenticatorData = ""
-package var publicKey = ""
-
-package init() {}
-package static let fields: [Field<Self>] = [
-.required("name", \.name),
-.required("credential_id", \.credentialID),
-.required("client_data", \.clientData),
-.required("authenticator_data", \.authenticatorData),
-.required("public_key", \.publicKey, "The result of `getPublicKey()`.")
-]
-}
-
-package struct RemovePasskey: APIOperation {
-package typealias Output = NoContent
-package static let definition = OperationDefinition(
-.delete, "me/passkeys/{passkey_id}", "Remove a passkey.", access: .session)
-
-package var id = ""
-package var confirmation = Confirmation()
-
-package init() {}
-package static let fields: [Field<Self>] = [
-.path("passkey_id", \.id)
-] + Field.embedding(\.confirmation, Confirmation.fields)
-}
+        package init() {}
+        package static let fields: [Field<Self>] =
+            [
+                .path("passkey_id", \.id)
+            ] + Field.embedding(\.confirmation, Confirmation.fields)
+    }
 }

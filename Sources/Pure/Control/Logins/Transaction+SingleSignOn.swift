@@ -56,6 +56,10 @@ extension Transaction {
         _ = try session(step.owner)
         try use(step.challenge)
         let number = step.owner.account
+        // Otherwise a stolen session could replace its owner's only way to log in.
+        guard try account(number).identity?.issuer != step.identity.issuer else {
+            throw refusal(.otherIdentity)
+        }
         try link(number, toSubject: step.identity.subject)
         return try record(.identityLinked, number, name: account(number).name)
     }

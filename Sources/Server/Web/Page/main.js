@@ -15,8 +15,15 @@ import { openLink, showSharedFile, showUploadPage } from "./sharing/guest.js";
 import { followPlace, refreshWhenVisible } from "./api/live-updates.js";
 import { toastArea } from "./base/toasts.js";
 import { isPanel, panelView, renewPush, setUpPanels, showPanel } from "./navigation/panels.js";
-import { hasLoginLink, isConsentScreen, placeOf, urlOf } from "./navigation/places.js";
+import {
+    hasLoginLink,
+    isConsentScreen,
+    isProviderReturn,
+    placeOf,
+    urlOf,
+} from "./navigation/places.js";
 import { refreshRoutes } from "./api/routes.js";
+import { keepSessionAlive } from "./api/session-refresh.js";
 import { searchFilters, searchForm, setUpSearch, showSearch } from "./navigation/search.js";
 import { setUpSharing } from "./sharing/share-dialog.js";
 import { api } from "./api/client.js";
@@ -106,6 +113,7 @@ function setUp() {
     listenToPaste();
     refreshWhenVisible();
     watchAccount();
+    keepSessionAlive();
     watchUploads((upload) => {
         showUploads(upload);
         if (isFinished(upload)) refreshUser();
@@ -120,7 +128,7 @@ function setUp() {
 }
 
 async function start() {
-    if (isConsentScreen()) return showConsentScreen();
+    if (isConsentScreen() || isProviderReturn()) return showStandaloneScreen();
     setUp();
     if (initialPlace.code) return startAsGuest(initialPlace);
     if (hasLoginLink()) {
@@ -177,8 +185,8 @@ async function startAsGuest(place) {
     refreshRoutes().catch(() => {});
 }
 
-// The consent screen stands alone: it needs none of the page's other parts.
-async function showConsentScreen() {
+// The consent screen and the end of single sign-on need none of the page's other parts.
+async function showStandaloneScreen() {
     applyTheme();
     document.body.append(toastArea);
     document.body.classList.add("logged-out");
@@ -187,6 +195,7 @@ async function showConsentScreen() {
     } catch {
         return showLoadError("Couldn't load the login page.");
     }
+    if (isProviderReturn()) return logIn();
     const screen = h("cairn-authorize");
     screen.host = {
         logIn: () => {

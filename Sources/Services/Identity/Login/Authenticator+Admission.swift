@@ -71,7 +71,8 @@ extension Authenticator {
                 found.caller.earlyBarrier = EarlyBarrier(point, of: drive)
             }
         } else {
-            guard let owner = try await owner(of: hash, in: credentials, after: points?.control) else { return nil }
+            guard let owner = try await owner(of: hash, in: credentials, after: points?.control)
+            else { return nil }
             found = owner
         }
         guard found.expires.map({ $0 > now }) ?? true else { return nil }
@@ -81,10 +82,13 @@ extension Authenticator {
     }
 
     /// Looks up a token in the control group, and updates the cache.
-    func owner(of hash: FixedBytes<32>, in credentials: Credentials, after point: ReadPoint?) async throws
+    func owner(of hash: FixedBytes<32>, in credentials: Credentials, after point: ReadPoint?)
+        async throws
         -> (caller: Caller, expires: UInt64?)?
     {
-        let first = credentials.accessKey == nil ? BearerToken(text: credentials.token ?? "").first.hash : hash
+        let first =
+            credentials.accessKey == nil
+            ? BearerToken(text: credentials.token ?? "").first.hash : hash
         guard let found = try await account(AccountQuery(token: first), after: point),
             let info = found.token, found.account.row.status == .active
         else {
@@ -92,14 +96,18 @@ extension Authenticator {
             return nil
         }
         let isCurrent = hash == info.row.refresh?.hash ?? first
-        if !isCurrent, try await !accepts(replaced: hash, of: info, found.account.account, credentials) {
+        if !isCurrent,
+            try await !accepts(replaced: hash, of: info, found.account.account, credentials)
+        {
             return nil
         }
         let isSession = info.row.kind == .session
         var caller = Caller(found, isReadOnly: info.row.isReadOnly, address: nil)
         caller.token = Caller.Token(
-            number: info.token, isSession: isSession, authenticated: info.row.confirmed ?? info.row.created)
-        caller.needsTwoFactorSetup = found.needsSecondFactor == true && isSession && info.row.method == nil
+            number: info.token, isSession: isSession,
+            authenticated: info.row.confirmed ?? info.row.created)
+        caller.needsTwoFactorSetup =
+            found.needsSecondFactor == true && isSession && info.row.method == nil
         if let point, isCurrent {
             tokens.set(.init(caller, expires: info.row.expires, at: point.version), for: hash)
         }

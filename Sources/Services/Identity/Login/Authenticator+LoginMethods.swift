@@ -37,7 +37,9 @@ extension Authenticator {
             throw Self.unauthorized
         }
         var isLinked = false
-        if let issuer = found.account.row.identity?.issuer, let provider = try await storedProvider() {
+        if let issuer = found.account.row.identity?.issuer,
+            let provider = try await storedProvider()
+        {
             isLinked = issuer.isEmpty || issuer == provider.issuer
         }
         return LoginMethods(
@@ -82,8 +84,12 @@ struct SiteAddress {
     }
 
     /// Whether requests use TLS, or stay on this machine.
-    var isSecure: Bool { origin.hasPrefix("https:") || ["localhost", "127.0.0.1"].contains(hostName) }
+    var isSecure: Bool {
+        origin.hasPrefix("https:") || ["localhost", "127.0.0.1"].contains(hostName)
+    }
 
     /// Browsers refuse passkeys for IP addresses.
-    var allowsPasskeys: Bool { isSecure && hostName.first != "[" && hostName.contains(where: \.isLetter) }
+    var allowsPasskeys: Bool {
+        isSecure && hostName.first != "[" && hostName.contains(where: \.isLetter)
+    }
 }

@@ -1,4 +1,5 @@
 internal import Accounts
+internal import Cluster
 internal import Coding
 internal import Control
 internal import Crypto
@@ -45,7 +46,8 @@ extension Authenticator {
     /// Sends a step that only a gateway can vouch for.
     func changeLogins(_ step: ChangeLoginsStep, from address: String) async throws {
         do {
-            _ = try await command(.changeLogins(ChangeLogins(step: step)), from: .login(from: address))
+            _ = try await command(
+                .changeLogins(ChangeLogins(step: step)), from: .login(from: address))
         } catch let error as ControlError where error.code == .noAccountToken {
             throw Self.unauthorized
         } catch let error as ControlError where error.code == .accountNotActive {

@@ -1,3 +1,4 @@
+internal import Cluster
 internal import Coding
 internal import Control
 internal import KeyValue

@@ -3,6 +3,7 @@ internal import Coding
 internal import Control
 internal import Crypto
 internal import JSON
+internal import KeyValue
 internal import Schema
 package import World
 
@@ -61,7 +62,9 @@ extension Authenticator {
         _ name: String, _ response: PasskeyResponse, publicKey: String, for caller: Caller
     ) async throws {
         let owner = try AccountSession(caller)
-        _ = try await command(from: .user(caller), request: caller.request, alert: (.passkeyAdded, caller)) {
+        _ = try await command(
+            from: .user(caller), request: caller.request, alert: (.passkeyAdded, caller)
+        ) {
             let key = Base64URL.decode(publicKey) ?? []
             guard let (ticket, signCount) = try await check(response, type: "webauthn.create"),
                 ticket.purpose == .register, ticket.owner == owner, key.count <= 1_024,
@@ -71,7 +74,8 @@ extension Authenticator {
                     .invalid, "bad_passkey",
                     "a passkey must be made for this site, verify its user, and use ES256 or RS256")
             }
-            let passkey = Passkey(id: response.id, key: key, name: name, signCount: signCount, created: 0)
+            let passkey = Passkey(
+                id: response.id, key: key, name: name, signCount: signCount, created: 0)
             let add = AddPasskey(challenge: ticket.challenge, owner: owner, passkey: passkey)
             return .changeLogins(ChangeLogins(step: .addPasskey(add)))
         }
@@ -84,7 +88,8 @@ extension Authenticator {
         _ = try await command(from: .user(caller), request: caller.request) {
             try await confirm(confirmation, for: caller)
             guard let id = Digest(hex: id) else { throw ControlError(code: .noPasskey) }
-            let remove = RemovePasskey(account: caller.account.rawValue, id: FixedBytes(bytes: id.bytes))
+            let remove = RemovePasskey(
+                account: caller.account.rawValue, id: FixedBytes(bytes: id.bytes))
             return .changeLogins(ChangeLogins(step: .removePasskey(remove)))
         }
     }
@@ -99,9 +104,11 @@ extension Authenticator {
             ticket.purpose != .register,
             let passkeys = try await credentials(of: account)?.credentials.passkeys,
             let passkey = passkeys.first(where: { $0.id == response.id }),
-            Self.publicKey(passkey.key)?.verifies(Base64URL.decode(signature) ?? [], of: signed) == true
+            Self.publicKey(passkey.key)?.verifies(Base64URL.decode(signature) ?? [], of: signed)
+                == true
         else {
-            options.onFailedLogin(FailedLogin(reason: .wrongPasskey, name: nil, address: guest.address))
+            options.onFailedLogin(
+                FailedLogin(reason: .wrongPasskey, name: nil, address: guest.address))
             throw ServiceError(
                 .forbidden, "wrong_passkey",
                 "this passkey is unknown or was removed; log in another way")
@@ -114,7 +121,9 @@ extension Authenticator {
         return ticket.purpose == .logIn ? try await session(with: token) : nil
     }
 
-    private func passkeyChallenge(to purpose: LoginTicket.Purpose, for caller: Caller) async throws -> String {
+    private func passkeyChallenge(to purpose: LoginTicket.Purpose, for caller: Caller) async throws
+        -> String
+    {
         try await requireFormatVersion(FormatVersion.teams)
         _ = try await site()
         return try await issueTicket(to: purpose, in: Self.ticketContext, for: caller)
@@ -126,7 +135,8 @@ extension Authenticator {
         -> (ticket: LoginTicket, signCount: UInt32)?
     {
         let (site, data) = (try await site(), response.authenticatorData)
-        guard let client = JSONValue(untrusted: response.clientData), client["type"]?.string == type,
+        guard let client = JSONValue(untrusted: response.clientData),
+            client["type"]?.string == type,
             client["origin"]?.string == site.origin, client["crossOrigin"]?.boolean != true,
             data.count >= 37, data.starts(with: Secrets.hash(Array(site.hostName.utf8))),
             data[32] & Self.requiredFlags == Self.requiredFlags

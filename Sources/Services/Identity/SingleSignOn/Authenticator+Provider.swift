@@ -23,7 +23,9 @@ extension Authenticator {
         guard let row = try await storedProvider() else { return settings }
         (settings.issuer, settings.client) = (row.issuer, row.client)
         (settings.label, settings.scopes) = (row.label ?? "", row.scopes ?? "")
-        (settings.subjectClaim, settings.groupsClaim) = (row.subjectClaim ?? "", row.groupsClaim ?? "")
+        (settings.subjectClaim, settings.groupsClaim) = (
+            row.subjectClaim ?? "", row.groupsClaim ?? ""
+        )
         settings.administratorGroup = row.administratorGroup ?? ""
         return settings
     }
@@ -44,7 +46,8 @@ extension Authenticator {
                 let row = IdentityProviderRow(
                     issuer: settings.issuer, client: settings.client, secret: stored?.secret ?? [],
                     label: given(settings.label), scopes: given(settings.scopes),
-                    subjectClaim: given(settings.subjectClaim), groupsClaim: given(settings.groupsClaim),
+                    subjectClaim: given(settings.subjectClaim),
+                    groupsClaim: given(settings.groupsClaim),
                     administratorGroup: given(settings.administratorGroup))
                 set.provider = try await checked(row, secret: secret)
             }
@@ -58,10 +61,13 @@ extension Authenticator {
     }
 
     /// Contacts a provider for an administrator, and returns its row with the encrypted secret.
-    package func checked(_ provider: IdentityProviderRow, secret: String?) async throws -> IdentityProviderRow {
+    package func checked(_ provider: IdentityProviderRow, secret: String?) async throws
+        -> IdentityProviderRow
+    {
         var provider = provider
         if let secret {
-            provider.secret = try await sealer().seal(Array(secret.utf8), context: provider.secretContext)
+            provider.secret = try await sealer().seal(
+                Array(secret.utf8), context: provider.secretContext)
         }
         if let problem = provider.problem { throw ServiceError(.invalid, "bad_provider", problem) }
         let (site, secret) = (try await site(), try await clientSecret(of: provider))
@@ -72,31 +78,39 @@ extension Authenticator {
         let (status, answer) = try await providerClient.redeem(
             code: madeUp, verifier: madeUp, redirectURL: site.redirectURL, at: provider,
             secret: secret, for: client)
-        if status == 401 || ["invalid_client", "unauthorized_client"].contains(answer?["error"]?.string) {
+        if status == 401
+            || ["invalid_client", "unauthorized_client"].contains(answer?["error"]?.string)
+        {
             throw ProviderClient.failure(
-                "refuses the client; check its ID, its secret, and its redirect URI \(site.redirectURL)")
+                "refuses the client; check its ID, its secret, and its redirect URI \(site.redirectURL)"
+            )
         }
         return provider
     }
 
     func storedProvider() async throws -> IdentityProviderRow? {
         try await requireFormatVersion(FormatVersion.teams)
-        guard case .identityProvider(let found) = try await query(.identityProvider(IdentityProviderQuery()))
+        guard
+            case .identityProvider(let found) = try await query(
+                .identityProvider(IdentityProviderQuery()))
         else { throw ControlError(code: .malformed) }
         return found.provider
     }
 
     func currentProvider() async throws -> IdentityProviderRow {
         guard let provider = try await storedProvider() else {
-            throw ServiceError(.conflict, "sso_off", "single sign-on is off; `cairn admin sso set` turns it on")
+            throw ServiceError(
+                .conflict, "sso_off", "single sign-on is off; `cairn admin sso set` turns it on")
         }
         return provider
     }
 
     /// The secret opens only for its issuer and client, so no other server ever gets it.
     func clientSecret(of provider: IdentityProviderRow) async throws -> String {
-        guard let secret = try await sealer().open(provider.secret, context: provider.secretContext) else {
-            throw ServiceError(.invalid, "bad_provider", "a new issuer or client ID needs its client secret")
+        guard let secret = try await sealer().open(provider.secret, context: provider.secretContext)
+        else {
+            throw ServiceError(
+                .invalid, "bad_provider", "a new issuer or client ID needs its client secret")
         }
         return String(decoding: secret, as: UTF8.self)
     }

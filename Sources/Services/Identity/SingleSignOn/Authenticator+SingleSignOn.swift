@@ -34,10 +34,14 @@ extension Authenticator {
         return try await redirect(to: .register, for: caller)
     }
 
-    private func redirect(to purpose: LoginTicket.Purpose, for caller: Caller) async throws -> ProviderRedirect {
+    private func redirect(to purpose: LoginTicket.Purpose, for caller: Caller) async throws
+        -> ProviderRedirect
+    {
         let provider = try await currentProvider()
-        let url = try await providerClient.metadata(of: provider.issuer, for: caller.client).authorizationURL
-        let ticket = try await issueTicket(to: purpose, in: provider.context(of: "ticket"), for: caller)
+        let url = try await providerClient.metadata(of: provider.issuer, for: caller.client)
+            .authorizationURL
+        let ticket = try await issueTicket(
+            to: purpose, in: provider.context(of: "ticket"), for: caller)
         let secrets = try await secrets(of: ticket)
         var fields = [
             ("response_type", "code"), ("client_id", provider.client),
@@ -46,9 +50,12 @@ extension Authenticator {
             ("nonce", secrets.nonce), ("code_challenge_method", "S256"),
             ("code_challenge", Base64URL.encode(Secrets.hash(Array(secrets.verifier.utf8)))),
         ]
-        if purpose != .logIn { fields += [("prompt", "login"), ("max_age", "\(SignedToken.ageMax)")] }
+        if purpose != .logIn {
+            fields += [("prompt", "login"), ("max_age", "\(SignedToken.ageMax)")]
+        }
         return ProviderRedirect(
-            url: url + (url.contains("?") ? "&" : "?") + ProviderClient.form(fields), ticket: ticket)
+            url: url + (url.contains("?") ? "&" : "?") + ProviderClient.form(fields), ticket: ticket
+        )
     }
 
     /// Returns nil if the ticket was issued to an existing session.
@@ -61,7 +68,8 @@ extension Authenticator {
         guard state == secrets.state else { throw ControlError(code: .challengeUsed) }
         let claims: UserClaims
         do { claims = try await redeem(code, secrets, at: provider, for: guest) } catch {
-            options.onFailedLogin(FailedLogin(reason: .providerFailed, name: nil, address: guest.address))
+            options.onFailedLogin(
+                FailedLogin(reason: .providerFailed, name: nil, address: guest.address))
             throw error
         }
         if ticket.purpose != .logIn, let time = claims.token["auth_time"]?.seconds,
@@ -88,7 +96,8 @@ extension Authenticator {
             secret: clientSecret(of: provider), for: guest.client)
         guard status == 200, let text = answer?["id_token"]?.string else {
             throw ProviderClient.failure(
-                "has refused the login (status \(status), \(ProviderClient.quoted(answer?["error"]))); start it again")
+                "has refused the login (status \(status), \(ProviderClient.quoted(answer?["error"]))); start it again"
+            )
         }
         var claims = try await verify(SignedToken(text), from: provider, for: guest)
         guard claims.token["nonce"]?.string == secrets.nonce else {
@@ -98,7 +107,8 @@ extension Authenticator {
             throw SignedToken.refusal("it lacks the claim exp or sub")
         }
         guard claims.needsUserInfo, let access = answer?["access_token"]?.string,
-            let url = try await providerClient.metadata(of: provider.issuer, for: guest.client).userInfoURL
+            let url = try await providerClient.metadata(of: provider.issuer, for: guest.client)
+                .userInfoURL
         else { return claims }
         claims.userInfo = try await providerClient.get(
             url, headers: ["Authorization: Bearer \(access)"], for: guest.client)
@@ -108,26 +118,36 @@ extension Authenticator {
         return claims
     }
 
-    private func link(_ identity: ExternalIdentity, with ticket: LoginTicket, from address: String) async throws {
-        let link = LinkIdentity(challenge: ticket.challenge, identity: identity, owner: ticket.owner)
+    private func link(_ identity: ExternalIdentity, with ticket: LoginTicket, from address: String)
+        async throws
+    {
+        let link = LinkIdentity(
+            challenge: ticket.challenge, identity: identity, owner: ticket.owner)
         // A client that disconnects cancels its own task, which mustn't suppress the alert.
         try await Task {
             try await changeLogins(.link(link), from: address)
-            guard let owner = try await account(AccountQuery(account: link.owner.account)) else { return }
+            guard let owner = try await account(AccountQuery(account: link.owner.account)) else {
+                return
+            }
             await report(.identityLinked, by: Caller(owner, isReadOnly: false, address: address))
         }.value
     }
 
-    package func unlinkIdentity(confirmation: Confirmation = Confirmation(), for caller: Caller) async throws {
+    package func unlinkIdentity(confirmation: Confirmation = Confirmation(), for caller: Caller)
+        async throws
+    {
         try await requireFormatVersion(FormatVersion.teams)
         _ = try await command(from: .user(caller), request: caller.request) {
             try await confirm(confirmation, for: caller)
-            guard try await loginMethods(for: caller).hasPassword, try await !loginOptions().isProviderRequired
+            guard try await loginMethods(for: caller).hasPassword,
+                try await !loginOptions().isProviderRequired
             else {
                 throw ServiceError(
-                    .conflict, "last_login_method", "you couldn't log in with a password afterwards; ask an administrator")
+                    .conflict, "last_login_method",
+                    "you couldn't log in with a password afterwards; ask an administrator")
             }
-            return .changeLogins(ChangeLogins(step: .unlink(UnlinkIdentity(account: caller.account.rawValue))))
+            return .changeLogins(
+                ChangeLogins(step: .unlink(UnlinkIdentity(account: caller.account.rawValue))))
         }
     }
 
@@ -142,7 +162,9 @@ extension Authenticator {
             id: FixedBytes(array: Array(Secrets.hash(token.message)[..<16])),
             expires: UInt64(issued + SignedToken.ageMax) * 1_000_000_000)
         do {
-            try await changeLogins(.providerLogout(ProviderLogout(challenge: challenge, key: key)), from: guest.address)
+            try await changeLogins(
+                .providerLogout(ProviderLogout(challenge: challenge, key: key)), from: guest.address
+            )
         } catch let error as ControlError where error.code == .challengeUsed {
             // A repeated token has had its effect, and must not end later sessions.
         }
@@ -151,8 +173,11 @@ extension Authenticator {
     private func verify(_ token: SignedToken, from provider: IdentityProviderRow, for guest: Caller)
         async throws -> UserClaims
     {
-        let keys = try await providerClient.keys(of: provider.issuer, toVerify: token, for: guest.client)
-        return UserClaims(provider: provider, token: try token.claims(from: provider, keys: keys, now: secondsNow))
+        let keys = try await providerClient.keys(
+            of: provider.issuer, toVerify: token, for: guest.client)
+        return UserClaims(
+            provider: provider, token: try token.claims(from: provider, keys: keys, now: secondsNow)
+        )
     }
 
     private typealias FlowSecrets = (state: String, nonce: String, verifier: String)

@@ -6,7 +6,9 @@ internal import World
 
 /// Sends a request to the identity provider: a POST, or a GET if there is no body.
 package typealias ProviderTransport =
-    @Sendable (_ url: String, _ headers: [String], _ body: [UInt8]?) async throws -> (status: Int, body: [UInt8])
+    @Sendable (_ url: String, _ headers: [String], _ body: [UInt8]?) async throws -> (
+        status: Int, body: [UInt8]
+    )
 
 /// A gateway's requests to the identity provider. Only logins make them, so sessions outlast the
 /// provider's outage.
@@ -52,12 +54,16 @@ final class ProviderClient: Sendable {
     }
 
     /// Returns the provider's keys. If none has signed the token, they may have been rotated.
-    func keys(of issuer: String, toVerify token: SignedToken, for client: ClientID) async throws -> [SigningKey] {
+    func keys(of issuer: String, toVerify token: SignedToken, for client: ClientID) async throws
+        -> [SigningKey]
+    {
         let keys = try await metadata(of: issuer, for: client).keys
         if token.isSigned(byOneOf: keys) { return keys }
         let now = clock.now()
         let mayReload = lastReload.withLock { last in
-            if let last, last.issuer == issuer, now - last.time < Self.reloadInterval { return false }
+            if let last, last.issuer == issuer, now - last.time < Self.reloadInterval {
+                return false
+            }
             last = (issuer, now)
             return true
         }
@@ -68,7 +74,8 @@ final class ProviderClient: Sendable {
         let base = issuer.dropLast(issuer.hasSuffix("/") ? 1 : 0)
         let document = try await get("\(base)/.well-known/openid-configuration", for: client)
         guard document["issuer"]?.string == issuer else {
-            throw Self.failure("calls itself \(Self.quoted(document["issuer"])); set exactly that issuer")
+            throw Self.failure(
+                "calls itself \(Self.quoted(document["issuer"])); set exactly that issuer")
         }
         func url(_ name: String) throws -> String {
             guard let url = document[name]?.string, SiteAddress(url)?.isSecure == true else {
@@ -110,10 +117,12 @@ final class ProviderClient: Sendable {
         } else {
             fields += [("client_id", provider.client), ("client_secret", secret)]
         }
-        return try await send(metadata.tokenURL, headers, Array(Self.form(fields).utf8), for: client)
+        return try await send(
+            metadata.tokenURL, headers, Array(Self.form(fields).utf8), for: client)
     }
 
-    func get(_ url: String, headers: [String] = [], for client: ClientID) async throws -> JSONValue {
+    func get(_ url: String, headers: [String] = [], for client: ClientID) async throws -> JSONValue
+    {
         let (status, json) = try await send(url, headers, nil, for: client)
         guard status == 200, let json else {
             throw Self.failure("has no JSON document at \(url) (status \(status))")
@@ -124,11 +133,14 @@ final class ProviderClient: Sendable {
     private func send(_ url: String, _ headers: [String], _ body: [UInt8]?, for client: ClientID)
         async throws -> (status: Int, json: JSONValue?)
     {
-        guard SiteAddress(url)?.isSecure == true else { throw Self.failure("must have a URL with https") }
+        guard SiteAddress(url)?.isSecure == true else {
+            throw Self.failure("must have a URL with https")
+        }
         let lease = try await requests.acquire(for: client)
         defer { lease.release() }
         do {
-            let (status, body) = try await transport(url, headers + ["Accept: application/json"], body)
+            let (status, body) = try await transport(
+                url, headers + ["Accept: application/json"], body)
             return (status, JSONValue(untrusted: body))
         } catch { throw Self.failure("can't be reached (\(error)); try again later") }
     }

@@ -41,7 +41,9 @@ struct SignedToken {
     }
 
     /// Makes the checks that ID tokens and logout tokens share. `now` is in seconds since 1970.
-    func claims(from provider: IdentityProviderRow, keys: [SigningKey], now: Int) throws -> JSONValue {
+    func claims(from provider: IdentityProviderRow, keys: [SigningKey], now: Int) throws
+        -> JSONValue
+    {
         guard isSigned(byOneOf: keys) else { throw Self.refusal("its signature is wrong") }
         guard payload["iss"]?.string == provider.issuer else {
             throw Self.refusal("it is from another issuer")
@@ -60,7 +62,8 @@ struct SignedToken {
     }
 
     static func refusal(_ reason: String) -> ServiceError {
-        ServiceError(.invalid, "bad_provider_token", "the identity provider's token was refused: \(reason)")
+        ServiceError(
+            .invalid, "bad_provider_token", "the identity provider's token was refused: \(reason)")
     }
 }
 
@@ -82,7 +85,9 @@ struct SigningKey: Sendable {
             case ("EC", "P-256"): try? PublicKey(p256Point: [4] + coordinate("x") + coordinate("y"))
             default: nil
             }
-        guard let key, key.algorithm != nil, json["use"]?.string ?? "sig" == "sig" else { return nil }
+        guard let key, key.algorithm != nil, json["use"]?.string ?? "sig" == "sig" else {
+            return nil
+        }
         self.key = key
         id = json["kid"]?.string
     }
@@ -90,7 +95,8 @@ struct SigningKey: Sendable {
 
 extension JSONValue {
     init?(untrusted bytes: [UInt8]) {
-        let limits = JSONLimits(byteCountMax: 1 << 20, depthMax: 16, valueCountMax: 10_000, limitsMarks: true)
+        let limits = JSONLimits(
+            byteCountMax: 1 << 20, depthMax: 16, valueCountMax: 10_000, limitsMarks: true)
         try? self.init(parsing: bytes, limits: limits)
     }
 

@@ -40,7 +40,9 @@ struct UserClaims {
         let names = ["preferred_username", "email", "name"].compactMap { self[$0]?.string }
             .map { Self.plainName($0.prefix { $0 != "@" }, countMax: 40) }
         // An address gives access to all that is shared with its domain, so it must be verified.
-        let verified = [token, userInfo].compactMap(\.self).first { $0["email_verified"]?.boolean == true }
+        let verified = [token, userInfo].compactMap(\.self).first {
+            $0["email_verified"]?.boolean == true
+        }
         return ProviderLogin(
             challenge: challenge, identity: try identity(), result: result,
             name: names.first { !$0.isEmpty } ?? "user",
@@ -56,8 +58,11 @@ struct UserClaims {
         guard let claim = provider.groupsClaim else { return [] }
         let groups = self[claim]?.strings.filter { !$0.isEmpty } ?? []
         // Entra ID replaces a long list with a reference, which must not count as no groups.
-        guard groups.count <= ControlLimits().membershipCountMax, token["_claim_names"]?[claim] == nil else {
-            throw ProviderClient.failure("lists too many groups for you; an administrator must filter them there")
+        guard groups.count <= ControlLimits().membershipCountMax,
+            token["_claim_names"]?[claim] == nil
+        else {
+            throw ProviderClient.failure(
+                "lists too many groups for you; an administrator must filter them there")
         }
         return groups
     }
@@ -72,12 +77,15 @@ struct UserClaims {
     }
 
     private static func plainName(_ text: Substring, countMax: Int) -> String {
-        let words = text.lowercased().split { !$0.isASCII || !($0.isLetter || $0.isNumber || "._-".contains($0)) }
+        let words = text.lowercased().split {
+            !$0.isASCII || !($0.isLetter || $0.isNumber || "._-".contains($0))
+        }
         return String(words.joined(separator: "-").drop { "._-".contains($0) }.prefix(countMax))
     }
 
     private static func text(_ claim: JSONValue?, byteCountMax: Int) -> String? {
-        guard let text = claim?.string, (1...byteCountMax).contains(text.utf8.count), !text.utf8.contains(0)
+        guard let text = claim?.string, (1...byteCountMax).contains(text.utf8.count),
+            !text.utf8.contains(0)
         else { return nil }
         return text
     }

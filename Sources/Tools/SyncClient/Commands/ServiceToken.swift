@@ -19,6 +19,14 @@ struct ServiceToken {
         self.settings = settings
     }
 
+    /// Whether the saved login never expires, like one through the browser.
+    var isLoginLasting: Bool {
+        let tokens = try? RESTSyncServer.withClient(FileCommands.login(settings)) {
+            try $0.call(API.ListTokens()).items
+        }
+        return tokens?.contains { $0.isCurrent && $0.kind == .program } ?? false
+    }
+
     /// Tells the user how to do it if the server refuses, or can't be reached.
     func revoke() {
         do {

@@ -73,6 +73,7 @@ struct SyncService {
         if let old = try? SmallFile.text(at: secretsPath), old.hasPrefix(ServiceToken.variable) {
             return (old, "")
         }
+        if own.isLoginLasting { return (nil, "\nIt uses your login, until you log out.") }
         return (
             nil,
             "\nWarning: it will stop when your login expires. To give it a lasting API token, run "

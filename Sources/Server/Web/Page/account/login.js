@@ -3,7 +3,10 @@
 import { h, logo } from "../base/dom.js";
 import { errorMessage, request } from "../api/request.js";
 import { field, form } from "../base/dialogs.js";
-import { hasLoginLink } from "../navigation/places.js";
+import { hasLoginLink, isProviderReturn } from "../navigation/places.js";
+import { loginChoices } from "./confirm.js";
+import { canUsePasskeys, usePasskey } from "./passkeys.js";
+import { goToProvider, returnFromProvider } from "./provider-login.js";
 
 customElements.define(
     "cairn-login",
@@ -17,7 +20,7 @@ customElements.define(
             };
             const send = (values) =>
                 request("POST", "login", {
-                    body: { ...values, cookie: true, client_name: browserName() },
+                    body: { ...values, ...sessionFields() },
                 });
             // The error code tells which further step the server requires.
             const attempt = async (values) => {
@@ -153,10 +156,49 @@ customElements.define(
             document.title = "Cairn";
             this.append(view);
             if (hasLoginLink()) openLoginLink();
-            else showPasswordStep();
+            else if (isProviderReturn()) {
+                returnFromProvider(sessionFields()).catch((error) =>
+                    show(
+                        "Couldn't log in",
+                        errorMessage(error),
+                        [],
+                        "Continue",
+                        () => location.assign("/drive"),
+                    )
+                );
+            } else {
+                showPasswordStep();
+                // The password form works even if this request fails.
+                offerOtherLogins(view.querySelector("form"), finish).catch(() => {});
+            }
         }
     },
 );
+
+function sessionFields() {
+    return { cookie: true, client_name: browserName() };
+}
+
+// Adds single sign-on and passkeys to the password form, if the cluster offers them.
+async function offerOtherLogins(passwordForm, finish) {
+    const options = await request("GET", "login/options");
+    const provider = options.sso && [`Continue with ${options.sso}`, async () => {
+        // The provider returns only to the cluster's main address, so the login must begin there.
+        if (options.url && options.url !== location.origin) {
+            return location.assign(location.href.replace(location.origin, options.url));
+        }
+        goToProvider(await request("POST", "login/sso"));
+    }];
+    const passkey = canUsePasskeys(options) && ["Use a passkey", async () => {
+        finish((await usePasskey("login/passkey", sessionFields())).session);
+    }];
+    if (!options.is_sso_required) return passwordForm.after(loginChoices([provider, passkey]));
+    const choices = loginChoices([provider]);
+    const local = h("details", {}, h("summary", {}, "Administrator login"));
+    passwordForm.replaceWith(choices, local);
+    local.append(passwordForm, loginChoices([passkey]));
+    choices.firstChild.focus();
+}
 
 // The fields for a new password, with a hidden username field for password managers.
 function newPasswordFields(name) {

@@ -6,6 +6,7 @@ import { timeText } from "../base/format.js";
 import { openAuditLog } from "../sharing/audit-log.js";
 import { codeField, sendConfirmed } from "./confirm.js";
 import { openConnectDialog } from "./connect.js";
+import { loginMethodSections } from "./login-methods.js";
 import { notificationSettingsSection } from "./notification-settings.js";
 import { pushSection, renewPush } from "./push.js";
 import { drawQRCode } from "./qr-code.js";
@@ -41,8 +42,10 @@ customElements.define(
                 this.#themeSection(),
                 notificationSettingsSection(this.host),
                 pushSection(this.host),
-                this.#passwordSection(),
-                h("section", {}, h("h2", {}, "Two-factor authentication"), this.secondFactor),
+                ...loginMethodSections(this.host, [
+                    this.#passwordSection(),
+                    h("section", {}, h("h2", {}, "Two-factor authentication"), this.secondFactor),
+                ]),
                 h("section", {}, h("h2", {}, "Active sessions"), this.sessions),
                 h("section", {}, h("h2", {}, "Linked devices"), this.devices),
                 unfinishedUploadsSection(this.host),
@@ -127,7 +130,7 @@ customElements.define(
                         "label.check",
                         {},
                         h("input", { type: "checkbox", name: "revoke_tokens" }),
-                        "Also revoke my access tokens",
+                        "Also revoke my access tokens and passkeys",
                     ),
                 ],
                 "Change password",

@@ -12,6 +12,7 @@ import { auditSection } from "./cluster-audit.js";
 import { renderClusterStatus } from "./cluster-status.js";
 import { containAccount, provisioningSection, securityAlerts } from "./security.js";
 import { erasureButtons } from "./erasure.js";
+import { singleSignOnSection } from "./single-sign-on.js";
 import { table } from "./table.js";
 import { usageSections } from "./usage.js";
 
@@ -83,6 +84,7 @@ customElements.define(
             this.jobs = backgroundJobs((...request) => this.host.api(...request));
             this.replaceChildren(this.status, this.charts.element, this.jobs.element, this.lists);
             this.append(usageSections((...request) => this.host.api(...request)));
+            this.lists.after(singleSignOnSection((...request) => this.host.api(...request)));
             this.alerts = securityAlerts(
                 (...request) => this.host.api(...request),
                 (user) => this.#containButton(user),

@@ -143,3 +143,8 @@ export function hasLoginLink() {
 export function isConsentScreen() {
     return location.pathname === "/authorize";
 }
+
+// The identity provider sends the browser here after a login.
+export function isProviderReturn() {
+    return location.pathname === "/login/sso";
+}

@@ -1,0 +1,81 @@
+import Control
+import ControlModel
+import Schema
+import Testing
+
+/// The rules that gateways can't show. `IdentityTests` covers whole logins.
+@Suite struct ProviderLoginTests {
+    private static let provider = ChangeLoginsStep.setProvider(
+        SetIdentityProvider(
+            provider: IdentityProviderRow(
+                issuer: "idp", client: "cairn", secret: [], groupsClaim: "groups")))
+
+    private func cluster(version: UInt32 = FormatVersion.teams) throws -> ControlGroup {
+        var group = ControlGroup(empty: ControlLimits())
+        var initial = ControlGroup.initial
+        initial.node.versionMax = version
+        try group.done(.initCluster(initial))
+        try group.done(InitialClusterState.administrator)
+        return group
+    }
+
+    private func command(_ step: ChangeLoginsStep) -> ControlCommandBody {
+        .changeLogins(ChangeLogins(step: step))
+    }
+
+    private func login(_ number: Int, until end: UInt64, issuer: String = "idp")
+        -> ControlCommandBody
+    {
+        let session = NewSession(
+            hash: ControlGroup.bytes(number), name: "test",
+            logoutKeys: [LogoutKey(hash: ControlGroup.bytes(1))])
+        let login = ProviderLogin(
+            challenge: LoginChallenge(id: FixedBytes { _ in UInt8(number) }, expires: end),
+            identity: ExternalIdentity(issuer: issuer, subject: "\(number)"),
+            result: LoginResult(effect: .start(session)), name: "carla",
+            groups: [ClaimedGroupName(name: "staff")])
+        return command(.providerLogin(login))
+    }
+
+    @Test func `the commands wait for their format version`() throws {
+        var group = try cluster(version: FormatVersion.teams - 1)
+        #expect(try group.refused(command(Self.provider)) == .malformed)
+    }
+
+    @Test func `no account can claim a login, and users change only their own`() throws {
+        var group = try cluster()
+        try group.done(command(Self.provider))
+        group.actor = try group.account("anna")
+        for step in [
+            Self.provider, .unlink(UnlinkIdentity(account: 1)),
+            .removePasskey(RemovePasskey(account: 1, id: ControlGroup.bytes(1))),
+        ] {
+            #expect(try group.refused(command(step)) == .forbidden)
+        }
+        group.actor = 1
+        #expect(try group.refused(login(1, until: .max)) == .forbidden)
+    }
+
+    @Test func `logins keep the indexes consistent, and a forgotten challenge stays refused`()
+        throws
+    {
+        var group = try cluster()
+        try group.done(command(Self.provider))
+        #expect(try group.refused(login(1, until: .max, issuer: "former")) == .challengeUsed)
+        let first = login(1, until: group.time + 60 * ControlGroup.second)
+        try group.done(first)
+        for number in 2...12 {
+            group.time += 60 * ControlGroup.second
+            try group.done(login(number, until: .max))
+        }
+        #expect(try group.refused(first) == .challengeUsed)
+        let carla = try #require(try group.account(AccountQuery(name: "carla"))).account.account
+        let refresh = RefreshSession(
+            owner: AccountSession(account: carla, session: try group.tokens(of: carla)[0].token),
+            previousHash: ControlGroup.bytes(1), hash: ControlGroup.bytes(99))
+        try group.done(command(.refresh(refresh)))
+        #expect(try group.problems() == [])
+        try group.done(.setAccountStatus(SetAccountStatus(account: carla, status: .deleted)))
+        #expect(try group.problems() == [])
+    }
+}
