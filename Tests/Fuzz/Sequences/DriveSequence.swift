@@ -42,6 +42,8 @@ package struct DriveSequence {
     private var jobChoiceMin: UInt8 = 240
     /// Whether each step also edits a text.
     private var hasEditors = false
+    /// Whether each step also changes a policy, or records a read.
+    private var hasPolicies = false
     private var jobEffects: Set<JobEffect> = []
 
     /// The changes of jobs that a sequence can reach.
@@ -62,6 +64,7 @@ package struct DriveSequence {
         try sequence.apply(
             .createDrive(CreateDrive(drive: drive, owner: owner, byteCountMax: quota)))
         sequence.hasEditors = options & 128 != 0
+        sequence.hasPolicies = options >= 240
         if options & 16 != 0 {
             sequence.jobChoiceMin = 128
             for kind in JobKind.allCases {
@@ -122,6 +125,7 @@ package struct DriveSequence {
         let mutation = Mutation(&step)
         let choice = step.byte()
         if hasEditors { try edit(step, mutation) }
+        if hasPolicies { try apply(policyCommand(step), mutation) }
         guard choice < jobChoiceMin else {
             time += step.pick([0, 0, 5, 400]) * Self.second
             guard choice % 16 != 14 else {

@@ -85,7 +85,8 @@ extension Files {
         renewal: @escaping CallerRenewal
     ) async throws -> EditWatcher {
         try await authenticator.requireFormatVersion(FormatVersion.teams)
-        _ = try await edits(of: id, after: nil, caller)
+        let state = try await edits(of: id, after: nil, caller)
+        try auditRead(of: id, version: state.session.version, by: caller)
         let listener = try await DriveListener(self, for: caller)
         listener.listen(to: [id.drive])
         return EditWatcher(

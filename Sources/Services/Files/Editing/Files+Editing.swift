@@ -21,6 +21,7 @@ extension Files {
                 let text = try TextEdit(composing: edits).applied(toKnown: base)
                 return String(decoding: TextEdit.bytes(of: text), as: UTF8.self)
             }
+            try auditRead(of: id, version: state.session.version, by: caller)
             return EditableText(
                 text: text, revision: RevisionID(state.session.latest),
                 canEdit: state.mayEdit && !caller.isReadOnly, memory: memory)
