@@ -10,6 +10,7 @@ package struct CommandAction: Sendable {
 /// The commands that use the REST API, in the order of the help text.
 package let clientCommands: [Command<CommandAction>] = [
     FileCommands.commands,
+    [ExportCommands.takeout.listed(under: "File commands")],
     [VaultCommands.command.listed(under: "File commands")],
     SearchCommands.commands,
     AnnotationCommands.commands,

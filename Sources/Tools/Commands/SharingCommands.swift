@@ -169,7 +169,7 @@ struct SharingCommands {
         for share in access.items {
             table.add([
                 share.name, share.permission.label, share.itemName ?? "-",
-                share.expires?.text ?? "", share.id,
+                share.blockedBy.map { "blocked by \($0)" } ?? share.expires?.text ?? "", share.id,
             ])
         }
         settings.say(table.text, access.json)

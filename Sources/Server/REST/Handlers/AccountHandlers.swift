@@ -48,7 +48,7 @@ extension RESTService {
         return API.NoContent()
     }
 
-    private func getMe(_: API.GetMe, _ call: APICall) async throws -> API.User {
+    func getMe(_: API.GetMe, _ call: APICall) async throws -> API.User {
         var user = API.User(try await authenticator.account(for: call.caller))
         user.clusterTitle = try await authenticator.clusterTitle()
         let usage = try await files.usage(for: call.caller)

@@ -20,6 +20,14 @@ package struct ClusterAuditEvent: Sendable {
 }
 
 extension Files {
+    /// Adds a takeout to the caller's audit trail, even if the caller's token is read-only.
+    func recordTakeout(for caller: Caller) async throws {
+        _ = try await changeOnce(
+            DriveTransaction(
+                drive: caller.drive.rawValue, actor: caller.actor,
+                operations: [DriveOperation(action: .recordTakeout(RecordTakeout()))]))
+    }
+
     /// Lists the audit log, newest first. `user` has acted, and `owner` selects a drive.
     package func auditLog(
         user: String? = nil, owner: String? = nil, item: ItemID? = nil, since: WallTime? = nil,

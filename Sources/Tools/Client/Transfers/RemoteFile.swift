@@ -107,7 +107,17 @@ extension APIClient {
             precondition(start == 0 && limit == nil, "a file of a vault is downloaded whole")
             return try download(decrypting: item, sink)
         }
-        let end = limit ?? file.byteCount
+        try download(from: start, upTo: limit, of: file.byteCount, sink) { range in
+            API.DownloadFile { ($0.id, $0.version, $0.range) = (file.id, file.version, range) }
+        }
+    }
+
+    /// Downloads with any operation. `request` gets the value of its `Range` header.
+    func download(
+        from start: Int = 0, upTo limit: Int? = nil, of byteCount: Int,
+        _ sink: @escaping ([UInt8]) throws -> Void, request: (String?) -> any APIOperation
+    ) throws {
+        let end = limit ?? byteCount
         let last = limit.map { "\($0 - 1)" } ?? ""
         var position = start
         var attemptCount = 0
@@ -125,11 +135,8 @@ extension APIClient {
         while position < end {
             let before = position
             do {
-                let request = API.DownloadFile {
-                    ($0.id, $0.version) = (file.id, file.version)
-                    $0.range = position == 0 && limit == nil ? nil : "bytes=\(position)-\(last)"
-                }
-                _ = try send(request, to: take)
+                let range = position == 0 && limit == nil ? nil : "bytes=\(position)-\(last)"
+                _ = try send(request(range), to: take)
                 guard position > before else {
                     throw HTTPConnection.Failure(
                         kind: .broken, description: "the server sent fewer bytes than the file has")
