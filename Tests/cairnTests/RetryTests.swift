@@ -146,6 +146,9 @@ import Testing
             between: "DELETE teams/{name}"),
         Case(before: team, account, send: #"POST teams/{name}/managers {"user":"{name}"}"#),
         Case(send: "DELETE teams/{name}/trash"),
+        Case(
+            send: #"PATCH teams/{name}/policies {"links.allowed":false}"#,
+            between: #"PATCH teams/{name}/policies {"links.allowed":null}"#),
         Case(before: group, send: "DELETE admin/groups/{group_id}"),
         Case(before: group, send: "PUT " + member, between: "DELETE " + member),
         Case(before: group, "PUT " + member, send: "DELETE " + member, between: "PUT " + member),
@@ -380,7 +383,8 @@ import Testing
             try learn(file)
             values["version_id"] = try file.json["version"]?.integer.map { "\($0)" }
             for request in item.before { try run(request) }
-            if item.request.contains("teams/{name}/trash") {
+            if ["trash", "policies"].contains(where: { item.request.contains("teams/{name}/" + $0) }
+            ) {
                 // The new manager's notification arrives later, and must not count as a change.
                 try run(#"POST teams {"name":"{name}"}"#)
                 let end = Date() + 60

@@ -74,6 +74,7 @@ import Testing
             GET files/{file_id}/suggested-tags
             GET shares?resource_id={file_id}
             GET shares/{share_id}
+            GET policies?resource_id={file_id}
             GET search?q=text&folder_id={folder_id}
             GET sync/tree?folder={folder_id}
             POST files/fetch {"ranges":[{"id":"{file_id}","version":1,"size":5}]}
@@ -128,6 +129,7 @@ import Testing
         // The owner manages the team, and the three roles are its other members.
         (viewers.union([.administrator]), "GET teams/{name}"),
         (viewers, "GET teams/{name}/trash"),
+        ([.owner], #"PATCH teams/{name}/policies {"links.allowed":false}"#),
         ([.owner], "GET teams/{name}/audit\nDELETE teams/{name}/trash"),
         (
             [.administrator],
@@ -167,6 +169,7 @@ import Testing
             PUT admin/domains/{name}
             DELETE admin/domains/{name}
             GET admin/links
+            GET admin/audit
             DELETE admin/links/{share_id}
             """
         ),
@@ -212,6 +215,7 @@ import Testing
             GET records
             POST sync/uploads/cancel {"folder":"root"}
             GET audit
+            GET takeout
             GET trash
             GET trash/shared
             DELETE trash

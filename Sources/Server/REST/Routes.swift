@@ -4,7 +4,8 @@ extension RESTService {
             sessionRoutes, singleSignOnRoutes, passkeyRoutes,
             serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
             adviceRoutes, usageRoutes, commentRoutes, transferRoutes, uploadRoutes, downloadRoutes,
-            sharingRoutes, policyRoutes, auditRoutes, takeoutRoutes, teamRoutes, feedRoutes, editingRoutes,
+            sharingRoutes, policyRoutes, auditRoutes, takeoutRoutes, teamRoutes, feedRoutes,
+            editingRoutes,
             securityRoutes, holdRoutes,
             searchRoutes, subtreeRoutes, commitRoutes, loginFlowRoutes, pageRoutes,
         ].flatMap(\.self))

@@ -32,7 +32,9 @@ enum ExportCommands {
         "export", summary: "Export a case's drives, including deleted files, to a local folder.",
         discussion: "The folder is a BagIt bag with all versions, comments, shares and audit rows.",
         arguments: [HoldCommands.caseName],
-        sections: [HelpSection("Options", [target, query, FileCommands.dryRun]), FileCommands.connection],
+        sections: [
+            HelpSection("Options", [target, query, FileCommands.dryRun]), FileCommands.connection,
+        ],
         action: CommandAction { try await exportHold($0) })
 
     private static func exportHold(_ settings: Settings) async throws {
@@ -45,7 +47,8 @@ enum ExportCommands {
         guard !settings[FileCommands.dryRun] else {
             return settings.plan(holds.map { "export the drive of \($0.name) to \(path)" })
         }
-        let (bag, count) = try await client.export(holds, of: name, matching: settings[query], to: path)
+        let (bag, count) = try await client.export(
+            holds, of: name, matching: settings[query], to: path)
         if count > 0 {
             Terminal.say(
                 "Some versions (\(count)) couldn't be searched, and were left out. Each drive's "

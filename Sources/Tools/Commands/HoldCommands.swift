@@ -33,6 +33,7 @@ struct HoldCommands {
                     arguments: [caseName],
                     sections: [HelpSection("Options", [user, team, dryRun])] + login,
                     action: CommandAction { try HoldCommands($0).add() }),
+                ExportCommands.holdExport,
                 Command(
                     "release", summary: "Release one of a case's holds, or all of them.",
                     discussion: "After its last hold, a drive drops the data that was deleted more "

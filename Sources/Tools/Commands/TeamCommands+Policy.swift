@@ -29,7 +29,8 @@ extension TeamCommands {
         let root = try client.call(API.GetTeam { $0.name = name }).root
         if let setting = settings[Self.setting] {
             let text = settings[Self.value] ?? ""
-            let change = try API.Policy(json: object([(setting, Self.parse(text, for: setting))]), .ignore)
+            let change = try API.Policy(
+                json: object([(setting, Self.parse(text, for: setting))]), .ignore)
             guard !settings[FileCommands.dryRun] else {
                 return settings.plan(["set \(setting) of team:\(name) to \(text)"])
             }
@@ -40,7 +41,9 @@ extension TeamCommands {
         for (setting, unrestricted) in Self.policies {
             func text(_ policy: API.Policy?) -> String? {
                 guard let value = policy?.json[setting], value.text != "null" else { return nil }
-                return value.integer.flatMap { Self.time.write(.seconds(UInt32(clamping: $0))).string } ?? value.text
+                return value.integer.flatMap {
+                    Self.time.write(.seconds(UInt32(clamping: $0))).string
+                } ?? value.text
             }
             table.add([
                 setting, text(found.cluster) ?? unrestricted, text(found.team) ?? "-",
@@ -57,7 +60,9 @@ extension TeamCommands {
         }
         guard text != "default" else { return .null }
         do throws(Refusal) {
-            guard Bool(known.value) == nil else { return .boolean(try Kind.boolean.read(.text(text))) }
+            guard Bool(known.value) == nil else {
+                return .boolean(try Kind.boolean.read(.text(text)))
+            }
             return Int(try time.read(.text(text)).components.seconds).json.content
         } catch {
             throw UsageError(description: "\(setting) \(error.reason), or `default`")

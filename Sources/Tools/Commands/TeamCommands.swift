@@ -47,6 +47,7 @@ struct TeamCommands {
                     arguments: [name],
                     sections: [HelpSection("Options", [newQuota, dryRun]), connection],
                     action: CommandAction { try TeamCommands($0).setQuota() }),
+                policyCommand,
                 Command(
                     "appoint", summary: "Make a user a manager. For administrators.",
                     discussion: "All managers are notified, and the team's audit trail records it.",

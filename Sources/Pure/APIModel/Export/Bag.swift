@@ -28,7 +28,10 @@ package final class Bag {
         /// The version's place in the bag.
         package let path: String
 
-        package init(file: String, number: Int, size: Int, checksum: Digest?, modified: WallTime, path: String) {
+        package init(
+            file: String, number: Int, size: Int, checksum: Digest?, modified: WallTime,
+            path: String
+        ) {
             (self.file, self.number, self.size) = (file, number, size)
             (self.checksum, self.modified, self.path) = (checksum, modified, path)
         }
@@ -60,7 +63,8 @@ package final class Bag {
             copied = (copied.count + 1, copied.byteCount + version.size)
             // An uploader can state a false checksum, which must not keep a file out of an export.
             if version.checksum ?? checksum != checksum {
-                problems.append((version.path, "exported, but its uploader stated another checksum"))
+                problems.append(
+                    (version.path, "exported, but its uploader stated another checksum"))
             }
         } catch let error as Unavailable { problems.append((version.path, error.reason)) }
     }
@@ -85,7 +89,8 @@ package final class Bag {
     package func finish(description: String, at time: WallTime) async throws {
         try await addList("data/problems.json") { append in
             for (path, reason) in problems {
-                try await append(JSONValue(.object([])).adding(["bag_path": path, "reason": reason]))
+                try await append(
+                    JSONValue(.object([])).adding(["bag_path": path, "reason": reason]))
             }
         }
         let oxum = "\(files.reduce(0) { $0 + $1.byteCount }).\(files.count)"
@@ -109,11 +114,13 @@ package final class Bag {
         }
     }
 
-    private func addText(_ path: String, _ body: ((String) async throws -> Void) async throws -> Void) async throws {
+    private func addText(
+        _ path: String, _ body: (@escaping (String) async throws -> Void) async throws -> Void
+    ) async throws {
         var hasher = SHA256()
         var (buffer, byteCount) = ([UInt8](), 0)
         try await writer.beginFile(path)
-        try await body { text in
+        try await body { [writer] text in
             let bytes = Array(text.utf8)
             unsafe hasher.update(bytes.span.bytes)
             buffer += bytes

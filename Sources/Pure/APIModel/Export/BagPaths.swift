@@ -40,7 +40,8 @@ package struct BagPaths {
         }
         if scalars.last?.properties.isWhitespace == true { scalars[scalars.count - 1] = "_" }
         let text = String(String.UnicodeScalarView(scalars))
-        let isReserved = scalars.allSatisfy { $0 == "." } || text.lowercased().utf8.starts(with: ".cairn-".utf8)
+        let isReserved =
+            scalars.allSatisfy { $0 == "." } || text.lowercased().utf8.starts(with: ".cairn-".utf8)
         return isReserved ? "_" + text : text
     }
 }

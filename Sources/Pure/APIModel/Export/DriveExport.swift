@@ -6,7 +6,8 @@ package import World
 /// Records are listed by their IDs, so a move during the export hides no item. Items that are
 /// created after the listing are left out.
 package final class DriveExport {
-    package typealias Source = (API.RecordType, API.Paging) async throws -> API.ResultPage<API.HeldRecord>
+    package typealias Source = (API.RecordType, API.Paging) async throws ->
+        API.ResultPage<API.HeldRecord>
 
     private struct Entry {
         let name: String
@@ -30,10 +31,13 @@ package final class DriveExport {
     }
 
     /// Writes the whole bag of a user's own drive.
-    package static func takeout(of user: API.User, to bag: Bag, at time: WallTime, from source: @escaping Source) async throws {
+    package static func takeout(
+        of user: API.User, to bag: Bag, at time: WallTime, from source: @escaping Source
+    ) async throws {
         try await bag.addText("data/account.json", user.json.text + "\n")
         try await DriveExport(to: bag, in: "data", from: source).run()
-        try await bag.finish(description: "The data of \(user.name), exported \(time.text)", at: time)
+        try await bag.finish(
+            description: "The data of \(user.name), exported \(time.text)", at: time)
     }
 
     /// Exports all items, or only the selected ones.
@@ -63,7 +67,9 @@ package final class DriveExport {
         for version in versions { try await bag.add(version) }
     }
 
-    package func forEach(_ type: API.RecordType, _ body: (API.HeldRecord) async throws -> Void) async throws {
+    package func forEach(_ type: API.RecordType, _ body: (API.HeldRecord) async throws -> Void)
+        async throws
+    {
         var paging = API.Paging()
         paging.limit = 200
         repeat {
@@ -73,7 +79,9 @@ package final class DriveExport {
         } while paging.cursor != nil
     }
 
-    private func addList(_ type: API.RecordType, _ element: (API.HeldRecord) -> JSONValue?) async throws {
+    private func addList(_ type: API.RecordType, _ element: (API.HeldRecord) -> JSONValue?)
+        async throws
+    {
         try await bag.addList("\(folder)/\(type.rawValue).json") { append in
             try await forEach(type) { if let json = element($0) { try await append(json) } }
         }
@@ -86,14 +94,19 @@ package final class DriveExport {
         if entry.isFolder {
             try await bag.addFolder(path)
         } else if version == 0 {
-            try await bag.add(Bag.Version(file: id, number: 0, size: 0, checksum: nil, modified: entry.modified, path: path))
+            try await bag.add(
+                Bag.Version(
+                    file: id, number: 0, size: 0, checksum: nil, modified: entry.modified,
+                    path: path))
         } else {
             bag.problems.append((path, "version \(version) doesn't exist any more"))
         }
     }
 
     private func place(_ record: API.HeldRecord) -> Bag.Version? {
-        guard let id = record.item, let entry = entries[id], let number = record.version else { return nil }
+        guard let id = record.item, let entry = entries[id], let number = record.version else {
+            return nil
+        }
         let isCurrent = number == entry.awaitedVersion
         if isCurrent { entries[id]?.awaitedVersion = nil }
         return Bag.Version(
@@ -105,7 +118,8 @@ package final class DriveExport {
     }
 
     private func path(of id: String, _ state: API.HeldRecord.State) -> String {
-        var path = "\(folder)/" + (state == .live ? "files" : state == .trashed ? "trash" : "deleted")
+        var path =
+            "\(folder)/" + (state == .live ? "files" : state == .trashed ? "trash" : "deleted")
         var unplaced: [(id: String, name: String)] = []
         // Former parents, and parents that were listed during moves, can form a cycle.
         var (next, seen) = (id as String?, Set<String>())

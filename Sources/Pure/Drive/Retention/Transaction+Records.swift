@@ -68,6 +68,8 @@ extension Transaction {
             (subject, row) = (link.item, .link(link))
         case .audit, .download:
             let audit: DriveAuditRow = try stored()
+            // Only administrators and auditors learn which users have read a file.
+            guard isAuditor || audit.kind != .downloaded else { return nil }
             return RecordInfo(
                 item: audit.item, number: subject, record: DriveRecord(row: .audit(audit)))
         }

@@ -54,7 +54,7 @@ extension RESTService {
         return try await records(input.type, in: account.drive, input.paging, for: auditor)
     }
 
-    private func listOwnRecords(_ input: API.ListOwnRecords, _ call: APICall) async throws
+    func listOwnRecords(_ input: API.ListOwnRecords, _ call: APICall) async throws
         -> API.ResultPage<API.HeldRecord>
     {
         try await records(input.type, in: call.caller.drive, input.paging, for: call.caller)

@@ -14,15 +14,19 @@ extension RESTService {
     /// A failure after the HTTP status closes the connection before the archive is complete.
     private func downloadTakeout(_: API.DownloadTakeout, _ call: APICall) async throws -> Response {
         let user = try await getMe(API.GetMe(), call)
-        guard user.itemCount ?? 0 <= ZippedTakeout.itemCountMax else { throw ZippedTakeout.tooLarge }
+        guard user.itemCount ?? 0 <= ZippedTakeout.itemCountMax else {
+            throw ZippedTakeout.tooLarge
+        }
         // A cluster that can't list records yet must refuse before the status is sent.
-        _ = try await files.records(.links, in: call.caller.drive, PageRequest(limit: 1), for: call.caller)
+        _ = try await files.records(
+            .links, in: call.caller.drive, PageRequest(limit: 1), for: call.caller)
         let time = files.clock.wallTime()
         let name = "takeout-\(time.text.prefix(10))"
         let headers = HeaderField.attachment(name + ".zip", type: "application/zip")
         return .stream(headers: headers + [HeaderField.privateCaching]) { [self] writer in
             let archive = ZippedTakeout(name, at: time, self, call, writer)
-            try await DriveExport.takeout(of: user, to: Bag(archive), at: time, from: archive.records)
+            try await DriveExport.takeout(
+                of: user, to: Bag(archive), at: time, from: archive.records)
             try await archive.finish()
         }
     }
@@ -34,7 +38,8 @@ private final class ZippedTakeout: BagWriter {
     private static let recordCountPerMiB = 2_000
     private static let leaseCountMax = 32
     static let tooLarge = ServiceError(
-        .tooLarge, "too_many_items", "the drive has too many files for one archive; use `cairn takeout FOLDER`")
+        .tooLarge, "too_many_items",
+        "the drive has too many files for one archive; use `cairn takeout FOLDER`")
 
     private let name: String
     private let time: WallTime
@@ -48,18 +53,24 @@ private final class ZippedTakeout: BagWriter {
     private var memory: [FairShare.Lease] = []
     private var listedCount = 0
 
-    init(_ name: String, at time: WallTime, _ service: RESTService, _ call: APICall, _ writer: ResponseWriter) {
+    init(
+        _ name: String, at time: WallTime, _ service: RESTService, _ call: APICall,
+        _ writer: ResponseWriter
+    ) {
         (self.name, self.time) = (name, time)
         (self.service, self.call, self.writer) = (service, call, writer)
     }
 
-    func records(_ type: API.RecordType, _ paging: API.Paging) async throws -> API.ResultPage<API.HeldRecord> {
+    func records(_ type: API.RecordType, _ paging: API.Paging) async throws
+        -> API.ResultPage<API.HeldRecord>
+    {
         let request = API.ListOwnRecords { ($0.type, $0.paging) = (type, paging) }
         let page = try await lookUp { try await service.listOwnRecords(request, call) }
         if type == .items || type == .versions { listedCount += page.items.count }
         if listedCount > memory.count * Self.recordCountPerMiB {
             guard memory.count < Self.leaseCountMax else { throw Self.tooLarge }
-            memory.append(try await service.files.admission.memory.acquire(1 << 20, for: call.caller.client))
+            memory.append(
+                try await service.files.admission.memory.acquire(1 << 20, for: call.caller.client))
         }
         return page
     }
@@ -95,7 +106,8 @@ private final class ZippedTakeout: BagWriter {
         var download: Download?
         if version.size > 0 {
             let content = try await lookUp {
-                try await files.content(of: call.item(version.file), version: UInt64(version.number), for: caller)
+                try await files.content(
+                    of: call.item(version.file), version: UInt64(version.number), for: caller)
             }
             download = try await files.download(content, for: caller)
         }

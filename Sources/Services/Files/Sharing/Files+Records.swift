@@ -49,6 +49,9 @@ extension Files {
             cursor: try await position(of: page.cursor, in: scope))
         guard case .records(let answer) = try await query(.records(question), in: drive, caller)
         else { throw ServiceError.unexpectedAnswer }
+        if kind == .items, question.cursor == nil, caller.actor.isAuditor != true {
+            try await recordTakeout(for: caller)
+        }
         var records: [ExportRecord] = []
         for info in answer.records { records.append(try await record(info, in: drive)) }
         return ResultPage(elements: records, cursor: try await cursor(at: answer.cursor, in: scope))

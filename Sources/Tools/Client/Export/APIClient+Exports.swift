@@ -11,11 +11,15 @@ extension APIClient {
     /// Exports the user's own drive, and returns the finished bag.
     package func takeout(to path: String) async throws -> Bag {
         let user = try call(API.GetMe())
-        let folder = try BagFolder(path, for: "takeout \(user.id) \(user.name)", self) { version, range in
-            API.DownloadFile { ($0.id, $0.version, $0.range) = (version.file, version.number, range) }
+        let folder = try BagFolder(path, for: "takeout \(user.id) \(user.name)", self) {
+            version, range in
+            API.DownloadFile {
+                ($0.id, $0.version, $0.range) = (version.file, version.number, range)
+            }
         }
         let bag = Bag(folder)
-        try await DriveExport.takeout(of: user, to: bag, at: SystemClock.shared.wallTime()) { type, paging in
+        try await DriveExport.takeout(of: user, to: bag, at: SystemClock.shared.wallTime()) {
+            type, paging in
             try self.call(API.ListOwnRecords { ($0.type, $0.paging) = (type, paging) })
         }
         try folder.close()
@@ -24,13 +28,18 @@ extension APIClient {
 
     /// Exports the drives of a case. Also returns the number of versions that the query couldn't
     /// search.
-    package func export(_ holds: [API.Hold], of caseName: String, matching query: String?, to path: String)
+    package func export(
+        _ holds: [API.Hold], of caseName: String, matching query: String?, to path: String
+    )
         async throws -> (bag: Bag, unsearchedCount: Int)
     {
         let time = SystemClock.shared.wallTime()
-        let folder = try BagFolder(path, for: "hold \(caseName) \(query ?? "")", self) { version, range in
+        let folder = try BagFolder(path, for: "hold \(caseName) \(query ?? "")", self) {
+            version, range in
             API.DownloadHeldVersion {
-                ($0.caseName, $0.id, $0.version, $0.range) = (caseName, version.file, version.number, range)
+                ($0.caseName, $0.id, $0.version, $0.range) = (
+                    caseName, version.file, version.number, range
+                )
             }
         }
         let bag = Bag(folder)
@@ -45,7 +54,9 @@ extension APIClient {
             let export = DriveExport(to: bag, in: base) { type, paging in
                 try self.call(
                     API.ListHeldRecords {
-                        ($0.caseName, $0.account, $0.type, $0.paging) = (caseName, hold.account, type, paging)
+                        ($0.caseName, $0.account, $0.type, $0.paging) = (
+                            caseName, hold.account, type, paging
+                        )
                     })
             }
             var selected: Set<String>?
@@ -58,7 +69,8 @@ extension APIClient {
             }
             try await export.run(selecting: selected)
         }
-        try await bag.finish(description: "The legal hold \(caseName), exported \(time.text)", at: time)
+        try await bag.finish(
+            description: "The legal hold \(caseName), exported \(time.text)", at: time)
         try folder.close()
         return (bag, unsearchedCount)
     }
@@ -87,22 +99,28 @@ extension APIClient {
             let (text, problem) = try searchableText(of: version, in: caseName)
             match(id, text)
             guard let problem else { return }
-            unsearched.append((id, version.json.adding(["name": items[id]?.name ?? "", "reason": problem])))
+            unsearched.append(
+                (id, version.json.adding(["name": items[id]?.name ?? "", "reason": problem])))
         }
         return (matches, unsearched.filter { !matches.contains($0.id) }.map(\.version))
     }
 
-    private func searchableText(of version: API.HeldRecord, in caseName: String) throws -> (String, problem: String?) {
+    private func searchableText(of version: API.HeldRecord, in caseName: String) throws -> (
+        String, problem: String?
+    ) {
         let request = API.DownloadHeldVersion {
             ($0.caseName, $0.isText) = (caseName, true)
             ($0.id, $0.version) = (version.item ?? "", version.version ?? 0)
         }
         let bytes: [UInt8]
-        do { bytes = try send(request).body } catch let error as Refused where error.concernsOneFile {
+        do { bytes = try send(request).body } catch let error as Refused where error.concernsOneFile
+        {
             return ("", error.description)
         }
         guard !bytes.isEmpty else { return ("", "no text was found in it") }
-        let isCut = max(bytes.count, version.hasText == true ? 0 : version.size ?? 0) > Self.textByteCountMax
+        let isCut =
+            max(bytes.count, version.hasText == true ? 0 : version.size ?? 0)
+            > Self.textByteCountMax
         return (
             String(decoding: bytes, as: UTF8.self),
             isCut || version.isTextPartial == true ? "only a part of it was searched" : nil

@@ -25,7 +25,9 @@ final class BagFolder: BagWriter {
     private var unsynced: [(file: PartialFile, path: LocalPath)] = []
 
     /// `export` identifies what is exported.
-    init(_ folder: String, for export: String, _ client: APIClient, request: @escaping Request) throws {
+    init(_ folder: String, for export: String, _ client: APIClient, request: @escaping Request)
+        throws
+    {
         root = LocalPath(root: folder)
         marker = ".cairn-export-" + SHA256.digest(array: Array(export.utf8)).hex.prefix(16)
         (self.client, self.request) = (client, request)
@@ -73,8 +75,10 @@ final class BagFolder: BagWriter {
             try client.download(of: version.size, file.append) { request(version, $0) }
         } catch {
             file.discard()
-            guard let refusal = error as? APIClient.Refused, refusal.concernsOneFile else { throw error }
- throw Bag.Unavailable(refusal.description)
+            guard let refusal = error as? APIClient.Refused, refusal.concernsOneFile else {
+                throw error
+            }
+            throw Bag.Unavailable(refusal.description)
         }
         try file.setAttributes(modified: version.modified, mode: nil, replacing: nil)
         let checksum = file.finish()

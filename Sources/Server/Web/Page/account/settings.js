@@ -10,6 +10,7 @@ import { loginMethodSections } from "./login-methods.js";
 import { notificationSettingsSection } from "./notification-settings.js";
 import { pushSection, renewPush } from "./push.js";
 import { drawQRCode } from "./qr-code.js";
+import { takeoutSection } from "./takeout.js";
 import { unfinishedUploadsSection } from "./unfinished-uploads.js";
 
 const themeNames = { system: "System", light: "Light", dark: "Dark" };
@@ -50,6 +51,7 @@ customElements.define(
                 h("section", {}, h("h2", {}, "Linked devices"), this.devices),
                 unfinishedUploadsSection(this.host),
                 this.#auditSection(),
+                takeoutSection(this.host),
                 h(
                     "section",
                     {},

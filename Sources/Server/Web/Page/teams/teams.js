@@ -8,6 +8,7 @@ import { confirmAction, field, form, openDialog, promptForText } from "../base/d
 import { h, icon, iconButton, replaceKeepingFocus } from "../base/dom.js";
 import { sizeText, timeText } from "../base/format.js";
 import { openMenu } from "../base/menus.js";
+import { openPolicies } from "./policies.js";
 
 const gigabyte = 1e9;
 
@@ -103,6 +104,8 @@ customElements.define(
                     icon: "clock",
                     run: () => openAuditLog(`Audit log of “${name}”`, `teams/${name}/audit`, api),
                 },
+                permission === "owner" &&
+                { title: "Policies", icon: "lock", run: () => openPolicies(team, this.host) },
                 ...this.#user.is_administrator ? forAdministrators : [],
             ].filter(Boolean);
         }

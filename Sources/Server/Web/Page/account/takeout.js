@@ -1,0 +1,27 @@
+// The section of the settings that downloads all of the user's data.
+import { h, icon } from "../base/dom.js";
+
+// The server refuses an archive of more items.
+const itemCountMax = 20_000;
+
+export function takeoutSection({ api, showError, showToast }) {
+    async function onclick() {
+        try {
+            if ((await api("GET", "me")).file_count > itemCountMax) {
+                const text = "You have too many files for one archive. Run “cairn takeout FOLDER”.";
+                return showToast(text, null, true);
+            }
+            h("a", { href: "/api/v1/takeout", download: "takeout.zip" }).click();
+        } catch (error) {
+            showError("Couldn't start the download.", error);
+        }
+    }
+
+    return h(
+        "section",
+        {},
+        h("h2", {}, "Export your data"),
+        h("p.hint", {}, "A ZIP file with your files, trash, old versions, shares and comments."),
+        h("button.command.outlined", { type: "button", onclick }, icon("download"), "Download your data"),
+    );
+}
