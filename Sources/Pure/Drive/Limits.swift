@@ -50,6 +50,7 @@ package struct Limits: Sendable {
 
     package var jobs = JobLimits()
     package var editing = EditingLimits()
+    package var rewind = RewindLimits()
 
     // MARK: Locks
 

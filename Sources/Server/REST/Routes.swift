@@ -2,7 +2,7 @@ extension RESTService {
     static let router = Router(
         [
             sessionRoutes, singleSignOnRoutes, passkeyRoutes,
-            serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
+            serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes, rewindRoutes,
             adviceRoutes, usageRoutes, commentRoutes, transferRoutes, uploadRoutes, downloadRoutes,
             sharingRoutes, policyRoutes, auditRoutes, takeoutRoutes, teamRoutes, feedRoutes,
             editingRoutes,

@@ -40,6 +40,8 @@ extension DriveError: ServiceErrorConvertible {
         case .editsPaused: .unavailable
         case .editTooLarge, .textTooLong: .tooLarge
         case .tooManyEditors: .conflict
+        case .noRewind: .notFound
+        case .tooManyRewinds: .conflict
         case .partsChanged: .unavailable
         case .requestReused: .keyReused
         case .tooManyUploads: .tooManyRequests

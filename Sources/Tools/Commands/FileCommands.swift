@@ -222,6 +222,7 @@ package enum FileCommands {
             sections: [connectionOrLink],
             action: CommandAction { try ListCommands($0, paths: [$0[one]]).describe() }),
         VersionsCommand.command,
+        RewindCommand.command,
         UploadsCommand.command,
         AdviceCommand.command,
         Command(

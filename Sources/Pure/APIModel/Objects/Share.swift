@@ -207,6 +207,7 @@ extension API {
             case linkDownloaded = "link_downloaded"
             case downloaded, takeout
             case policyChanged = "policy_changed"
+            case rewound
             case versionDeleted = "version_deleted"
             case deviceAdded = "device_added"
             case deviceRemoved = "device_removed"

@@ -73,6 +73,10 @@ extension API.ListUploads: ListOperation {
     package static let order = API.ListOrder.byID
 }
 
+extension API.ListRewindItems: ListOperation {
+    package static let order = API.ListOrder.byID
+}
+
 extension API.ListDevices: ListOperation {
     package static let order = API.ListOrder.byID
 }

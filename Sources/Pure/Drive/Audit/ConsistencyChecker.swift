@@ -91,6 +91,7 @@ package final class ConsistencyChecker {
         try auditTree()
         try auditDetails()
         try auditFeed()
+        try auditRewinds()
         try auditContent()
         try auditAccess()
         try auditLocks()

@@ -4,7 +4,7 @@ package import Schema
 // The change feed.
 //
 // 1. Sequences are counted from 1, without gaps, from `changeFirst` to before `changeNext`.
-// 2. The last `Limits.changeCountMax` changes are kept.
+// 2. The last `Limits.changeCountMax` changes are kept, and older ones that a rewind may need.
 // 3. Each folder records the latest change below it, because clients detect changes by the ETags of
 //    folders. Writing every ancestor would make small changes expensive. So changes are *raised* to
 //    the ancestors in batches, and answers add the changes that aren't raised yet.
@@ -32,7 +32,8 @@ extension Transaction {
             ChangeRow(
                 kind: kind, item: number, parent: item.parent, name: item.name, time: time,
                 user: actor.user, device: actor.device, parentBefore: parentBefore,
-                version: version, principal: principal, ancestorsBefore: above),
+                version: version, principal: principal, ancestorsBefore: above,
+ before: noteHistory(of: kind, number, sequence: sequence)),
             at: keys.change(sequence), isNew: true)
         return sequence
     }
@@ -51,7 +52,7 @@ extension Transaction {
             }
             drive.changeRaised = drive.changeNext - 1
         }
-        while drive.changeNext - drive.changeFirst > limits.changeCountMax {
+        while drive.changeNext - drive.changeFirst > limits.changeCountMax, try !keepsOldestChange() {
             try trimOldestChange()
         }
     }
@@ -138,13 +139,18 @@ extension Transaction {
         return above.isEmpty ? change.name : above + "/" + change.name
     }
 
-    /// Finds the last change before a time, by bisection. Times never decrease along the feed.
-    private func lastChange(before time: UInt64) throws(Failure) -> UInt64 {
+    /// Finds the first kept change from a time on, by bisection. Times never decrease along the feed.
+    func firstChange(since time: UInt64) throws(Failure) -> UInt64 {
         var (low, high) = (drive.changeFirst, drive.changeNext)
         while low < high {
             let middle = low + (high - low) / 2
             if try timeOfChange(middle) ?? 0 < time { low = middle + 1 } else { high = middle }
         }
+        return low
+    }
+
+    private func lastChange(before time: UInt64) throws(Failure) -> UInt64 {
+        let low = try firstChange(since: time)
         // Changes that were trimmed from the feed may also be later than the requested time.
         guard low > drive.changeFirst || drive.changeFirst <= 1 else {
             throw refusal(.resync, value: low - 1, limit: drive.changeFirst)
@@ -198,7 +204,7 @@ extension Transaction {
     /// The change as it is shown to an actor who may see the item (invariant 4).
     func shown(_ change: ChangeRow) throws(Failure) -> ChangeRow {
         var change = change
-        change.ancestorsBefore = nil
+        (change.ancestorsBefore, change.before) = (nil, nil)
         guard !isOwner, let item = try self.item(change.item) else { return change }
         (change.name, change.parent, change.principal) = (item.name, item.parent, nil)
         if let before = change.parentBefore, try !isSeen(before) { change.parentBefore = nil }

@@ -337,6 +337,9 @@ final class Transaction: TypedRows {
 
     // MARK: Numbers
 
+    /// The length of the feed before this command.
+    var changeCountBefore: UInt64 { driveBefore.map { $0.changeNext - $0.changeFirst } ?? 0 }
+
     var hasSweepBudget: Bool { changedRowCount < limits.sweptRowCount }
 
     private func countChange(at key: [UInt8]) throws(Failure) {

@@ -53,6 +53,10 @@ internal import Schema
 ///    96  retained order | time (8) | sequence    → the rest of the retained row's key
 ///    97  retained child | parent | item          → nothing
 ///    98  erasure  | account (8)                  → the last audit row that was examined
+///    90  rewind   | number                       → RewindRow
+///    91  rewind item | rewind | item             → RewindItemRow
+///    92  kept folder | rewind | folder           → nothing: the rewind must not trash it
+///    93  recent changes | user (8)               → RecentChangesRow
 ///   130  checksum | checksum (32) | file | number → nothing: that version has the checksum
 ///    50  job      | kind (1) | subject           → JobRow
 ///    51  queued job | kind (1) | due (8) | subject → nothing
@@ -119,6 +123,10 @@ package struct DriveKeys: Sendable {
         case retainedOrder = 96
         case retainedChild = 97
         case erasure = 98
+        case rewind = 90
+        case rewindItem = 91
+        case keptFolder = 92
+        case recentChanges = 93
         case job = 50
         case queuedJob = 51
         case editing = 100
@@ -206,6 +214,18 @@ package struct DriveKeys: Sendable {
     func change(_ sequence: UInt64) -> [UInt8] { key(.change, sequence) }
 
     func audit(_ sequence: UInt64, in trail: Table) -> [UInt8] { key(trail, sequence) }
+
+    func rewind(_ number: UInt64) -> [UInt8] { key(.rewind, number) }
+
+    func rewindItems(_ rewind: UInt64) -> [UInt8] { key(.rewindItem, rewind) }
+
+    func rewindItem(_ rewind: UInt64, _ item: UInt64) -> [UInt8] { key(.rewindItem, rewind, item) }
+
+    func keptFolders(_ rewind: UInt64) -> [UInt8] { key(.keptFolder, rewind) }
+
+    func keptFolder(_ rewind: UInt64, _ item: UInt64) -> [UInt8] { key(.keptFolder, rewind, item) }
+
+    func recentChanges(of user: UInt64) -> [UInt8] { key(.recentChanges, of: user) }
 
     func notice(_ sequence: UInt64) -> [UInt8] { key(.notice, sequence) }
 

@@ -9,6 +9,7 @@ internal import Schema
 // drive's next sweep.
 extension Transaction {
     func sweep() throws(Failure) {
+        try sweepRewinds()
         try sweepUploads(expiredBefore: time)
         let aging = try timed(
             keys.table(.aging), countMax: limits.sweptFileCount, before: time + 1)
@@ -85,6 +86,7 @@ extension Transaction {
             due = reader.fixed().map { $0 + trashTime + 1 }
             return false
         }
+        if let next = drive.rewindDue { due = min(due ?? .max, next) }
         for (expires, _) in try timed(keys.table(.expiring), countMax: 1, before: .max) {
             due = min(due ?? .max, expires + 1)
         }

@@ -18,6 +18,7 @@ package struct AuditEvent: Sendable {
         case policyChanged
         case takeout
         case deleted
+        case rewound
         case versionDeleted
         case deviceAdded
         case deviceRemoved
@@ -144,6 +145,7 @@ extension DriveAuditKind {
         case .policySet, .policyReset: .policyChanged
         case .takeout: .takeout
         case .deleted: .deleted
+        case .rewound: .rewound
         case .versionDeleted: .versionDeleted
         case .devicePut: .deviceAdded
         case .deviceRemoved: .deviceRemoved

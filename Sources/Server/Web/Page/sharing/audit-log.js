@@ -16,6 +16,7 @@ function eventText(event) {
         policy_changed: `changed the policy ${item}`,
         link_downloaded: `downloaded from the link to ${item}`,
         deleted: `permanently deleted ${item}`,
+        rewound: `rewound ${item}`,
         version_deleted: `deleted version ${event.version} of ${item}`,
         device_added: "linked a device",
         device_removed: "unlinked a device",

@@ -1,0 +1,107 @@
+internal import KeyValue
+internal import Schema
+
+// What the feed keeps for rewinds, and the alert about mass changes.
+//
+// 1. Each change after `historyStart` has the state of its item before the change.
+// 2. The feed keeps the changes of `rewindTime`, up to `RewindLimits.changeCountMax`.
+// 3. The alert counts an item once, and ignores the items that the account has just created.
+// 4. Some ransomware writes new files before it deletes the originals. So the alert offers the time
+//    at which the run of changes began, and not that of the first deletion.
+extension Transaction {
+    /// Returns the state that a change is about to replace, and counts the change for the alert.
+    func noteHistory(
+        of kind: ChangeKind, _ number: UInt64, sequence: UInt64
+    ) throws(Failure) -> ItemState? {
+        if drive.historyStart == nil {
+            guard rewindTime != nil else { return nil }
+            drive.historyStart = try startOfHistory(after: sequence - 1)
+        }
+        if time - min(time, drive.changeTime ?? 0) >= limits.rewind.quietTime {
+            drive.busySince = time
+        }
+        drive.changeTime = time
+        guard kind.isRewindable, kind != .created, let item = try item(number) else { return nil }
+        let entry = try entry(of: number, item)
+        // Sweeps have no budget. Their changes, such as those of a rewind, cause no alert.
+        if hasBudget, kind != .details, kind != .restored {
+            try countForAlert(kind, entry, sequence: sequence)
+        }
+        return ItemState(item, entry)
+    }
+
+    private func startOfHistory(after sequence: UInt64) throws(Failure) -> UInt64 {
+        sequence == 0 ? 0 : try timeOfChange(sequence) ?? time
+    }
+
+    /// The earliest time to which the drive can be rewound.
+    func earliestRewindTime() throws(Failure) -> UInt64 {
+        let start =
+            if let known = drive.historyStart { known } else {
+                try startOfHistory(after: drive.changeNext - 1)
+            }
+        return max(start, drive.trimmedTime ?? 0, time - min(time, rewindTime ?? 0))
+    }
+
+    /// Whether the feed's oldest change stays, although sync clients don't need it (invariant 2).
+    /// Millions of changes can expire together, so a command trims only a few more than it adds.
+    func keepsOldestChange() throws(Failure) -> Bool {
+        guard drive.historyStart != nil else { return false }
+        let count = drive.changeNext - drive.changeFirst
+        guard count <= limits.rewind.changeCountMax else { return false }
+        if count + limits.raisedChangeCount <= changeCountBefore { return true }
+        return try storedChange(drive.changeFirst).time > earliestRewindTime()
+    }
+
+    private func countForAlert(
+        _ kind: ChangeKind, _ entry: EntryRow, sequence: UInt64
+    ) throws(Failure) {
+        let (key, window) = (keys.recentChanges(of: actor.user), limits.rewind.alertTime)
+        let length = window / 5 + 1
+        var periods = try row(RecentChangesRow.self, at: key)?.periods ?? []
+        periods.removeAll { time - min(time, $0.start) >= window + length }
+        if entry.user == actor.user, entry.revision >= periods.first?.sequence ?? .max { return }
+        if periods.last.map({ time - min(time, $0.start) >= length }) ?? true {
+            var start = max(drive.busySince ?? time, time - min(time, window))
+            // A run that has also written the damaged item began with ordinary work.
+            if entry.saved ?? entry.created >= start { start = time }
+            periods.append(
+                ChangePeriod(start: time, sequence: sequence, quiet: max(start, 1) - 1, count: 0))
+        }
+        let childCount = kind == .trashed ? entry.folder?.childCount ?? 0 : 0
+        periods[periods.count - 1].count &+= 1 + UInt64(childCount)
+        try put(RecentChangesRow(periods: periods), at: key)
+        let count = periods.reduce(0) { $0 &+ $1.count }
+        guard count >= limits.rewind.alertCount else { return }
+        var alert = Alert(kind: .massChange, time: 0)
+        (alert.account, alert.device) = (actor.user, actor.device)
+        (alert.count, alert.since) = (count, periods[0].quiet)
+        try raise(alert)
+    }
+}
+
+extension ChangeKind {
+    /// Whether a rewind undoes such a change. A permanent deletion affects only the trash.
+    var isRewindable: Bool {
+        switch self {
+        case .created, .moved, .content, .details, .trashed, .restored: true
+        case .deleted, .access, .commented: false
+        }
+    }
+}
+
+extension ItemState {
+    init(_ item: ItemRow, _ entry: EntryRow) {
+        self.init(
+            parent: item.parent, name: item.name, version: entry.version, modified: entry.modified,
+            mode: entry.mode, type: entry.type)
+    }
+
+    func hasPlace(of item: ItemRow) -> Bool {
+        parent == item.parent && name.utf8.elementsEqual(item.name.utf8)
+    }
+
+    func hasAttributes(of entry: EntryRow) -> Bool {
+        modified == entry.modified && mode == entry.mode && type == entry.type
+    }
+}
