@@ -322,7 +322,7 @@ package struct Model {
         case .write(let write): return try self.write(write)
         case .restoreVersion(let restore): return try self.restore(restore)
         case .keepVersion(let keep): return try self.keep(keep)
-        // `FolderHistory` is the model of this operation.
+        // `RewindSimulation` has a model of its own.
         case .rewind: throw Refusal(code: .malformed)
         case .deleteVersion(let delete): return try self.delete(delete)
         case .trash(let trash): return try self.trash(trash)

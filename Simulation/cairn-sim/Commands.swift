@@ -13,6 +13,7 @@ enum SimulatorSubcommand: Sendable {
     case jobs
     case editing
     case stores
+    case rewinds
     case devices
     case explore
     case run
@@ -233,6 +234,13 @@ let program = Program<SimulatorSubcommand>(
             ],
             sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
             action: .stores),
+        Command(
+            "rewinds",
+            summary: "Rearrange a drive, and rewind its folders.",
+            discussion: "Checks that a rewound folder equals the past of a model.",
+            examples: [Example("cairn-sim rewinds --seeds 17..17", "What happens in seed 17.")],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
+            action: .rewinds),
         Command(
             "devices",
             summary: "Run three devices that sync a folder through a model of the server.",

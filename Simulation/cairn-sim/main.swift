@@ -26,6 +26,7 @@ do throws(TextFileError) {
                 seeds: settings[SimulatorFlags.seeds],
                 memberCount: settings[SimulatorFlags.members],
                 print: put)
+        case .rewinds: RewindSimulation.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .stores: StoresCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .chunks: ChunksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .editing:

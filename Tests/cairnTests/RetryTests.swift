@@ -28,6 +28,10 @@ import Testing
     private static let trash = "DELETE files/{file_id}"
     private static let purge = "DELETE files/{file_id}?permanent=true"
     private static let restore = "POST files/{file_id}/restore"
+    /// No device has this number, so the rewind changes no file in the background.
+    private static var rewind: String {
+        #"POST folders/root/rewind {"to":"\#((Date.now - 60).ISO8601Format())","by":"device:1"}"#
+    }
     private static let comment = #"POST files/{file_id}/comments {"text":"hello"}"#
     private static let share = #"POST shares {"resource_id":"{file_id}","share_with":["zoe"]}"#
     private static let link = #"POST shares/public {"resource_id":"{file_id}"}"#
@@ -90,6 +94,9 @@ import Testing
             send: #"PATCH files/{file_id}/versions/{version_id} {"keep_forever":true}"#,
             between: #"PATCH files/{file_id}/versions/{version_id} {"keep_forever":false}"#),
         Case(before: save, send: "DELETE files/{file_id}/versions/{version_id}"),
+        Case(send: rewind),
+        Case(before: rewind, send: "POST folders/root/rewind/{rewind_id}/confirm"),
+        Case(before: rewind, send: "POST folders/root/rewind/{rewind_id}/cancel"),
         Case(send: comment),
         Case(
             before: comment, send: #"PATCH files/{file_id}/comments/{comment_id} {"text":"a"}"#,

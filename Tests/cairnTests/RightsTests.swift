@@ -112,6 +112,12 @@ import Testing
             POST files/{file_id}/restore
             PATCH files/{file_id}/comments/{comment_id} {"text":"other"}
             DELETE files/{file_id}/comments/{comment_id}
+            POST folders/{folder_id}/rewind {"to":"2020-01-01","dry_run":true}
+            GET folders/{folder_id}/rewind
+            GET folders/{folder_id}/rewind/{rewind_id}
+            GET folders/{folder_id}/rewind/{rewind_id}/items
+            POST folders/{folder_id}/rewind/{rewind_id}/confirm
+            POST folders/{folder_id}/rewind/{rewind_id}/cancel
             PUT files/upload/{upload_id}/chunks/{hash} text
             PUT files/upload/{upload_id}/pages/{page}/chunks text
             PUT files/upload/{upload_id}/pages/{page} {"chunk_hashes":["{hash}"],"chunk_sizes":[5]}
@@ -388,6 +394,10 @@ import Testing
                 values["user_id"] = try make("user_id", request, as: .administrator)
             } else if request.contains("{user_id}") {
                 values["user_id"] = try make("user_id", "GET me")
+            }
+            if request.contains("{rewind_id}"), values["rewind_id"] == nil {
+                let body = #"{"to":"\#((Date.now - 60).ISO8601Format())","by":"zoe"}"#
+                values["rewind_id"] = try make("rewind_id", "POST folders/{folder_id}/rewind \(body)")
             }
             if request.contains("{group_id}") {
                 let request = #"POST admin/groups {"name":"g\#(requestCount)"}"#
