@@ -1,5 +1,5 @@
 // The notifications page, with shares, comments, access requests and alerts. It is loaded on demand.
-// `host` is { api, showError, openItem(id), refreshUser }.
+// `host` is { api, showError, openItem(id), openRewind, refreshUser }.
 import { permissionPhrases } from "../sharing/access.js";
 import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
@@ -64,9 +64,26 @@ customElements.define(
                     ),
                     h("p.hint", {}, timeText(item.time)),
                     item.share_with && this.#actions(item),
+                    item.alert?.kind === "mass_change" && item.alert.item &&
+                        this.#rewindButton(item.alert),
                 ),
                 !item.is_read && h("span.badge", {}, "New"),
             );
+
+        // An old alert shows the changes first, because the account may have done real work since.
+        #rewindButton({ item, since, time, user, user_id }) {
+            const onclick = () =>
+                this.host.openRewind(item, `Undo changes by ${user ?? "guests"}`, {
+                    to: since,
+                    by: `user:${user_id ?? 0}`,
+                    dry_run: Date.now() - Date.parse(time) > 3_600_000,
+                });
+            return h(
+                "button.command.outlined",
+                { type: "button", onclick },
+                `Rewind to ${timeText(since)}`,
+            );
+        }
 
         #actions({ file_id, share_with: name }) {
             const share = async (permission) => {

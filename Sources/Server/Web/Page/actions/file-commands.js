@@ -14,6 +14,7 @@ import { h } from "../base/dom.js";
 import { countText, itemsText } from "../base/format.js";
 import { pickFolder } from "./folder-picker.js";
 import { placeKinds } from "../navigation/places.js";
+import { openRewind } from "../rewind/open-rewind.js";
 import { pickFiles } from "../uploads/collect-files.js";
 import { showError, showToast, undoLast } from "../base/toasts.js";
 import { api, downloadURL, scanRefusal, zipURL } from "../api/client.js";
@@ -234,6 +235,19 @@ export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
                     },
                 ),
         },
+        rewind: {
+            title: "Rewind…",
+            icon: "clock",
+            isEnabled: (items) =>
+                canWriteHere() && !state.guest && state.permission === "owner" &&
+                items.length <= 1 && items[0]?.type !== "file" &&
+                hasRoute("POST folders/{}/rewind"),
+            run: ([item]) =>
+                openRewind(
+                    item?.file_id ?? state.place.id,
+                    `Rewind “${item?.name ?? folderName()}”`,
+                ),
+        },
         newFolder: {
             title: "New folder",
             icon: "newFolder",
@@ -314,6 +328,7 @@ export const itemCommands = [
     "star",
     null,
     "details",
+    "rewind",
     null,
     "restore",
     "trash",
@@ -329,6 +344,7 @@ export const placeCommands = [
     "selectAll",
     "downloadAll",
     "details",
+    "rewind",
     null,
     "emptyTrash",
 ];
