@@ -16,7 +16,9 @@ private let editor: UInt64 = 8
         #expect(isPassed, "\(lines)")
     }
 
-    @Test func `swapped names and nested folders return, and a second rewind has nothing to do`() throws {
+    @Test func `swapped names and nested folders return, and a second rewind has nothing to do`()
+        throws
+    {
         var shard = try Shard(rewinding: Limits())
         let (one, two) = (try shard.put("one", 1), try shard.put("two", 2))
         let outer = try shard.folder("outer")
@@ -27,7 +29,10 @@ private let editor: UInt64 = 8
         try shard.put("two", 9)
         try shard.put("ransom", 9)
         let counts = try shard.rewind(to: past).rewinds[0].counts
-        #expect(counts == RewindCounts(restored: 0, reverted: 1, moved: 3, trashed: 1, skipped: 0, done: 5))
+        #expect(
+            counts
+                == RewindCounts(restored: 0, reverted: 1, moved: 3, trashed: 1, skipped: 0, done: 5)
+        )
         #expect(try shard.names() == ["one", "outer", "two"])
         #expect(try shard.names(in: outer) == ["inner"])
         #expect(try shard.names(in: WellKnownItem.trash) == ["ransom"])
@@ -51,7 +56,9 @@ private let editor: UInt64 = 8
         #expect(try shard.size("folder/inside") == 2)
     }
 
-    @Test(arguments: [true, false]) func `only the changes of one user or device are undone`(isByDevice: Bool) throws {
+    @Test(arguments: [true, false]) func `only the changes of one user or device are undone`(
+        isByDevice: Bool
+    ) throws {
         var shard = try Shard(rewinding: Limits())
         for name in ["theirs", "both", "mine"] { try shard.put(name, 1) }
         let past = shard.time
@@ -62,8 +69,12 @@ private let editor: UInt64 = 8
         shard.actor = Actor(user: Shard.owner)
         for name in ["both", "mine"] { try shard.put(name, 3) }
         try shard.put("work", 4, in: folder)
-        let target = RewindTarget(folder: root, time: past, user: isByDevice ? nil : editor, device: isByDevice ? 5 : nil)
-        #expect(try shard.step(.begin(BeginRewind(target: target, isConfirmed: true))).skipped == ["both": .changedByOthers, "new": .notEmpty])
+        let target = RewindTarget(
+            folder: root, time: past, user: isByDevice ? nil : editor, device: isByDevice ? 5 : nil)
+        #expect(
+            try shard.step(.begin(BeginRewind(target: target, isConfirmed: true))).skipped == [
+                "both": .changedByOthers, "new": .notEmpty,
+            ])
         #expect(try ["theirs", "both", "mine", "new/work"].map(shard.size) == [2, 3, 3, 4])
     }
 
@@ -78,14 +89,20 @@ private let editor: UInt64 = 8
         #expect(preview.rewinds[0].phase == .ready && preview.items.count == 4)
         for name in ["edited", "late"] { try shard.put(name, 3) }
         try shard.put("work", 4, in: folder)
-        let lock = LockItem(item: .item(files[1]), token: FixedBytes { _ in 1 }, isShared: false, isDeep: false, duration: day)
+        let lock = LockItem(
+            item: .item(files[1]), token: FixedBytes { _ in 1 }, isShared: false, isDeep: false,
+            duration: day)
         _ = try shard.done(.lock(lock))
         try shard.put("renamed", 5)
         let result = try shard.step(.confirm(preview.reference))
-        #expect(result.items.map(\.row.skipped) == [
-            .changedMeanwhile, .locked, .nameTaken, .changedMeanwhile, .notEmpty, .changedMeanwhile, .changedMeanwhile,
-        ])
-        #expect(try ["edited", "locked", "late", "new/work", "renamed", "renamed (1)"].map(shard.size) == [3, 9, 3, 4, 5, 1])
+        #expect(
+            result.items.map(\.row.skipped) == [
+                .changedMeanwhile, .locked, .nameTaken, .changedMeanwhile, .notEmpty,
+                .changedMeanwhile, .changedMeanwhile,
+            ])
+        #expect(
+            try ["edited", "locked", "late", "new/work", "renamed", "renamed (1)"].map(shard.size)
+                == [3, 9, 3, 4, 5, 1])
     }
 
     @Test func `items that were moved in go back, and never to the trash`() throws {
@@ -93,7 +110,9 @@ private let editor: UInt64 = 8
         let (folder, gone) = (try shard.folder("folder"), try shard.folder("gone"))
         let (guest, orphan) = (try shard.put("guest", 1), try shard.put("orphan", 1, in: gone))
         let past = shard.time
-        _ = try shard.done(.move(guest, to: folder), .move(orphan, to: folder), .trash(TrashItem(item: .item(gone))))
+        _ = try shard.done(
+            .move(guest, to: folder), .move(orphan, to: folder),
+            .trash(TrashItem(item: .item(gone))))
         try shard.put("guest", 2, in: folder)
         #expect(try shard.rewind(folder, to: past).skipped == ["orphan": .folderGone])
         #expect(try ["guest", "folder/orphan"].map(shard.size) == [2, 1])
@@ -121,12 +140,16 @@ private let editor: UInt64 = 8
                 #expect(try shard.refusal(of: step) == code)
             }
             for number in [nil, reference.number] {
-                #expect(try shard.ask(.rewinds(RewindsQuery(folder: root, number: number))) == .refused(DriveError(code: code, item: root)))
+                #expect(
+                    try shard.ask(.rewinds(RewindsQuery(folder: root, number: number)))
+                        == .refused(DriveError(code: code, item: root)))
             }
         }
         shard.actor.user = Shard.owner
         _ = try shard.step(.confirm(reference))
-        guard case .audit(let trail) = try shard.ask(.audit(DriveAuditQuery(countMax: 9))) else { throw DriveError(code: .malformed) }
+        guard case .audit(let trail) = try shard.ask(.audit(DriveAuditQuery(countMax: 9))) else {
+            throw DriveError(code: .malformed)
+        }
         #expect(trail.items.map(\.row.kind) == [.rewound, .granted])
     }
 
@@ -146,7 +169,8 @@ private let editor: UInt64 = 8
         #expect(try shard.problems().isEmpty)
     }
 
-    @Test func `the feed keeps the rewind time up to its limit, and is trimmed in batches`() throws {
+    @Test func `the feed keeps the rewind time up to its limit, and is trimmed in batches`() throws
+    {
         var limits = Limits()
         (limits.changeCountMax, limits.rewind.changeCountMax, limits.raisedChangeCount) = (4, 20, 2)
         var shard = try Shard(rewinding: limits)
@@ -162,7 +186,9 @@ private let editor: UInt64 = 8
         #expect(try shard.row().map { $0.changeNext - $0.changeFirst } == 18)
     }
 
-    @Test func `changes from before the upgrade can't be rewound, and answers hide former names`() throws {
+    @Test func `changes from before the upgrade can't be rewound, and answers hide former names`()
+        throws
+    {
         var shard = try Shard()
         let file = try shard.put("secret", 1)
         let past = shard.time
@@ -174,7 +200,9 @@ private let editor: UInt64 = 8
         #expect(try shard.rewind(to: past).items.map(\.path) == ["secret"])
     }
 
-    @Test func `an alert counts each existing item once, and offers the time before the attack`() throws {
+    @Test func `an alert counts each existing item once, and offers the time before the attack`()
+        throws
+    {
         var limits = Limits()
         limits.rewind.alertCount = 3
         var shard = try Shard(rewinding: limits)
@@ -203,19 +231,28 @@ extension Shard {
         try self.init(limits: limits)
         _ = try apply(.setRetention(SetRetention(drive: Self.drive, time: 7 * day)))
         let principal = Principal(kind: .user, number: editor)
-        _ = try done(.grantAccess(GrantAccess(item: .item(root), principal: principal, role: .editor)))
+        _ = try done(
+            .grantAccess(GrantAccess(item: .item(root), principal: principal, role: .editor)))
     }
 
     @discardableResult
-    fileprivate mutating func put(_ name: String, _ size: Int, in folder: UInt64 = root) throws -> UInt64 {
+    fileprivate mutating func put(_ name: String, _ size: Int, in folder: UInt64 = root) throws
+        -> UInt64
+    {
         let content = Content(source: .small(SmallContent(data: Array(repeating: 1, count: size))))
-        return try done(.write(WriteFile(item: .item(folder), name: name, content: content))).item ?? 0
+        return try done(.write(WriteFile(item: .item(folder), name: name, content: content))).item
+            ?? 0
     }
 
     fileprivate func size(_ path: String) throws -> UInt64? { try info(path)?.entry.byteCount }
 
-    fileprivate mutating func rewind(_ folder: UInt64 = root, to time: UInt64, isConfirmed: Bool = true) throws -> RewindsAnswer {
-        try step(.begin(BeginRewind(target: RewindTarget(folder: folder, time: time), isConfirmed: isConfirmed)))
+    fileprivate mutating func rewind(
+        _ folder: UInt64 = root, to time: UInt64, isConfirmed: Bool = true
+    ) throws -> RewindsAnswer {
+        try step(
+            .begin(
+                BeginRewind(
+                    target: RewindTarget(folder: folder, time: time), isConfirmed: isConfirmed)))
     }
 
     fileprivate mutating func step(_ step: RewindChangeStep) throws -> RewindsAnswer {
@@ -223,7 +260,9 @@ extension Shard {
         try sweep()
         #expect(try problems() == [])
         let query = RewindsQuery(folder: rewind.target.folder, number: rewind.number, countMax: 99)
-        guard case .rewinds(let answer) = try ask(.rewinds(query)) else { throw DriveError(code: .noRewind) }
+        guard case .rewinds(let answer) = try ask(.rewinds(query)) else {
+            throw DriveError(code: .noRewind)
+        }
         return answer
     }
 
@@ -235,7 +274,8 @@ extension Shard {
         let user = actor.user
         defer { actor.user = user }
         actor.user = Self.owner
-        guard case .notices(let page) = try ask(.notices(NoticesQuery(after: 0, countMax: 9))) else { return [] }
+        guard case .notices(let page) = try ask(.notices(NoticesQuery(after: 0, countMax: 9)))
+        else { return [] }
         return page.notices.compactMap(\.row.alert)
     }
 }

@@ -397,7 +397,8 @@ import Testing
             }
             if request.contains("{rewind_id}"), values["rewind_id"] == nil {
                 let body = #"{"to":"\#((Date.now - 60).ISO8601Format())","by":"zoe"}"#
-                values["rewind_id"] = try make("rewind_id", "POST folders/{folder_id}/rewind \(body)")
+                values["rewind_id"] = try make(
+                    "rewind_id", "POST folders/{folder_id}/rewind \(body)")
             }
             if request.contains("{group_id}") {
                 let request = #"POST admin/groups {"name":"g\#(requestCount)"}"#

@@ -13,15 +13,20 @@ extension RewindSimulation {
     func rewindAndCheck() throws {
         let (past, before, requested) = (draws.pick(history), model, time)
         let folder = draws.chance(30) ? WellKnownItem.root : draws.pick(model.folders)
-        let target = RewindTarget(folder: folder, time: past.time, user: draws.chance(20) ? Self.editor : nil)
+        let target = RewindTarget(
+            folder: folder, time: past.time, user: draws.chance(20) ? Self.editor : nil)
         let isDisturbed = draws.chance(20)
         let skipped = try rewind(target, isDisturbed: isDisturbed)
         let (written, after) = (model, try observe())
         let (wasLive, isLive) = (before.live, after.live)
         for (number, change) in lastChanges.sorted(by: { $0.key < $1.key }) {
-            let isForeign = target.user != nil && change.user != target.user && change.time > past.time
+            let isForeign =
+                target.user != nil && change.user != target.user && change.time > past.time
             guard change.time > requested || isForeign && wasLive[number] != nil else { continue }
-            try require(isLive[number] != nil && isLive[number]?.content == written.items[number]?.content, "rewinds") {
+            try require(
+                isLive[number] != nil && isLive[number]?.content == written.items[number]?.content,
+                "rewinds"
+            ) {
                 "the change of \(number) at \(change.time) is lost"
             }
         }
@@ -30,7 +35,8 @@ extension RewindSimulation {
         }
         model = after
         guard draws.chance(30) else { return }
-        _ = try rewind(RewindTarget(folder: WellKnownItem.root, time: requested), isDisturbed: false)
+        _ = try rewind(
+            RewindTarget(folder: WellKnownItem.root, time: requested), isDisturbed: false)
         model = try observe()
         try requireEqual(model.live, wasLive, "after undoing a rewind")
     }
@@ -40,19 +46,25 @@ extension RewindSimulation {
     ) throws {
         let expected = past.items(below: folder)
         let unrelated = before.live.filter { number, _ in
-            expected[number] == nil && !before.ancestors(of: number).contains { $0 == folder || expected[$0] != nil }
+            expected[number] == nil
+                && !before.ancestors(of: number).contains { $0 == folder || expected[$0] != nil }
         }
         try requireEqual(after.live.filter { unrelated[$0.key] != nil }, unrelated, "outside")
         guard !before.ancestors(of: folder).contains(where: { expected[$0] != nil }) else { return }
-        try require(skipped.isEmpty || folder != WellKnownItem.root, "rewinds") { "skips \(skipped.sorted())" }
+        try require(skipped.isEmpty || folder != WellKnownItem.root, "rewinds") {
+            "skips \(skipped.sorted())"
+        }
         let found = after.items(below: folder).filter { number, _ in
-            expected[number] != nil || skipped.isDisjoint(with: [number] + after.ancestors(of: number))
+            expected[number] != nil
+                || skipped.isDisjoint(with: [number] + after.ancestors(of: number))
         }
         try requireEqual(found, expected, "after a rewind")
         counts["folders that equal their past", default: 0] += 1
     }
 
-    func requireEqual(_ found: [UInt64: TreeModel.Item], _ expected: [UInt64: TreeModel.Item], _ when: String) throws {
+    func requireEqual(
+        _ found: [UInt64: TreeModel.Item], _ expected: [UInt64: TreeModel.Item], _ when: String
+    ) throws {
         for number in Set(found.keys).union(expected.keys).sorted() {
             try require(found[number] == expected[number], "rewinds") {
                 "\(when), \(number) is \(found[number] as Any), and not \(expected[number] as Any)"

@@ -34,7 +34,9 @@ package final class RewindSimulation {
             failedCount += 1
             print("seed \(seed): \(flaw)")
         }
-        for (event, count) in counts.sorted(by: { $0.key < $1.key }) { print("  \(event): \(count)") }
+        for (event, count) in counts.sorted(by: { $0.key < $1.key }) {
+            print("  \(event): \(count)")
+        }
         print("\(seeds.count) seeds, \(failedCount) failed")
         return failedCount == 0
     }
@@ -50,7 +52,8 @@ package final class RewindSimulation {
         limits.rewind.batchCount = draws.pick([2, 5, 1_000])
         limits.rewind.alertCount = 10
         (self.draws, self.limits) = (draws, limits)
-        shard = SimulatedShard(1, Drive(limits: limits), AncestorCacheBudget(byteCountMax: 1 << 20), seed: seed)
+        shard = SimulatedShard(
+            1, Drive(limits: limits), AncestorCacheBudget(byteCountMax: 1 << 20), seed: seed)
     }
 
     private func run() throws {
@@ -59,7 +62,9 @@ package final class RewindSimulation {
         create.rewindTime = 7 * limits.rewind.keptTime
         _ = try apply(.createDrive(create))
         let editor = Principal(kind: .user, number: Self.editor)
-        _ = try apply(.grantAccess(GrantAccess(item: .item(WellKnownItem.root), principal: editor, role: .editor)))
+        _ = try apply(
+            .grantAccess(
+                GrantAccess(item: .item(WellKnownItem.root), principal: editor, role: .editor)))
         for _ in 0..<20 { try change(kind: 0) }
         for _ in 0..<5 {
             for _ in 0..<draws.pick([5, 15, 40]) {
@@ -95,7 +100,8 @@ package final class RewindSimulation {
         let number = candidates.isEmpty ? 0 : draws.pick(candidates.keys.sorted())
         let data = draws.bytes(2)
         let content = Content(source: .small(SmallContent(data: data)))
-        let new = TreeModel.Item(parent: folder, name: name, content: draws.pick([nil, nil, [], data]), modified: time)
+        let new = TreeModel.Item(
+            parent: folder, name: name, content: draws.pick([nil, nil, [], data]), modified: time)
         var item = model.items[number] ?? new
         let action: DriveOperationAction
         switch kind {
@@ -110,7 +116,9 @@ package final class RewindSimulation {
             action = .write(WriteFile(item: .item(number), content: content, modified: time))
         case 4...7:
             if kind > 4 { item.parent = folder }
-            action = .move(MoveItem(item: .item(number), parent: .item(item.parent), name: name, onClash: .refuse))
+            action = .move(
+                MoveItem(
+                    item: .item(number), parent: .item(item.parent), name: name, onClash: .refuse))
         case 8:
             (item.mode, item.modified) = (UInt32(draws.below(0o777)), time)
             action = .setDetails(SetDetails(item: .item(number), modified: time, mode: item.mode))
@@ -141,7 +149,8 @@ package final class RewindSimulation {
 
     func apply(_ action: DriveOperationAction, as user: UInt64 = owner) throws -> DriveResult? {
         let transaction = DriveTransaction(
-            drive: Self.drive, actor: Actor(user: user), operations: [DriveOperation(action: action)])
+            drive: Self.drive, actor: Actor(user: user),
+            operations: [DriveOperation(action: action)])
         return try apply(.transaction(transaction)).results.first
     }
 
@@ -151,7 +160,8 @@ package final class RewindSimulation {
     }
 
     func ask(_ question: DriveQueryQuestion) throws -> DriveQueryAnswerAnswer? {
-        let query = DriveQuery(drive: Self.drive, actor: Actor(user: Self.owner), time: time, question: question)
+        let query = DriveQuery(
+            drive: Self.drive, actor: Actor(user: Self.owner), time: time, question: question)
         guard case .drive(let answer) = try shard.ask(.drive(query)) else { return nil }
         return answer.answer
     }
@@ -161,14 +171,18 @@ package final class RewindSimulation {
         var found = TreeModel(items: model.items(below: 0))
         var folders = [WellKnownItem.root, WellKnownItem.trash]
         while let folder = folders.popLast() {
-            let query = ListQuery(folder: folder, order: .name, isDescending: false, countMax: 1_000)
+            let query = ListQuery(
+                folder: folder, order: .name, isDescending: false, countMax: 1_000)
             guard case .list(let page) = try ask(.list(query)) else { continue }
             for info in page.items {
                 let entry = info.entry
-                var item = TreeModel.Item(parent: folder, name: info.name, modified: entry.modified, mode: entry.mode)
+                var item = TreeModel.Item(
+                    parent: folder, name: info.name, modified: entry.modified, mode: entry.mode)
                 if entry.kind == .folder {
                     folders.append(entry.item)
-                } else if case .manifest(let file) = try ask(.manifest(ManifestQuery(item: entry.item, page: 0))) {
+                } else if case .manifest(let file) = try ask(
+                    .manifest(ManifestQuery(item: entry.item, page: 0)))
+                {
                     item.content = file.data ?? []
                 }
                 found.items[entry.item] = item

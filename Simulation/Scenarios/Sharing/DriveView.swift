@@ -181,7 +181,7 @@ struct DriveView {
             case .policySet, .policyReset: .policyChanged
             case .takeout: .takeout
             case .deleted: .deleted
-        case .rewound: .rewound
+            case .rewound: .rewound
             case .versionDeleted: .versionDeleted
             case .devicePut: .deviceAdded
             case .deviceRemoved: .deviceRemoved

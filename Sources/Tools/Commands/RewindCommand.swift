@@ -11,7 +11,8 @@ struct RewindCommand {
         optional: "to", .time, help: "The time to go back to, such as 2h or 2027-01-31T14:02.",
         reach: .flag)
     private static let author = Key(
-        optional: "by", .string, help: "Undo only the changes of this user or device.", reach: .flag)
+        optional: "by", .string, help: "Undo only the changes of this user or device.", reach: .flag
+    )
     private static let cancel = Key(flag: "cancel", help: "Stop the folder's running rewinds.")
 
     static let command = Command(
@@ -46,7 +47,9 @@ struct RewindCommand {
     }
 
     private func run() async throws {
-        guard let time = settings[Self.time]?.past(from: SystemClock.shared.wallTime()) else { return try showHistory() }
+        guard let time = settings[Self.time]?.past(from: SystemClock.shared.wallTime()) else {
+            return try showHistory()
+        }
         let request = API.RewindFolder {
             ($0.folder, $0.time, $0.author) = (folder, time, settings[Self.author])
             $0.isDryRun = true

@@ -24,7 +24,8 @@ extension API {
             .required("rewind_id", \.id),
             .required(
                 "state", \.state,
-                "A dry run stops at `ready`. `failed` means that the history has expired meanwhile."),
+                "A dry run stops at `ready`. `failed` means that the history has expired meanwhile."
+            ),
             .required("to", \.time), .required("created_at", \.created),
             .nullable("undo_to", \.undoTime, "Rewinding to this time undoes the rewind."),
             .required("restored", \.restored, "Deleted items that come back."),
@@ -105,7 +106,8 @@ extension API {
     package struct GetRewind: APIOperation {
         package typealias Output = Rewind
         package static let definition = OperationDefinition(
-            .get, "folders/{folder_id}/rewind/{rewind_id}", "Show a rewind's progress.", access: .read)
+            .get, "folders/{folder_id}/rewind/{rewind_id}", "Show a rewind's progress.",
+            access: .read)
 
         package var folder = ""
         package var rewind = ""
@@ -119,7 +121,8 @@ extension API {
     package struct ConfirmRewind: APIOperation {
         package typealias Output = Rewind
         package static let definition = OperationDefinition(
-            .post, "folders/{folder_id}/rewind/{rewind_id}/confirm", "Carry out the plan of a dry run.", access: .write)
+            .post, "folders/{folder_id}/rewind/{rewind_id}/confirm",
+            "Carry out the plan of a dry run.", access: .write)
 
         package var folder = ""
         package var rewind = ""
@@ -133,7 +136,8 @@ extension API {
     package struct CancelRewind: APIOperation {
         package typealias Output = Rewind
         package static let definition = OperationDefinition(
-            .post, "folders/{folder_id}/rewind/{rewind_id}/cancel", "Stop a rewind. The changes that it has made stay.", access: .write)
+            .post, "folders/{folder_id}/rewind/{rewind_id}/cancel",
+            "Stop a rewind. The changes that it has made stay.", access: .write)
 
         package var folder = ""
         package var rewind = ""

@@ -41,7 +41,3 @@ extension Drive {
         return answer
     }
 }
-
-extension ChangeKind {
-    fileprivate var isRewindable: Bool { self != .access && self != .commented && self != .details }
-}

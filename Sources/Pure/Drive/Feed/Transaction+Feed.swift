@@ -33,7 +33,7 @@ extension Transaction {
                 kind: kind, item: number, parent: item.parent, name: item.name, time: time,
                 user: actor.user, device: actor.device, parentBefore: parentBefore,
                 version: version, principal: principal, ancestorsBefore: above,
- before: noteHistory(of: kind, number, sequence: sequence)),
+                before: noteHistory(of: kind, number, sequence: sequence)),
             at: keys.change(sequence), isNew: true)
         return sequence
     }
@@ -52,7 +52,8 @@ extension Transaction {
             }
             drive.changeRaised = drive.changeNext - 1
         }
-        while drive.changeNext - drive.changeFirst > limits.changeCountMax, try !keepsOldestChange() {
+        while drive.changeNext - drive.changeFirst > limits.changeCountMax, try !keepsOldestChange()
+        {
             try trimOldestChange()
         }
     }

@@ -1,3 +1,4 @@
+internal import KeyValue
 internal import Schema
 
 // Carrying out the actions of a rewind.

@@ -1,3 +1,4 @@
+internal import KeyValue
 internal import Schema
 
 // Deciding what a rewind does with each changed item.
@@ -58,7 +59,9 @@ extension Rewinder {
     private func wouldRemainInside(_ number: UInt64) throws(Failure) -> Bool {
         var next = number
         for _ in 0...rows.limits.depthMax {
-            guard let parent = try rows.itemOrRetained(next)?.item.parent, parent != 0 else { break }
+            guard let parent = try rows.itemOrRetained(next)?.item.parent, parent != 0 else {
+                break
+            }
             next = parent
             let origin = try origin(ofFolder: parent)
             if origin != .absent { return origin == .inside }

@@ -183,7 +183,8 @@ extension RewindAction {
 }
 
 extension RewindCounts {
-    static let zero = RewindCounts(restored: 0, reverted: 0, moved: 0, trashed: 0, skipped: 0, done: 0)
+    static let zero = RewindCounts(
+        restored: 0, reverted: 0, moved: 0, trashed: 0, skipped: 0, done: 0)
 
     mutating func add(_ count: Int64, for row: RewindItemRow) {
         guard let action = row.action else { return }

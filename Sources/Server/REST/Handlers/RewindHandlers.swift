@@ -10,14 +10,17 @@ extension RESTService {
         Route(cancelRewind), Route(listRewindItems),
     ]
 
-    private func rewindFolder(_ input: API.RewindFolder, _ call: APICall) async throws -> API.Rewind {
+    private func rewindFolder(_ input: API.RewindFolder, _ call: APICall) async throws -> API.Rewind
+    {
         try await API.Rewind(
             files.rewind(
                 call.item(input.folder), to: input.time, by: input.author,
                 isPreview: input.isDryRun, for: call.caller))
     }
 
-    private func getRewindHistory(_ input: API.GetRewindHistory, _ call: APICall) async throws -> API.RewindHistory {
+    private func getRewindHistory(_ input: API.GetRewindHistory, _ call: APICall) async throws
+        -> API.RewindHistory
+    {
         let found = try await files.rewinds(of: call.item(input.folder), for: call.caller)
         return API.RewindHistory {
             $0.earliest = found.earliest
@@ -27,20 +30,28 @@ extension RESTService {
 
     private func getRewind(_ input: API.GetRewind, _ call: APICall) async throws -> API.Rewind {
         try await API.Rewind(
-            files.rewindStatus(Self.rewind(input.rewind), of: call.item(input.folder), for: call.caller))
+            files.rewindStatus(
+                Self.rewind(input.rewind), of: call.item(input.folder), for: call.caller))
     }
 
-    private func confirmRewind(_ input: API.ConfirmRewind, _ call: APICall) async throws -> API.Rewind {
+    private func confirmRewind(_ input: API.ConfirmRewind, _ call: APICall) async throws
+        -> API.Rewind
+    {
         try await API.Rewind(
-            files.confirmRewind(Self.rewind(input.rewind), of: call.item(input.folder), for: call.caller))
+            files.confirmRewind(
+                Self.rewind(input.rewind), of: call.item(input.folder), for: call.caller))
     }
 
-    private func cancelRewind(_ input: API.CancelRewind, _ call: APICall) async throws -> API.Rewind {
+    private func cancelRewind(_ input: API.CancelRewind, _ call: APICall) async throws -> API.Rewind
+    {
         try await API.Rewind(
-            files.cancelRewind(Self.rewind(input.rewind), of: call.item(input.folder), for: call.caller))
+            files.cancelRewind(
+                Self.rewind(input.rewind), of: call.item(input.folder), for: call.caller))
     }
 
-    private func listRewindItems(_ input: API.ListRewindItems, _ call: APICall) async throws -> API.ResultPage<API.RewindItem> {
+    private func listRewindItems(_ input: API.ListRewindItems, _ call: APICall) async throws
+        -> API.ResultPage<API.RewindItem>
+    {
         let page = try await files.rewoundItems(
             Self.rewind(input.rewind), of: call.item(input.folder), onlySkipped: input.onlySkipped,
             PageRequest(input.paging), for: call.caller)
@@ -61,12 +72,12 @@ extension API.Rewind {
         id = "\(rewind.id)"
         state =
             switch rewind.state {
-case .planning: .planning
-case .ready: .ready
-case .running: .running
-case .done: .done
-case .cancelled: .cancelled
-case .failed: .failed
+            case .planning: .planning
+            case .ready: .ready
+            case .running: .running
+            case .done: .done
+            case .cancelled: .cancelled
+            case .failed: .failed
             }
         (time, created, undoTime) = (rewind.time, rewind.created, rewind.undoTime)
         (restored, reverted) = (rewind.restoredCount, rewind.revertedCount)
@@ -81,11 +92,11 @@ extension API.RewindItem {
         (id, path) = ("\(item.id)", item.path)
         action =
             switch item.action {
-case .restore: .restore
-case .revert: .revert
-case .move: .move
-case .moveOut: .moveOut
-case .trash: .trash
+            case .restore: .restore
+            case .revert: .revert
+            case .move: .move
+            case .moveOut: .moveOut
+            case .trash: .trash
             }
         (skipped, message) = (item.skipReason?.code, item.skipReason?.message)
     }

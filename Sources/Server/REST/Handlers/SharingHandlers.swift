@@ -237,7 +237,7 @@ extension API.AuditEvent {
             case .policyChanged: .policyChanged
             case .takeout: .takeout
             case .deleted: .deleted
-        case .rewound: .rewound
+            case .rewound: .rewound
             case .versionDeleted: .versionDeleted
             case .deviceAdded: .deviceAdded
             case .deviceRemoved: .deviceRemoved

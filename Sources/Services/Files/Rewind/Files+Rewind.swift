@@ -83,7 +83,9 @@ extension Files {
         _ question: RewindsQuery, _ folder: ItemID, _ caller: Caller
     ) async throws -> RewindsAnswer {
         try await authenticator.requireFormatVersion(FormatVersion.teams)
-        guard case .rewinds(let answer) = try await query(.rewinds(question), in: folder.drive, caller)
+        guard
+            case .rewinds(let answer) = try await query(
+                .rewinds(question), in: folder.drive, caller)
         else { throw ServiceError.unexpectedAnswer }
         return answer
     }
@@ -104,7 +106,8 @@ extension Files {
         let devices = try await deviceRows(of: caller.account).filter { $0.row.name == author }
         guard let device = devices.first else {
             throw ServiceError(
-                .notFound, "no_account", "there is no user or device named \(author); check the name")
+                .notFound, "no_account",
+                "there is no user or device named \(author); check the name")
         }
         guard devices.count == 1 else {
             let ids = devices.prefix(10).map { "device:" + String($0.device, radix: 16) }
