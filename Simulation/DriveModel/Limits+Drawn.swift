@@ -15,6 +15,8 @@ extension Limits {
         limits.copiedCountMax = 8
         limits.unorderedCountMax = 4
         limits.changeCountMax = 30
+        // The model's feed has a fixed length. `RewindSimulation` covers longer feeds and alerts.
+        (limits.rewind.changeCountMax, limits.rewind.alertCount) = (0, .max)
         limits.uploadCountMax = 3
         limits.uploadTime = 5 * second
         limits.reservationTime = 2 * second

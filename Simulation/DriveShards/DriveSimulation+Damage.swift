@@ -8,13 +8,13 @@ internal import Schema
 extension DriveSimulation {
     /// The tables whose rows no other row accounts for, so that their loss can't be noticed.
     private static let unaccountedTables: [DriveKeys.Table] = [
-        .kept, .device, .outgoing, .incoming, .early, .checksum, .pauses,
+        .kept, .device, .outgoing, .incoming, .early, .checksum, .pauses, .recentChanges,
     ]
 
     /// The tables that are empty at the end of this simulation.
     private static let unusedTables: [DriveKeys.Table] = [
         .job, .queuedJob, .vectors, .editing, .edit, .retained, .retainedOrder, .retainedChild,
-        .erasure,
+        .erasure, .rewind, .rewindItem, .keptFolder,
     ]
 
     /// Damages a copy of the rows. Queries may fail on it, but they must not trap.

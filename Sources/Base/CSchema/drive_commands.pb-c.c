@@ -2243,7 +2243,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[56] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[57] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2907,6 +2907,18 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    540,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, rewind),
+    &cairn__rewind_change__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     580,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2918,7 +2930,7 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[18 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[19 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
@@ -2937,18 +2949,19 @@ static const ProtobufCIntRange cairn__drive_operation__number_ranges[18 + 1] =
   { 410, 49 },
   { 500, 50 },
   { 520, 51 },
-  { 580, 55 },
-  { 0, 56 }
+  { 540, 55 },
+  { 580, 56 },
+  { 0, 57 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  56,
+  57,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  18,  cairn__drive_operation__number_ranges,
+  19,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -7147,7 +7160,7 @@ const ProtobufCMessageDescriptor cairn__drive_answer__descriptor =
   (ProtobufCMessageInit) cairn__drive_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[14] =
+static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[15] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -7317,8 +7330,20 @@ static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[14]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    540,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveResult, rewind),
+    &cairn__rewind_row__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_result__number_ranges[6 + 1] =
+static const ProtobufCIntRange cairn__drive_result__number_ranges[7 + 1] =
 {
   { 1, 0 },
   { 15, 8 },
@@ -7326,17 +7351,18 @@ static const ProtobufCIntRange cairn__drive_result__number_ranges[6 + 1] =
   { 220, 11 },
   { 300, 12 },
   { 310, 13 },
-  { 0, 14 }
+  { 540, 14 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor cairn__drive_result__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveResult),
-  14,
+  15,
   cairn__drive_result__field_descriptors,
   NULL, /* CODE_SIZE */
-  6,  cairn__drive_result__number_ranges,
+  7,  cairn__drive_result__number_ranges,
   (ProtobufCMessageInit) cairn__drive_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -7840,7 +7866,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[98] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[102] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -7933,6 +7959,10 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[9
   { NULL, NULL, 501 }, /* CODE_SIZE */
   { NULL, NULL, 502 }, /* CODE_SIZE */
   { NULL, NULL, 520 }, /* CODE_SIZE */
+  { NULL, NULL, 540 }, /* CODE_SIZE */
+  { NULL, NULL, 541 }, /* CODE_SIZE */
+  { NULL, NULL, 542 }, /* CODE_SIZE */
+  { NULL, NULL, 543 }, /* CODE_SIZE */
   { NULL, NULL, 560 }, /* CODE_SIZE */
   { NULL, NULL, 580 }, /* CODE_SIZE */
   { NULL, NULL, 581 }, /* CODE_SIZE */
@@ -7942,16 +7972,16 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[9
   { NULL, NULL, 585 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{70, 59},{80, 60},{110, 63},{130, 64},{200, 67},{220, 68},{300, 73},{310, 75},{320, 78},{330, 82},{400, 84},{460, 86},{500, 87},{520, 90},{560, 91},{580, 92},{0, 98}
+{1, 0},{60, 54},{70, 59},{80, 60},{110, 63},{130, 64},{200, 67},{220, 68},{300, 73},{310, 75},{320, 78},{330, 82},{400, 84},{460, 86},{500, 87},{520, 90},{540, 91},{560, 95},{580, 96},{0, 102}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  98,
+  102,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  18,
+  19,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

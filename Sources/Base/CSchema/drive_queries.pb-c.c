@@ -1474,7 +1474,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[46] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[47] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1994,6 +1994,18 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[46] 
   },
   {
     NULL, /* CODE_SIZE */
+    540,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, rewinds),
+    &cairn__rewinds_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     560,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2029,7 +2041,7 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[46] 
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[17 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[18 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
@@ -2045,24 +2057,25 @@ static const ProtobufCIntRange cairn__drive_query__number_ranges[17 + 1] =
   { 330, 36 },
   { 430, 38 },
   { 520, 42 },
-  { 560, 43 },
-  { 580, 44 },
-  { 640, 45 },
-  { 0, 46 }
+  { 540, 43 },
+  { 560, 44 },
+  { 580, 45 },
+  { 640, 46 },
+  { 0, 47 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  46,
+  47,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  17,  cairn__drive_query__number_ranges,
+  18,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[40] =
+static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[41] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2510,6 +2523,18 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
   },
   {
     NULL, /* CODE_SIZE */
+    540,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQueryAnswer, answer_case),
+    offsetof(Cairn__DriveQueryAnswer, rewinds),
+    &cairn__rewinds_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     560,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -2545,7 +2570,7 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[15 + 1] =
+static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[16 + 1] =
 {
   { 1, 0 },
   { 20, 15 },
@@ -2559,20 +2584,21 @@ static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[15 + 1] 
   { 331, 31 },
   { 430, 32 },
   { 520, 36 },
-  { 560, 37 },
-  { 580, 38 },
-  { 640, 39 },
-  { 0, 40 }
+  { 540, 37 },
+  { 560, 38 },
+  { 580, 39 },
+  { 640, 40 },
+  { 0, 41 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQueryAnswer),
-  40,
+  41,
   cairn__drive_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  15,  cairn__drive_query_answer__number_ranges,
+  16,  cairn__drive_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

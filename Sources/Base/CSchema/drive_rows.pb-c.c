@@ -301,7 +301,7 @@ void   cairn__notice_row__init
   static const Cairn__NoticeRow init_value = CAIRN__NOTICE_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[43] =
+static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[47] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -797,6 +797,54 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[43] =
   },
   {
     NULL, /* CODE_SIZE */
+    540,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRow, has_history_start),
+    offsetof(Cairn__DriveRow, history_start),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    541,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRow, has_change_time),
+    offsetof(Cairn__DriveRow, change_time),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    542,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRow, has_busy_since),
+    offsetof(Cairn__DriveRow, busy_since),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    543,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRow, has_rewind_due),
+    offsetof(Cairn__DriveRow, rewind_due),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     560,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -820,7 +868,7 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[43] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_row__number_ranges[14 + 1] =
+static const ProtobufCIntRange cairn__drive_row__number_ranges[15 + 1] =
 {
   { 1, 0 },
   { 20, 14 },
@@ -834,19 +882,20 @@ static const ProtobufCIntRange cairn__drive_row__number_ranges[14 + 1] =
   { 410, 36 },
   { 500, 37 },
   { 520, 38 },
-  { 560, 41 },
-  { 620, 42 },
-  { 0, 43 }
+  { 540, 41 },
+  { 560, 45 },
+  { 620, 46 },
+  { 0, 47 }
 };
 const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRow),
-  43,
+  47,
   cairn__drive_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  14,  cairn__drive_row__number_ranges,
+  15,  cairn__drive_row__number_ranges,
   (ProtobufCMessageInit) cairn__drive_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2309,7 +2358,7 @@ const ProtobufCMessageDescriptor cairn__property__descriptor =
   (ProtobufCMessageInit) cairn__property__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__change_row__field_descriptors[11] =
+static const ProtobufCFieldDescriptor cairn__change_row__field_descriptors[12] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2443,22 +2492,35 @@ static const ProtobufCFieldDescriptor cairn__change_row__field_descriptors[11] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    540,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ChangeRow, before),
+    &cairn__item_state__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__change_row__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__change_row__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 200, 10 },
-  { 0, 11 }
+  { 540, 11 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor cairn__change_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ChangeRow),
-  11,
+  12,
   cairn__change_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__change_row__number_ranges,
+  3,  cairn__change_row__number_ranges,
   (ProtobufCMessageInit) cairn__change_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -5416,7 +5478,7 @@ const ProtobufCEnumDescriptor cairn__slot_state__descriptor =
   cairn__slot_state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_audit_kind__enum_values_by_number[13] =
+static const ProtobufCEnumValue cairn__drive_audit_kind__enum_values_by_number[14] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -5431,18 +5493,19 @@ static const ProtobufCEnumValue cairn__drive_audit_kind__enum_values_by_number[1
   { NULL, NULL, 521 }, /* CODE_SIZE */
   { NULL, NULL, 522 }, /* CODE_SIZE */
   { NULL, NULL, 523 }, /* CODE_SIZE */
+  { NULL, NULL, 540 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_audit_kind__value_ranges[] = {
-{1, 0},{520, 9},{0, 13}
+{1, 0},{520, 9},{540, 13},{0, 14}
 };
 const ProtobufCEnumDescriptor cairn__drive_audit_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  13,
+  14,
   cairn__drive_audit_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  2,
+  3,
   cairn__drive_audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

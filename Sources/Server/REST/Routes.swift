@@ -2,7 +2,8 @@ extension RESTService {
     static let router = Router(
         [
             sessionRoutes, singleSignOnRoutes, passkeyRoutes,
-            serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes, rewindRoutes,
+            serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
+            rewindRoutes,
             adviceRoutes, usageRoutes, commentRoutes, transferRoutes, uploadRoutes, downloadRoutes,
             sharingRoutes, policyRoutes, auditRoutes, takeoutRoutes, teamRoutes, feedRoutes,
             editingRoutes,

@@ -19,6 +19,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "drive_rows.pb-c.h"
 #include "policies.pb-c.h"
 #include "retention.pb-c.h"
+#include "rewind.pb-c.h"
 #include "scan.pb-c.h"
 
 typedef struct Cairn__DriveCommand Cairn__DriveCommand;
@@ -209,6 +210,10 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_VERSION = 32,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_VERSION_CURRENT = 33,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_KEPT = 34,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_REWIND = 540,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_REWIND_TOO_FAR = 541,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_REWIND_IN_FUTURE = 542,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_TOO_MANY_REWINDS = 543,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NOT_IN_TRASH = 35,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_ON_HOLD = 560,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_FILE_TOO_LARGE = 36,
@@ -856,6 +861,7 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_EDITING = 580,
   CAIRN__DRIVE_OPERATION__ACTION_RESTORE_VERSION = 11,
   CAIRN__DRIVE_OPERATION__ACTION_KEEP_VERSION = 12,
+  CAIRN__DRIVE_OPERATION__ACTION_REWIND = 540,
   CAIRN__DRIVE_OPERATION__ACTION_DELETE_VERSION = 13,
   CAIRN__DRIVE_OPERATION__ACTION_TRASH = 14,
   CAIRN__DRIVE_OPERATION__ACTION_PUT_FOLDER_MARKER = 330,
@@ -928,6 +934,7 @@ struct  Cairn__DriveOperation
     Cairn__EditingChange *editing;
     Cairn__RestoreVersion *restore_version;
     Cairn__KeepVersion *keep_version;
+    Cairn__RewindChange *rewind;
     Cairn__DeleteVersion *delete_version;
     Cairn__TrashItem *trash;
     Cairn__PutFolderMarker *put_folder_marker;
@@ -2528,6 +2535,7 @@ struct  Cairn__DriveResult
   protobuf_c_boolean has_outcome;
   ProtobufCBinaryData outcome;
   Cairn__WrittenFile *written;
+  Cairn__RewindRow *rewind;
   /*
    * Why this operation was refused, in a transaction whose operations fail independently.
    */
@@ -2539,7 +2547,7 @@ struct  Cairn__DriveResult
 };
 #define CAIRN__DRIVE_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_result__descriptor) \
-    , 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, NULL, NULL, NULL }
+    , 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, NULL, NULL, NULL, NULL }
 
 
 /*

@@ -21,6 +21,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "drive_rows.pb-c.h"
 #include "policies.pb-c.h"
 #include "retention.pb-c.h"
+#include "rewind.pb-c.h"
 
 typedef struct Cairn__ShardQuery Cairn__ShardQuery;
 typedef struct Cairn__ShardQueryAnswer Cairn__ShardQueryAnswer;
@@ -440,6 +441,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_AUDIENCE = 640,
   CAIRN__DRIVE_QUERY__QUESTION_DRIVE_STAT = 7,
   CAIRN__DRIVE_QUERY__QUESTION_VERSIONS = 8,
+  CAIRN__DRIVE_QUERY__QUESTION_REWINDS = 540,
   CAIRN__DRIVE_QUERY__QUESTION_VECTORS = 75,
   CAIRN__DRIVE_QUERY__QUESTION_EDITS = 580,
   CAIRN__DRIVE_QUERY__QUESTION_MANIFEST = 9,
@@ -501,6 +503,7 @@ struct  Cairn__DriveQuery
     Cairn__AudienceQuery *audience;
     Cairn__DriveStatQuery *drive_stat;
     Cairn__VersionsQuery *versions;
+    Cairn__RewindsQuery *rewinds;
     Cairn__VectorsQuery *vectors;
     Cairn__EditsQuery *edits;
     Cairn__ManifestQuery *manifest;
@@ -555,6 +558,7 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_AUDIENCE = 640,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_DRIVE_STAT = 5,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_VERSIONS = 6,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_REWINDS = 540,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_VECTORS = 75,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_EDITS = 580,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_MANIFEST = 7,
@@ -603,6 +607,7 @@ struct  Cairn__DriveQueryAnswer
     Cairn__AudienceAnswer *audience;
     Cairn__DriveStatAnswer *drive_stat;
     Cairn__VersionsAnswer *versions;
+    Cairn__RewindsAnswer *rewinds;
     Cairn__VectorsAnswer *vectors;
     Cairn__EditsAnswer *edits;
     Cairn__ManifestAnswer *manifest;

@@ -16,6 +16,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 #include "alerts.pb-c.h"
 #include "policies.pb-c.h"
+#include "rewind.pb-c.h"
 #include "scan.pb-c.h"
 
 typedef struct Cairn__DriveRow Cairn__DriveRow;
@@ -212,6 +213,10 @@ typedef enum _Cairn__DriveAuditKind {
    * An item was permanently deleted.
    */
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_DELETED = 6,
+  /*
+   * The rewind of a folder was confirmed.
+   */
+  CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_REWOUND = 540,
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_VERSION_DELETED = 7,
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_DEVICE_PUT = 8,
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_DEVICE_REMOVED = 9
@@ -428,6 +433,23 @@ struct  Cairn__DriveRow
   protobuf_c_boolean has_change_raised;
   uint64_t change_raised;
   /*
+   * The changes after this time can be rewound. Absent until the first such change.
+   */
+  protobuf_c_boolean has_history_start;
+  uint64_t history_start;
+  /*
+   * The times of the last change, and of the first one after the last pause.
+   */
+  protobuf_c_boolean has_change_time;
+  uint64_t change_time;
+  protobuf_c_boolean has_busy_since;
+  uint64_t busy_since;
+  /*
+   * When a sweep has to advance or remove a rewind; absent if the drive has none.
+   */
+  protobuf_c_boolean has_rewind_due;
+  uint64_t rewind_due;
+  /*
    * The time at which the owner's account was deleted. All access is refused, and background
    * cleanup removes the drive.
    */
@@ -472,7 +494,7 @@ struct  Cairn__DriveRow
 };
 #define CAIRN__DRIVE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0,NULL }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0,NULL }
 
 
 /*
@@ -1040,10 +1062,14 @@ struct  Cairn__ChangeRow
    */
   protobuf_c_boolean has_ancestors_before;
   ProtobufCBinaryData ancestors_before;
+  /*
+   * The item before the change, for rewinds. Answers leave it out.
+   */
+  Cairn__ItemState *before;
 };
 #define CAIRN__CHANGE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__change_row__descriptor) \
-    , CAIRN__CHANGE_KIND__CHANGE_KIND_CREATED, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL} }
+    , CAIRN__CHANGE_KIND__CHANGE_KIND_CREATED, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, NULL }
 
 
 /*

@@ -77,6 +77,10 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case noVersion = 32
     case versionCurrent = 33
     case tooManyKept = 34
+    case noRewind = 540
+    case rewindTooFar = 541
+    case rewindInFuture = 542
+    case tooManyRewinds = 543
     case notInTrash = 35
     case onHold = 560
     case fileTooLarge = 36
@@ -1222,6 +1226,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case editing(EditingChange)
     case restoreVersion(RestoreVersion)
     case keepVersion(KeepVersion)
+    case rewind(RewindChange)
     case deleteVersion(DeleteVersion)
     case trash(TrashItem)
     case putFolderMarker(PutFolderMarker)
@@ -1317,6 +1322,8 @@ package struct DriveOperation: Message {
             action = unsafe try .restoreVersion(RestoreVersion(Native(c.pointee.restore_version)))
         case 12:
             action = unsafe try .keepVersion(KeepVersion(Native(c.pointee.keep_version)))
+        case 540:
+            action = unsafe try .rewind(RewindChange(Native(c.pointee.rewind)))
         case 13:
             action = unsafe try .deleteVersion(DeleteVersion(Native(c.pointee.delete_version)))
         case 14:
@@ -1459,6 +1466,9 @@ package struct DriveOperation: Message {
         case .keepVersion(let value):
             unsafe c.pointee.action_case = .init(rawValue: 12)
             unsafe c.pointee.keep_version = try value.fill(arena).bound(to: Cairn__KeepVersion.self)
+        case .rewind(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 540)
+            unsafe c.pointee.rewind = try value.fill(arena).bound(to: Cairn__RewindChange.self)
         case .deleteVersion(let value):
             unsafe c.pointee.action_case = .init(rawValue: 13)
             unsafe c.pointee.delete_version = try value.fill(arena).bound(
@@ -4460,6 +4470,7 @@ package struct DriveResult: Message {
     /// actor may not see it. At most 65536 bytes.
     package var outcome: [UInt8]?
     package var written: WrittenFile?
+    package var rewind: RewindRow?
     /// Why this operation was refused, in a transaction whose operations fail independently.
     package var refused: DriveError?
     /// For a change of a commit: the item right after its creation or update.
@@ -4469,8 +4480,8 @@ package struct DriveResult: Message {
         item: UInt64? = nil, name: String? = nil, revision: UInt64? = nil, version: UInt64? = nil,
         isConflict: Bool? = nil, isReplacement: Bool? = nil, upload: UInt64? = nil,
         count: UInt64? = nil, comment: UInt64? = nil, lock: LockInfo? = nil,
-        outcome: [UInt8]? = nil, written: WrittenFile? = nil, refused: DriveError? = nil,
-        synced: SyncedItemInfo? = nil
+        outcome: [UInt8]? = nil, written: WrittenFile? = nil, rewind: RewindRow? = nil,
+        refused: DriveError? = nil, synced: SyncedItemInfo? = nil
     ) {
         self.item = item
         self.name = name
@@ -4484,6 +4495,7 @@ package struct DriveResult: Message {
         self.lock = lock
         self.outcome = outcome
         self.written = written
+        self.rewind = rewind
         self.refused = refused
         self.synced = synced
     }
@@ -4509,6 +4521,7 @@ package struct DriveResult: Message {
             unsafe try c.pointee.has_outcome != 0
             ? readBytes(c.pointee.outcome, max: 65536, "DriveResult.outcome") : nil
         written = unsafe try c.pointee.written != nil ? WrittenFile(Native(c.pointee.written)) : nil
+        rewind = unsafe try c.pointee.rewind != nil ? RewindRow(Native(c.pointee.rewind)) : nil
         refused = unsafe try c.pointee.refused != nil ? DriveError(Native(c.pointee.refused)) : nil
         synced = unsafe try c.pointee.synced != nil ? SyncedItemInfo(Native(c.pointee.synced)) : nil
     }
@@ -4559,6 +4572,9 @@ package struct DriveResult: Message {
         }
         if let written {
             unsafe c.pointee.written = try written.fill(arena).bound(to: Cairn__WrittenFile.self)
+        }
+        if let rewind {
+            unsafe c.pointee.rewind = try rewind.fill(arena).bound(to: Cairn__RewindRow.self)
         }
         if let refused {
             unsafe c.pointee.refused = try refused.fill(arena).bound(to: Cairn__DriveError.self)

@@ -531,6 +531,7 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case audience(AudienceQuery)
     case driveStat(DriveStatQuery)
     case versions(VersionsQuery)
+    case rewinds(RewindsQuery)
     case vectors(VectorsQuery)
     case edits(EditsQuery)
     case manifest(ManifestQuery)
@@ -612,6 +613,8 @@ package struct DriveQuery: Message {
             question = unsafe try .driveStat(DriveStatQuery(Native(c.pointee.drive_stat)))
         case 8:
             question = unsafe try .versions(VersionsQuery(Native(c.pointee.versions)))
+        case 540:
+            question = unsafe try .rewinds(RewindsQuery(Native(c.pointee.rewinds)))
         case 75:
             question = unsafe try .vectors(VectorsQuery(Native(c.pointee.vectors)))
         case 580:
@@ -721,6 +724,9 @@ package struct DriveQuery: Message {
         case .versions(let value):
             unsafe c.pointee.question_case = .init(rawValue: 8)
             unsafe c.pointee.versions = try value.fill(arena).bound(to: Cairn__VersionsQuery.self)
+        case .rewinds(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 540)
+            unsafe c.pointee.rewinds = try value.fill(arena).bound(to: Cairn__RewindsQuery.self)
         case .vectors(let value):
             unsafe c.pointee.question_case = .init(rawValue: 75)
             unsafe c.pointee.vectors = try value.fill(arena).bound(to: Cairn__VectorsQuery.self)
@@ -841,6 +847,7 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case audience(AudienceAnswer)
     case driveStat(DriveStatAnswer)
     case versions(VersionsAnswer)
+    case rewinds(RewindsAnswer)
     case vectors(VectorsAnswer)
     case edits(EditsAnswer)
     case manifest(ManifestAnswer)
@@ -905,6 +912,8 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .driveStat(DriveStatAnswer(Native(c.pointee.drive_stat)))
         case 6:
             answer = unsafe try .versions(VersionsAnswer(Native(c.pointee.versions)))
+        case 540:
+            answer = unsafe try .rewinds(RewindsAnswer(Native(c.pointee.rewinds)))
         case 75:
             answer = unsafe try .vectors(VectorsAnswer(Native(c.pointee.vectors)))
         case 580:
@@ -1004,6 +1013,9 @@ package struct DriveQueryAnswer: Message {
         case .versions(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 6)
             unsafe c.pointee.versions = try value.fill(arena).bound(to: Cairn__VersionsAnswer.self)
+        case .rewinds(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 540)
+            unsafe c.pointee.rewinds = try value.fill(arena).bound(to: Cairn__RewindsAnswer.self)
         case .vectors(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 75)
             unsafe c.pointee.vectors = try value.fill(arena).bound(to: Cairn__VectorsAnswer.self)

@@ -102,6 +102,8 @@ package enum DriveAuditKind: UInt32, CaseIterable, Sendable {
     case takeout = 523
     /// An item was permanently deleted.
     case deleted = 6
+    /// The rewind of a folder was confirmed.
+    case rewound = 540
     case versionDeleted = 7
     case devicePut = 8
     case deviceRemoved = 9
@@ -210,6 +212,13 @@ package struct DriveRow: Message {
     package var requestCount: UInt64?
     /// The last change that was propagated to ancestor folders (`FolderShape.change_last`).
     package var changeRaised: UInt64?
+    /// The changes after this time can be rewound. Absent until the first such change.
+    package var historyStart: UInt64?
+    /// The times of the last change, and of the first one after the last pause.
+    package var changeTime: UInt64?
+    package var busySince: UInt64?
+    /// When a sweep has to advance or remove a rewind; absent if the drive has none.
+    package var rewindDue: UInt64?
     /// The time at which the owner's account was deleted. All access is refused, and background
     /// cleanup removes the drive.
     package var deleted: UInt64?
@@ -242,10 +251,12 @@ package struct DriveRow: Message {
         noticeNext: UInt64? = nil, noticeFirst: UInt64? = nil, noticeSeen: UInt64? = nil,
         mutedNotices: MutedNotices? = nil, noticeMailed: UInt64? = nil, digestTime: UInt64? = nil,
         alertTallies: [AlertTally] = [], downloadNext: UInt64? = nil, downloadFirst: UInt64? = nil,
-        requestCount: UInt64? = nil, changeRaised: UInt64? = nil, deleted: UInt64? = nil,
-        retention: DriveRetention? = nil, fees: UInt64? = nil, infectedCount: UInt64? = nil,
-        abandonedByOwner: AbandonedBytes? = nil, abandonedByOthers: AbandonedBytes? = nil,
-        uploadCheck: [UInt8]? = nil, trimmedTime: UInt64? = nil, jobQueues: [JobQueue] = []
+        requestCount: UInt64? = nil, changeRaised: UInt64? = nil, historyStart: UInt64? = nil,
+        changeTime: UInt64? = nil, busySince: UInt64? = nil, rewindDue: UInt64? = nil,
+        deleted: UInt64? = nil, retention: DriveRetention? = nil, fees: UInt64? = nil,
+        infectedCount: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
+        abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil,
+        trimmedTime: UInt64? = nil, jobQueues: [JobQueue] = []
     ) {
         self.owner = owner
         self.created = created
@@ -281,6 +292,10 @@ package struct DriveRow: Message {
         self.downloadFirst = downloadFirst
         self.requestCount = requestCount
         self.changeRaised = changeRaised
+        self.historyStart = historyStart
+        self.changeTime = changeTime
+        self.busySince = busySince
+        self.rewindDue = rewindDue
         self.deleted = deleted
         self.retention = retention
         self.fees = fees
@@ -341,6 +356,10 @@ package struct DriveRow: Message {
         downloadFirst = unsafe c.pointee.has_download_first != 0 ? c.pointee.download_first : nil
         requestCount = unsafe c.pointee.has_request_count != 0 ? c.pointee.request_count : nil
         changeRaised = unsafe c.pointee.has_change_raised != 0 ? c.pointee.change_raised : nil
+        historyStart = unsafe c.pointee.has_history_start != 0 ? c.pointee.history_start : nil
+        changeTime = unsafe c.pointee.has_change_time != 0 ? c.pointee.change_time : nil
+        busySince = unsafe c.pointee.has_busy_since != 0 ? c.pointee.busy_since : nil
+        rewindDue = unsafe c.pointee.has_rewind_due != 0 ? c.pointee.rewind_due : nil
         deleted = unsafe c.pointee.has_deleted != 0 ? c.pointee.deleted : nil
         retention =
             unsafe try c.pointee.retention != nil
@@ -470,6 +489,22 @@ package struct DriveRow: Message {
         if let changeRaised {
             unsafe c.pointee.has_change_raised = 1
             unsafe c.pointee.change_raised = changeRaised
+        }
+        if let historyStart {
+            unsafe c.pointee.has_history_start = 1
+            unsafe c.pointee.history_start = historyStart
+        }
+        if let changeTime {
+            unsafe c.pointee.has_change_time = 1
+            unsafe c.pointee.change_time = changeTime
+        }
+        if let busySince {
+            unsafe c.pointee.has_busy_since = 1
+            unsafe c.pointee.busy_since = busySince
+        }
+        if let rewindDue {
+            unsafe c.pointee.has_rewind_due = 1
+            unsafe c.pointee.rewind_due = rewindDue
         }
         if let deleted {
             unsafe c.pointee.has_deleted = 1
@@ -1472,11 +1507,13 @@ package struct ChangeRow: Message {
     /// For a move, a deletion or a change of access: the folders above the item before the change,
     /// nearest first, 8 bytes each. Answers leave it out. At most 1 KiB.
     package var ancestorsBefore: [UInt8]?
+    /// The item before the change, for rewinds. Answers leave it out.
+    package var before: ItemState?
 
     package init(
         kind: ChangeKind, item: UInt64, parent: UInt64, name: String, time: UInt64, user: UInt64,
         device: UInt64? = nil, parentBefore: UInt64? = nil, version: UInt64? = nil,
-        principal: Principal? = nil, ancestorsBefore: [UInt8]? = nil
+        principal: Principal? = nil, ancestorsBefore: [UInt8]? = nil, before: ItemState? = nil
     ) {
         self.kind = kind
         self.item = item
@@ -1489,6 +1526,7 @@ package struct ChangeRow: Message {
         self.version = version
         self.principal = principal
         self.ancestorsBefore = ancestorsBefore
+        self.before = before
     }
 
     package static let layout = unsafe Layout(cairn__change_row__init)
@@ -1509,6 +1547,7 @@ package struct ChangeRow: Message {
         ancestorsBefore =
             unsafe try c.pointee.has_ancestors_before != 0
             ? readBytes(c.pointee.ancestors_before, max: 1024, "ChangeRow.ancestors_before") : nil
+        before = unsafe try c.pointee.before != nil ? ItemState(Native(c.pointee.before)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1538,6 +1577,9 @@ package struct ChangeRow: Message {
             unsafe c.pointee.has_ancestors_before = 1
             unsafe c.pointee.ancestors_before = try arena.bytes(
                 ancestorsBefore, max: 1024, "ChangeRow.ancestors_before")
+        }
+        if let before {
+            unsafe c.pointee.before = try before.fill(arena).bound(to: Cairn__ItemState.self)
         }
         return unsafe Native(c)
     }
