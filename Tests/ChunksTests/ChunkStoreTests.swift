@@ -45,6 +45,20 @@ import World
         }
     }
 
+    @Test func `reads through the page cache see later writes, and serve no damage`() throws {
+        let store = try open()
+        let reader = store.reader()
+        func isRead(_ content: [UInt8]) -> Bool {
+            reader.readCached(id(of: content)) { AlignedBuffer(capacity: $0) }?.byteCount == content.count
+        }
+        for content in [Self.first] + contents(20) {
+            try store.write([chunk(content)], at: 0)
+            #expect(isRead(content))
+        }
+        try damageVolume { $0[200] ^= 4 }
+        #expect(reader.readCached(id(of: Self.first)) { AlignedBuffer(capacity: $0) } == nil)
+    }
+
     @Test func `a chunk that is stored takes no more space`() throws {
         let store = try open()
         let content = contents(1)[0]

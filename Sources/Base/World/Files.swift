@@ -40,6 +40,8 @@ package struct OpenMode: Sendable, Hashable {
     /// Bypasses the page cache. Offsets, lengths and memory addresses must then be multiples of
     /// `AlignedBuffer.alignment`.
     package var isDirect: Bool
+    /// Whether the system may read more into the page cache than was requested.
+    package var readsAhead = true
 
     package init(_ existence: CreationPolicy, isReadOnly: Bool = false, isDirect: Bool = false) {
         self.existence = existence

@@ -19,7 +19,7 @@ package final class ChunkReader: @unchecked Sendable {
     private let sliceByteCount: Int
     private let fileCountMax: Int
     /// The open volume files, least recently used first.
-    private var open: [(volume: UInt32, file: any File)] = []
+    private var open: [(volume: UInt32, isDirect: Bool, file: any File)] = []
 
     init(files: any FileSystem, index: ChunkIndex, _ settings: ChunkStore.Settings) {
         self.files = files
@@ -59,6 +59,19 @@ package final class ChunkReader: @unchecked Sendable {
             return nil
         }
         return try finish(reading)
+    }
+
+    /// Reads and verifies a chunk through the system's page cache, for a download that may be
+    /// repeated. The result says nothing about the disk, so a failure is only nil.
+    package func readCached(
+        _ id: Digest, into makeBuffer: (_ capacity: Int) -> AlignedBuffer
+    ) -> ChunkBuffer? {
+        guard let place = try? index.place(of: id) else { return nil }
+        let buffer = makeBuffer(place.range.count)
+        try? buffer.withCapacityLimit(place.range.count) { () throws(FileError) in
+            try file(place.volume, isDirect: false).read(into: buffer, at: place.range.lowerBound)
+        }
+        return ChunkBuffer(reading: buffer, at: place).flatMap { $0.id == id ? $0 : nil }
     }
 
     /// Reads and verifies only the blocks around a range of a chunk, and returns the range's place
@@ -140,16 +153,18 @@ package final class ChunkReader: @unchecked Sendable {
         }
     }
 
-    private func file(_ volume: UInt32) throws(FileError) -> any File {
-        if let place = open.firstIndex(where: { $0.volume == volume }) {
+    private func file(_ volume: UInt32, isDirect: Bool = true) throws(FileError) -> any File {
+        if let place = open.firstIndex(where: { $0.volume == volume && $0.isDirect == isDirect }) {
             let entry = open.remove(at: place)
             open.append(entry)
             return entry.file
         }
-        let file = try files.open(
-            Volume.name(volume), OpenMode(.mustExist, isReadOnly: true, isDirect: true))
+        var mode = OpenMode(.mustExist, isReadOnly: true, isDirect: isDirect)
+        // The page cache must not hold the pages that the writer is about to write directly.
+        mode.readsAhead = false
+        let file = try files.open(Volume.name(volume), mode)
         if open.count == fileCountMax { open.removeFirst() }
-        open.append((volume, file))
+        open.append((volume, isDirect, file))
         return file
     }
 }

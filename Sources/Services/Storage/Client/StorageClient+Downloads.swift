@@ -10,6 +10,8 @@ package import World
 // 2. If that read fails for any reason, the ordinary `read` starts over. Only it reports errors,
 //    damage and losses.
 // 3. If that read is slow, the other owners are asked too. One alarm watches all local reads.
+// 4. Only a local read that fills the gateway's cache uses the page cache too. Large files would
+//    evict the metadata from it, and repair and the scrub have to see the disk.
 extension StorageClient {
     struct FileChunkRead: Sendable {
         let id: Digest
@@ -43,7 +45,7 @@ extension StorageClient {
         }
         watch(read)
         local.demand.countRequest()
-        local.reader.start(range, of: id, isWhole: range == 0..<byteCount, downloadPool) { bytes in
+        local.reader.start(range, of: id, isWhole: range == 0..<byteCount, isCached: fillsCache, downloadPool) { bytes in
             self.unwatch(read)
             if let bytes { self.deliver(bytes, to: read) } else { self.askOwners(for: read) }
         }

@@ -165,21 +165,20 @@ actor AsyncChunkReader {
     /// Reads and verifies a range, and calls `whenDone` on the reader's lane; with nil after any
     /// failure.
     nonisolated func start(
-        _ range: Range<Int>, of id: Digest, isWhole: Bool, _ pool: BufferPool,
+        _ range: Range<Int>, of id: Digest, isWhole: Bool, isCached: Bool, _ pool: BufferPool,
         whenDone: @escaping @Sendable (ChunkBytes?) -> Void
     ) {
         lane.run {
             whenDone(
                 self.assumeIsolated {
-                    isWhole ? $0.readWhole(id, pool) : $0.read(range, of: id, pool)
+                    isWhole ? $0.readWhole(id, isCached: isCached, pool) : $0.read(range, of: id, pool)
                 })
         }
     }
 
-    private func readWhole(_ id: Digest, _ pool: BufferPool) -> ChunkBytes? {
-        let chunk = try? reader.read(id) {
-            pool.buffer(capacity: $0) ?? AlignedBuffer(capacity: $0)
-        }
+    private func readWhole(_ id: Digest, isCached: Bool, _ pool: BufferPool) -> ChunkBytes? {
+        let makeBuffer = { pool.buffer(capacity: $0) ?? AlignedBuffer(capacity: $0) }
+        let chunk = isCached ? reader.readCached(id, into: makeBuffer) : try? reader.read(id, into: makeBuffer)
         return chunk.map { ChunkBytes(buffer: $0.storage.buffer, range: $0.storage.range) }
     }
 

@@ -43,6 +43,7 @@ package final class OSFileSystem: FileSystem {
         }
         let (file, code) = openOnce(path, flags)
         guard file >= 0 else { throw FileError("open", full, code: code) }
+        if !mode.readsAhead { posix_fadvise(file, 0, 0, POSIX_FADV_RANDOM) }
         return try SystemFile(descriptor: file, path: full, isDirect: false)
     }
 
