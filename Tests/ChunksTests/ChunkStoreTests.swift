@@ -49,7 +49,8 @@ import World
         let store = try open()
         let reader = store.reader()
         func isRead(_ content: [UInt8]) -> Bool {
-            reader.readCached(id(of: content)) { AlignedBuffer(capacity: $0) }?.byteCount == content.count
+            reader.readCached(id(of: content)) { AlignedBuffer(capacity: $0) }?.byteCount
+                == content.count
         }
         for content in [Self.first] + contents(20) {
             try store.write([chunk(content)], at: 0)

@@ -125,7 +125,9 @@ import Testing
     @Test(arguments: [1, 10] as [UInt32])
     mutating func `denials and expiries apply to cached pages at once`(countMax: UInt32) throws {
         func check() throws {
-            for actor in [anna, ben, anna, ben] { _ = try isCached(for: actor, countMax: countMax) }
+            for actor in [Actor(user: Shard.owner), anna, ben, anna, ben] {
+                _ = try isCached(for: actor, countMax: countMax)
+            }
         }
         try grant(folder, domain, .viewer, seconds: 200)
         try check()

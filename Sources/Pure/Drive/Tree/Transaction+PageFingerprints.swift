@@ -11,10 +11,11 @@ struct PageSummary {
     let digest: [UInt8]
     /// The indexes of the children with rights or stars of their own.
     let personal: [Int]
-    let mayHaveHiddenItems: Bool
+    /// Nil if an owner has made the summary, for whom nothing is hidden.
+    let mayHaveHiddenItems: Bool?
 }
 
-// Lets gateways cache the first page of a shared folder, as an ETag lets a browser.
+// Lets gateways cache the first page of a folder, as an ETag lets a browser.
 //
 // 1. Each query checks the actor's rights on the folder, and on each child with rights of its own.
 //    So a revocation or an expiry takes effect at once.
@@ -36,7 +37,7 @@ extension Transaction {
     private func listWithoutItems(_ query: ListQuery) throws(Failure) -> ListAnswer? {
         let walk = try visible(query.folder)
         let shape = try folderShape(query.folder, entry(of: walk))
-        guard !isOwner, walk.isInTree, query.order == .name || shape.isOrdered, query.cursor == nil,
+        guard walk.isInTree, query.order == .name || shape.isOrdered, query.cursor == nil,
             query.skippedCount == nil, query.wantsChanges != true
         else { return nil }
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
@@ -57,7 +58,8 @@ extension Transaction {
         if page.hasMore, let (name, entry) = page.children.last {
             answer.cursor = query.order.place(name, entry)
         }
-        if page.children.count == shape.childCount || !summary.mayHaveHiddenItems {
+        if isOwner || page.children.count == shape.childCount || summary.mayHaveHiddenItems == false
+        {
             answer.visibleCount = visibleCount
         }
         return answer
@@ -67,7 +69,7 @@ extension Transaction {
         -> PageSummary
     {
         if let known = page.summary, known.changeNext == drive.changeNext,
-            known.grantCount == drive.grantCount
+            known.grantCount == drive.grantCount, isOwner || known.mayHaveHiddenItems != nil
         {
             return known
         }
@@ -84,7 +86,7 @@ extension Transaction {
         let summary = PageSummary(
             changeNext: drive.changeNext, grantCount: drive.grantCount,
             digest: unsafe SHA256.digest(of: bytes.span.bytes).array, personal: personal,
-            mayHaveHiddenItems: try mayHaveHiddenItems())
+            mayHaveHiddenItems: isOwner ? nil : try mayHaveHiddenItems())
         // Another query may have cached another page of the folder meanwhile.
         if var listing = ancestors?.listing(of: folder, in: keys.id),
             listing.page.children.elementsEqual(page.children, by: { $0.entry == $1.entry })

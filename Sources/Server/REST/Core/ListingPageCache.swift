@@ -2,7 +2,7 @@ internal import Files
 internal import Synchronization
 internal import World
 
-/// The JSON of the items in the first pages of popular shared folders.
+/// The JSON of the items in the first pages of popular folders.
 ///
 /// A page is served only after the shard has named its fingerprint for the same request, so the
 /// cache decides nothing about rights or freshness.

@@ -65,7 +65,7 @@ extension RESTService {
 
     private func listFolder(_ input: API.ListFolder, _ call: APICall) async throws -> Response {
         let folder = try call.item(input.id)
-        if folder.drive != call.caller.drive, let page = try await cachedPage(folder, input, call) {
+        if let page = try await cachedPage(folder, input, call) {
             return .json(page)
         }
         var page = await describe(

@@ -45,7 +45,9 @@ extension StorageClient {
         }
         watch(read)
         local.demand.countRequest()
-        local.reader.start(range, of: id, isWhole: range == 0..<byteCount, isCached: fillsCache, downloadPool) { bytes in
+        local.reader.start(
+            range, of: id, isWhole: range == 0..<byteCount, isCached: fillsCache, downloadPool
+        ) { bytes in
             self.unwatch(read)
             if let bytes { self.deliver(bytes, to: read) } else { self.askOwners(for: read) }
         }

@@ -171,14 +171,17 @@ actor AsyncChunkReader {
         lane.run {
             whenDone(
                 self.assumeIsolated {
-                    isWhole ? $0.readWhole(id, isCached: isCached, pool) : $0.read(range, of: id, pool)
+                    isWhole
+                        ? $0.readWhole(id, isCached: isCached, pool) : $0.read(range, of: id, pool)
                 })
         }
     }
 
     private func readWhole(_ id: Digest, isCached: Bool, _ pool: BufferPool) -> ChunkBytes? {
         let makeBuffer = { pool.buffer(capacity: $0) ?? AlignedBuffer(capacity: $0) }
-        let chunk = isCached ? reader.readCached(id, into: makeBuffer) : try? reader.read(id, into: makeBuffer)
+        let chunk =
+            isCached
+            ? reader.readCached(id, into: makeBuffer) : try? reader.read(id, into: makeBuffer)
         return chunk.map { ChunkBytes(buffer: $0.storage.buffer, range: $0.storage.range) }
     }
 
