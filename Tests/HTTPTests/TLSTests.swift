@@ -160,6 +160,26 @@ import World
         }
     }
 
+    @Test func `a WebSocket's output over TLS resumes when the peer reads again`() async throws {
+        try await WebSocketTests.withEcho(Self.settings()) { server, echo, _ in
+            let client = try TLSClient(to: server.endpoint)
+            try client.send(WebSocketTests.handshake + "\r\n")
+            #expect(try client.head().status == 101)
+            let socket = try #require(await echo.socket())
+            let message = pattern(60_000)
+            let count = await withCheckedContinuation { paused in
+                socket.eventLoop.run {
+                    var count = 1
+                    while unsafe socket.send(message.span.bytes) == .accepted { count += 1 }
+                    paused.resume(returning: count)
+                }
+            }
+            for _ in 0..<count {
+                #expect(try client.receive(count: 60_004) == [0x82, 126, 0xEA, 0x60] + message)
+            }
+        }
+    }
+
     @Test func `mismatched keys and chains are rejected with a reason`() throws {
         let first = Array(TestCertificates.firstChain.utf8)
         let second = Array(TestCertificates.secondKey.utf8)

@@ -34,7 +34,8 @@ def listen():
 def event(stream, seconds=10):
     stream.settimeout(seconds)
     with contextlib.suppress(TimeoutError):
-        return "change" if b"change" in stream.recv(4096) else "closed"
+        frame = stream.recv(4096)
+        return "change" if b"change" in frame else "closed" if frame[:1] == b"\x88" else frame
 
 
 def test_a_crowd_hears_only_of_what_it_may_see_and_only_while_logged_in(anna, ben, listen):

@@ -250,11 +250,12 @@ package import World
         connection.requestEnded(isAnswered: code == .REQUEST_TERMINATED_COMPLETED_OK)
     }
 
-    static let upgraded: MHD_UpgradeHandler = { _, _, context, extra, extraCount, socket, handle in
+    static let upgraded: MHD_UpgradeHandler = {
+        _, native, context, extra, extraCount, socket, handle in
         let connection = unsafe Unmanaged<Connection>.fromOpaque(context!).takeUnretainedValue()
         let extra = unsafe Array(UnsafeRawBufferPointer(start: extra, count: extraCount))
         let transport = unsafe WebSocketTransport(
-            upgraded: socket, handle: handle!, server: connection.server)
+            upgraded: socket, handle: handle!, tls: connection_tls(native), of: connection)
         connection.upgraded(transport, extra: extra)
     }
 

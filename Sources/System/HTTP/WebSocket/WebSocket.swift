@@ -16,6 +16,8 @@ package import World
     private let session: WebSocketSession
     private let transport: WebSocketTransport
     private var watch: FileDescriptorWatcher?
+    /// With TLS, output waits for another descriptor than input.
+    private var tlsWatch: FileDescriptorWatcher?
     /// The socket's handler. Nil once the socket has closed.
     private var handler: (any WebSocketHandler)?
     /// The server's time when the peer last sent a byte, and when it last accepted one.
@@ -51,6 +53,9 @@ package import World
             isReady(readiness)
         }
         self.watch = watch
+        tlsWatch = transport.tlsDescriptor.map {
+            FileDescriptorWatcher(descriptor: $0, on: loop) { [unowned self] _ in flush() }
+        }
         watch.watch(for: .readable)
         handler?.webSocketOpened(self)
         if !extra.isEmpty { unsafe take(extra.span.bytes) }
@@ -164,15 +169,10 @@ package import World
         while true {
             session.fillOutput()
             if session.output.isEmpty { break }
-            let count = unsafe session.output.withUnsafeBytes { bytes in
-                unsafe Glibc.send(
-                    transport.descriptor, bytes.baseAddress, bytes.count,
-                    sendFlags)
-            }
-            if count < 0 {
-                if errno == EAGAIN || errno == EINTR { break }
+            guard let count = transport.send(session.output) else {
                 return ended(.abnormal, "the connection was reset")
             }
+            if count == 0 { break }
             session.drop(count)
             taken = server.now
         }
@@ -190,7 +190,8 @@ package import World
     private func watchForMore() {
         var interest: FileDescriptorWatcher.Readiness = []
         if !isPaused { interest.insert(.readable) }
-        if !session.output.isEmpty { interest.insert(.writable) }
+        let output: FileDescriptorWatcher.Readiness = session.output.isEmpty ? [] : .writable
+        if let tlsWatch { tlsWatch.watch(for: output) } else { interest.formUnion(output) }
         watch?.watch(for: interest)
     }
 
@@ -245,7 +246,7 @@ package import World
 
     private func ended(_ code: WebSocketCloseCode, _ reason: String) {
         guard let handler = handler.take() else { return }
-        watch = nil
+        (watch, tlsWatch) = (nil, nil)
         transport.close()
         // Deferred, so that the handler isn't called back from within its own call.
         loop.run { [self] in
