@@ -60,7 +60,11 @@ import Testing
             UInt64(limits.lookupCountMax), code(.readLimit)
         ),
         ("other rows that one request reads", UInt64(limits.readRowCountMax), code(.readLimit)),
-        ("changes that the feed keeps", limits.changeCountMax, code(.resync)),
+        (
+            "changes that the feed keeps for `rewind.time`", limits.rewind.changeCountMax,
+            code(.rewindTooFar)
+        ),
+        ("changes that the feed always keeps", limits.changeCountMax, code(.resync)),
         (
             "audit rows that are kept, and as many of downloads by links", limits.auditCountMax,
             oldestGo

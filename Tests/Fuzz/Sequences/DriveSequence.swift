@@ -44,6 +44,8 @@ package struct DriveSequence {
     private var hasEditors = false
     /// Whether each step also changes a policy, or records a read.
     private var hasPolicies = false
+    /// Whether each step also begins or advances a rewind.
+    private var hasRewinds = false
     private var jobEffects: Set<JobEffect> = []
 
     /// The changes of jobs that a sequence can reach.
@@ -65,6 +67,10 @@ package struct DriveSequence {
             .createDrive(CreateDrive(drive: drive, owner: owner, byteCountMax: quota)))
         sequence.hasEditors = options & 128 != 0
         sequence.hasPolicies = options >= 240
+        if options & 96 == 64 {
+            sequence.hasRewinds = true
+            try sequence.apply(.setRetention(SetRetention(drive: drive, time: 900_000 * second)))
+        }
         if options & 16 != 0 {
             sequence.jobChoiceMin = 128
             for kind in JobKind.allCases {
@@ -97,6 +103,8 @@ package struct DriveSequence {
         limits.copiedCountMax = 12
         limits.unorderedCountMax = 3
         limits.changeCountMax = 20
+        (limits.rewind.changeCountMax, limits.rewind.alertCount) = (40, 5)
+        limits.rewind.batchCount = 8
         limits.raisedChangeCount = 5
         limits.grantCountMax = 3
         limits.versionCount = 3
@@ -126,6 +134,7 @@ package struct DriveSequence {
         let choice = step.byte()
         if hasEditors { try edit(step, mutation) }
         if hasPolicies { try apply(policyCommand(step), mutation) }
+        if hasRewinds { try apply(rewindCommand(step), mutation) }
         guard choice < jobChoiceMin else {
             time += step.pick([0, 0, 5, 400]) * Self.second
             guard choice % 16 != 14 else {
