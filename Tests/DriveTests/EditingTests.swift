@@ -17,6 +17,7 @@ import Testing
         (limits.editing.editCountMax, limits.editing.editorCountMax) = (4, 2)
         limits.editing.unsavedTimeMax = 7 * Shard.second
         limits.versionCount = 3
+        limits.rewind.alertCount = 2
         shard = try Shard(limits: limits)
         let made = try shard.done(ContentTests.make("a.txt", Self.content("hello")))
         file = try #require(made.item)
@@ -287,6 +288,34 @@ import Testing
         try shard.sweep()
         _ = try send(.tidy(TidyEditing()), as: Self.gateway)
         #expect(try shard.row()?.fees == nil)
+    }
+
+    private mutating func retainDeletedData() throws {
+        _ = try shard.apply(
+            .setRetention(SetRetention(drive: Shard.drive, time: 86_400 * Shard.second)))
+    }
+
+    @Test mutating func `saves that replace each other are no mass change`() throws {
+        try retainDeletedData()
+        for turn in 0..<8 {
+            try type(as: turn % 2 == 0 ? Self.editor : shard.actor)
+            #expect(try save() == nil)
+        }
+        #expect(try shard.alerts().isEmpty)
+    }
+
+    @Test mutating func `a gateway can read the expired base of unsaved edits`() throws {
+        try retainDeletedData()
+        try type()
+        try saveOutside()
+        shard.time += 366 * 86_400 * Shard.second
+        try shard.sweep()
+        for actor in [shard.actor, Self.gateway] {
+            shard.actor = actor
+            let answer = try shard.ask(.manifest(ManifestQuery(item: file, version: 1, page: 0)))
+            let isRead = if case .manifest = answer { true } else { false }
+            #expect(isRead == (actor == Self.gateway))
+        }
     }
 
     @Test func `a backup finds the chunk of a save`() throws {

@@ -270,7 +270,7 @@ extension Shard {
         try refused(.rewind(RewindChange(step: step)))
     }
 
-    fileprivate mutating func alerts() throws -> [Alert] {
+    mutating func alerts() throws -> [Alert] {
         let user = actor.user
         defer { actor.user = user }
         actor.user = Self.owner

@@ -368,7 +368,10 @@ extension Transaction {
         }
         // Invariant 5: viewers see only the current version.
         if number != entry.version { try require(.editor, on: walk) }
-        let version = try readableVersion(number, of: walk.number)
+        let version =
+            if let base = try versionForSavingEdits(number, of: walk.number) { base } else {
+                try readableVersion(number, of: walk.number)
+            }
         return try manifest(
             query, of: version, number,
             saved: number == entry.version ? entry.saved : version.created, info: info)

@@ -2,7 +2,7 @@
 package struct EditingLimits: Sendable {
     /// The most code points in a text. In UTF-8 they always fit into one chunk.
     package static let lengthMax = 1 << 20
-    /// The most bytes that one edit inserts, and the most steps that it has.
+    /// The limits for the inserted bytes and the steps of a single edit.
     package static let insertedByteCountMax = 64 << 10
     package static let stepCountMax = 4_096
 

@@ -8,10 +8,11 @@ internal import TextMerge
 // 2. The edits were acknowledged, so they are saved even if the drive is full, their authors have lost
 //    access, or the file is in the trash. Only a lock makes them wait.
 // 3. A save replaces the session's previous one for `replacementTime`, unless that is kept forever.
-// 4. The version that unsaved edits are based on can't be deleted.
+// 4. The version that unsaved edits are based on can't be deleted. If it expires, it is read from the
+//    retained rows.
 extension Transaction {
     /// Whether a gateway acts for itself, and not for a user.
-    var isSavingGateway: Bool { isOwner && actor.ignoresScan == true }
+    var isSavingGateway: Bool { actor.ignoresScan == true && isOwner }
 
     func saveEdits(_ save: SaveEdits, of file: UInt64) throws(Failure) {
         guard isSavingGateway else { throw refusal(.forbidden) }
@@ -60,7 +61,8 @@ extension Transaction {
         }
         let previous = session.version
         let isKept = try keptVersions(of: walk.number).contains(previous)
-        let isReplacement = !isOver(session.replacesUntil ?? 0) && !isKept
+        isReplacingSave = !isOver(session.replacesUntil ?? 0) && !isKept
+        defer { isReplacingSave = false }
         var changed = entry
         try setCurrent(version, in: &changed)
         // The feed reports a trashed file's version when the file is restored.
@@ -69,7 +71,7 @@ extension Transaction {
             changed.revision = try record(
                 .content, walk.number, walk.item, version: changed.version)
         }
-        if isReplacement {
+        if isReplacingSave {
             try drop(version: previous, of: walk.number)
             try recharge(walk.number, afterRemoving: [previous])
             changed.replacedCount = (entry.replacedCount ?? 0) + 1
@@ -87,6 +89,12 @@ extension Transaction {
             return nil
         }
         return session.unsaved == nil ? nil : session.version
+    }
+
+    /// Returns a version, even a retained one, if a gateway needs it to save edits (invariant 4).
+    func versionForSavingEdits(_ number: UInt64, of file: UInt64) throws(Failure) -> VersionRow? {
+        guard isSavingGateway, try baseOfUnsavedEdits(of: file) == number else { return nil }
+        return try retainedVersion(number, of: file)
     }
 
     // MARK: The job
@@ -113,7 +121,12 @@ extension Transaction {
         guard isSavingGateway else { throw refusal(.forbidden) }
         guard let session = try editingSession(of: file) else { return }
         let due = jobDue(of: session)
-        guard try item(file) != nil, session.unsaved != nil || due > time else {
+        // A rewind may bring a deleted file back, and its unsaved edits with it.
+        let isNeeded =
+            if session.unsaved == nil { try item(file) != nil && due > time } else {
+                try itemOrRetained(file) != nil
+            }
+        guard isNeeded else {
             return try endSession(session, of: file)
         }
         // An overdue save has met an obstacle. The attempts become rarer, down to one an hour.

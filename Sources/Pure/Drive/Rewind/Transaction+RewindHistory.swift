@@ -24,7 +24,7 @@ extension Transaction {
         guard kind.isRewindable, kind != .created, let item = try item(number) else { return nil }
         let entry = try entry(of: number, item)
         // Sweeps have no budget. Their changes, such as those of a rewind, cause no alert.
-        if hasBudget, kind != .details, kind != .restored {
+        if hasBudget, !isReplacingSave, kind != .details, kind != .restored {
             try countForAlert(kind, entry, sequence: sequence)
         }
         return ItemState(item, entry)

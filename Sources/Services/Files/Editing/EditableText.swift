@@ -26,6 +26,7 @@ package struct EditableText: Sendable {
     package let canEdit: Bool
     /// The memory that is reserved for the text.
     package let memory: FairShare.Lease
+    let version: UInt64
 }
 
 /// What a client sends: its selection, and usually an edit that comes before the selection.

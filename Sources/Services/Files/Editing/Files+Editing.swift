@@ -8,7 +8,16 @@ extension Files {
     /// Returns the text from which a client starts to edit or to follow.
     package func editableText(of id: ItemID, for caller: Caller) async throws -> EditableText {
         try await authenticator.requireFormatVersion(FormatVersion.teams)
-        return try await repeatingAfterSaves {
+        let found = try await latestText(of: id, caller)
+        try auditRead(of: id, version: found.version, by: caller)
+        noteDownload(
+            of: id, version: found.version, byteCount: found.text.utf8.count, isStart: true,
+            by: caller)
+        return found
+    }
+
+    private func latestText(of id: ItemID, _ caller: Caller) async throws -> EditableText {
+        try await repeatingAfterSaves {
             var state = try await unsavedEdits(of: id, caller)
             let memory = try await reserveMemory(for: state, of: id, caller)
             if state.hasOutsideSave {
@@ -21,10 +30,10 @@ extension Files {
                 let text = try TextEdit(composing: edits).applied(toKnown: base)
                 return String(decoding: TextEdit.bytes(of: text), as: UTF8.self)
             }
-            try auditRead(of: id, version: state.session.version, by: caller)
             return EditableText(
                 text: text, revision: RevisionID(state.session.latest),
-                canEdit: state.mayEdit && !caller.isReadOnly, memory: memory)
+                canEdit: state.mayEdit && !caller.isReadOnly, memory: memory, version: state.version
+            )
         }
     }
 
@@ -57,7 +66,7 @@ extension Files {
             where error.code == .revisionGone && submit.revision.number == 0
         {
             // The file may have no session yet.
-            let start = try await editableText(of: id, for: caller)
+            let start = try await latestText(of: id, caller)
             if start.revision == request.base {
                 submit.baseLength = UInt32(start.text.unicodeScalars.count)
             }

@@ -37,7 +37,7 @@ extension Files {
             as DriveError
             where error.code == .noVersion && state.hasOutsideSave
         {
-            // With unsaved edits, only an administrator can have deleted it, from the quarantine.
+            // The base version is permanently deleted, so nothing can be merged.
             return SaveOutcome(outside: .restart)
         }
         var outside: TextEdit.Text?
