@@ -66,7 +66,7 @@ package struct WebPage: Sendable {
     /// The page's views. They match the kinds in `navigation/places.js`, except for folders.
     private static let views: Set<Substring> = [
         "photos", "recent", "starred", "shared", "shares", "trash", "search", "notifications",
-        "storage", "settings", "holds", "admin",
+        "storage", "teams", "settings", "holds", "admin",
     ]
 
     private static func isView(_ path: Substring) -> Bool {
@@ -75,6 +75,7 @@ package struct WebPage: Sendable {
         case (_, 0), ("welcome", 1), ("authorize", 1), ("drive", 1), ("s", 2): true
         case ("drive", 2): views.contains(names[1])
         case ("drive", 3): names[1] == "folder"
+        case ("drive", 4): names[1] == "teams" && names[3] == "trash"
         case ("login", 2): names[1] == "sso"
         case ("s", 4): names[2] == "folder"
         default: false
