@@ -69,8 +69,7 @@ final class PendingReads: Sendable {
 extension Files {
     /// Records that the caller gets a version's content or a preview, if `audit.reads` is on.
     package func auditRead(of file: ItemID, version: UInt64, by caller: Caller) throws {
-        // The control group records what auditors read. The drive must not reveal its hold.
-        guard caller.auditsReads, !caller.isBackground, caller.actor.isAuditor != true else {
+        guard caller.auditsReads, !caller.isBackground else {
             return
         }
         let read = RecordedRead(
