@@ -37,7 +37,7 @@ def provider(request, tmp_path, name):
         server.issuer = server.set_up(SITE, logout_uri, getattr(request, "param", "rsa"))
         server.add_user(name, ["staff", "admins"])
         (tmp_path / "secret").write_text(SECRET)
-        admin("sso", "set", server.issuer, "--client", "cairn", "--credentials", tmp_path / "secret", "--scopes", "openid",
+        admin("sso", "set", server.issuer, "--client", "cairn", "--credentials", tmp_path / "secret",
               "--label", "Glewlwyd", "--groups-claim", "groups", "--admin-group", "admins")
         yield server
     finally:
@@ -71,8 +71,8 @@ def log_in_at_provider(page, name):
     page.locator("#username").fill(name)
     page.locator("#password").fill(PASSWORD)
     page.keyboard.press("Enter")
-    page.get_by_role("checkbox").check()
-    page.get_by_role("button", name="Grant access").click()
+    with page.expect_response(lambda response: response.request.method == "PUT"):
+        page.get_by_role("button", name="Grant access").click()
     page.get_by_role("button", name="Continue").click()
 
 
@@ -117,7 +117,7 @@ def test_an_owner_links_an_account_and_confirms_in_a_pop_up(open_page, provider,
     expect(page.get_by_text("Use a passkey")).to_be_visible()
     check_screen(page, tmp_path / "login.png")
     click(page, "Continue with Glewlwyd")
-    page.get_by_role("button", name="Continue", exact=True).click()
+    page.get_by_role("dialog").get_by_role("button", name="Continue").click()
     expect(page.get_by_role("heading", name="Active sessions")).to_be_visible()
     assert me(page)["name"] == f"old-{name}"
 
