@@ -41,7 +41,9 @@ extension Authenticator {
         if let cached = tokens[hash], cached.version == point.version {
             found = (cached.caller, cached.expires)
         } else {
-            found = try? await owner(of: hash, after: point)
+            var credentials = Credentials(from: caller.address)
+            (credentials.token, credentials.wasAdmitted) = (caller.credential, true)
+            found = try? await owner(of: hash, in: credentials, after: point)
         }
         guard let found, !found.caller.needsTwoFactorSetup else { return nil }
         var actor = found.caller.actor
