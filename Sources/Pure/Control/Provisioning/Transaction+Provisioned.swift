@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// The accounts and groups as an identity provider sees them. It also sees those that it hasn't
+// The accounts and groups as an identity provider sees them. It also sees entries that it hasn't
 // created, under Cairn's names, so that it can begin to manage them.
 extension Transaction {
     private static let provisionedPageCountMax: UInt32 = 100
