@@ -2,19 +2,22 @@
 
 import json
 import os
+import shutil
+import subprocess
 import time
 
 import pytest
+from local_cluster import SmallCluster, cluster
 from members import Member, admin_command, eventually, unique
 
 
 class Auditor(Member):
     """An auditor with one case."""
 
-    def __init__(self):
-        super().__init__()
+    def __init__(self, **variables):
+        super().__init__(**variables)
         self.case = unique("case")
-        admin_command("user", "set", self.name, "--auditor")
+        cluster("cairn", "admin", "user", "set", self.name, "--auditor", **variables)
 
     def hold(self, name):
         self.api("POST", "holds", {"case": self.case, "name": name})
@@ -147,3 +150,30 @@ def test_an_erased_account_leaves_its_work_but_no_name_or_address(anna, ben):
     # The first gateway remembers the name for a minute.
     assert anna.api("GET", f"files/{file}/comments", node=3)["items"][0]["user_name"] == "Deleted account"
     assert anna.api("GET", f"files/{file}/download") == b"work"
+
+
+def test_held_data_survives_a_full_disk_and_a_restore(tmp_path, request):
+    small, disk = SmallCluster(tmp_path, Member), tmp_path / "cluster"
+    disk.mkdir()
+    if subprocess.run(["mount", "-t", "tmpfs", "-o", "size=4g", "tmpfs", disk]).returncode != 0:
+        pytest.skip("mounting a tmpfs needs root")
+    request.addfinalizer(lambda: subprocess.run(["umount", "--lazy", disk]))
+    request.addfinalizer(lambda: small.run("down"))
+    small.start()
+    anna, ben, auditor = small.user, Member(**small.variables), Auditor(**small.variables)
+    auditor.hold(anna.name)
+    content = os.urandom(1_000_000)
+    file = anna.put("root", "held", content)
+    delete(anna, file)
+    delete(ben, ben.put("root", "other", os.urandom(1_000_000)))
+
+    # The free space is then less than what the chunk store leaves to the metadata.
+    subprocess.run(["mount", "-o", f"remount,size={shutil.disk_usage(disk).used + (200 << 20)}", disk], check=True)
+    eventually(lambda: "hidden_data_dropped" in str(ben.api("GET", "notifications")), seconds=90)
+    subprocess.run(["mount", "-o", "remount,size=4g", disk], check=True)
+    assert auditor.retained(ben) == []
+    assert "hidden_data_dropped" not in str(anna.api("GET", "notifications"))
+
+    small.back_up()
+    small.restore()
+    assert Member(auditor.name, **small.variables).api("GET", auditor.version(file)) == content
