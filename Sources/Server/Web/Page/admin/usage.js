@@ -146,7 +146,7 @@ function reportSection(api, history) {
         months.map((value) => [value, dateText(value, { month: "long", year: "numeric" })]),
     );
     const grouping = picker("Show usage by", Object.entries(groupings));
-    const link = h("a", { download: "" }, "Download CSV");
+    const link = h("a.command.outlined", { download: "" }, "Download CSV");
     const summary = h("p.hint", { "aria-live": "polite" });
     const rows = h("div", {});
     const currentQuery = () => `?by=${grouping.value}&month=${month.value}`;
