@@ -23,10 +23,10 @@ package struct EditWatcher: Sendable {
 
     /// Waits for news. Throws if the caller has lost access, or must load the text again.
     package mutating func next() async throws -> EditingUpdate {
-        var isQuiet = false
+        var quietCount = 0
         while true {
             // Changes of other files must not keep the watcher busy.
-            let interval: Duration = .milliseconds(isQuiet ? 100 : 20)
+            let interval: Duration = .milliseconds(quietCount < 4 ? 20 : 60)
             let isDue = try await listener.next(twiceIn: interval) == nil
             if isDue || told == nil { listener.setTimeout(Self.checkInterval) }
             let caller = try await renewal()
@@ -38,8 +38,10 @@ package struct EditWatcher: Sendable {
             if update.editors == nil || state.hasOutsideSave && !state.edits.isEmpty {
                 listener.listen(to: [id.drive], isBehind: true)
             }
-            isQuiet = update == told && !isDue
-            guard !isQuiet else { continue }
+            guard update != told || isDue else {
+                quietCount += 1
+                continue
+            }
             told = update
             told?.edits = []
             return update
