@@ -95,7 +95,7 @@ import Testing
         defer { shard.actor = Actor(user: Shard.owner) }
         var query = ListQuery(folder: folder, order: .name, isDescending: false, countMax: countMax)
         let plain = try shard.ask(.list(query))
-        query.knownFingerprints = pages.keys.flatMap(\.array)
+        query.knownFingerprints = pages.keys.flatMap { $0.array }
         let found = try shard.ask(.list(query))
         guard case .list(var answer) = found, let fingerprint = answer.fingerprint.take() else {
             #expect(found == plain)
