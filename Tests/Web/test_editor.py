@@ -90,7 +90,7 @@ def test_the_page_transforms_and_composes_as_ottype_does():
 @pytest.mark.parametrize("colours", [pytest.param("light", marks=pytest.mark.smoke), "dark"])
 def test_two_editors_see_each_other_and_undo_only_their_own_edits(open_editor, anna, bob, folder, colours):
     file = anna.put(folder, "plan.md", "# Plan 😀\n\n".encode())
-    hers, his = open_editor(file, color_scheme=colours), open_editor(file, node=2, user=bob)
+    hers, his = open_editor(file, color_scheme=colours), open_editor(file, user=bob)
     hers.keyboard.press("Control+End")
     hers.keyboard.insert_text("**Anna**")
     expect_text(his, "# Plan 😀\n\n**Anna**")
