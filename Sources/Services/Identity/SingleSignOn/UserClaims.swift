@@ -80,7 +80,9 @@ struct UserClaims {
         let words = text.lowercased().split {
             !$0.isASCII || !($0.isLetter || $0.isNumber || "._-".contains($0))
         }
-        return String(words.joined(separator: "-").drop { "._-".contains($0) }.prefix(countMax))
+        let name = String(words.joined(separator: "-").drop { "._-".contains($0) }.prefix(countMax))
+        // Commands would take a name of digits for the id of another account or group.
+        return UInt64(name) == nil ? name : String("id\(name)".prefix(countMax))
     }
 
     private static func text(_ claim: JSONValue?, byteCountMax: Int) -> String? {
