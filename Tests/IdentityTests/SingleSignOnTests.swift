@@ -87,7 +87,8 @@ import World
         try gateway.trustProvider()
         #expect(errorCode { try logIn(in: begun) } == "login_expired")
         #expect(try logIn(claims)?.account.user.name == "anna-3")
-        #expect(try logIn(["sub": "'s2'", "preferred_username": "'1'"])?.account.user.name == "id1")
+        #expect(
+            try logIn(["sub": "'s2'", "preferred_username": "'1'"])?.account.user.name == "id1")
     }
 
     @Test func `only a verified address is stored`() throws {

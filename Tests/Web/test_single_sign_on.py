@@ -60,10 +60,12 @@ def me(page):
 
 
 def log_in_with_password(open_page, user, path):
-    page = open_page(SITE + path, user=None, service_workers="block")
+    page = open_page(f"{SITE}/drive", user=None, service_workers="block")
     page.get_by_label("Username").fill(user.name)
     page.get_by_label("Password").fill(user.password)
     page.keyboard.press("Enter")
+    expect(page.locator("cairn-login")).to_have_count(0)
+    page.goto(SITE + path)
     return page
 
 
@@ -89,11 +91,13 @@ def create_token_with_an_old_login(page):
 def test_the_first_login_creates_an_account_that_outlasts_an_outage(open_page, provider, name, tmp_path):
     admin("settings", "set", "sso.required", "true")
     admin("sso", "check")
-    page = open_page(f"{SITE}/drive/settings", user=None)
+    page = open_page(f"{SITE}/drive/starred", user=None)
     expect(page.get_by_text("Administrator login")).to_be_visible()
     check_screen(page, tmp_path / "required.png")
     click(page, "Continue with Glewlwyd")
     log_in_at_provider(page, name)
+    page.wait_for_url(f"{SITE}/drive/starred")
+    page.goto(f"{SITE}/drive/settings")
     expect(page.get_by_text("Linked. You can log in with Glewlwyd.")).to_be_visible()
     expect(page.get_by_label("Current password")).to_be_hidden()
     assert me(page).items() >= {"name": name, "display_name": name.title(), "is_administrator": True}.items()
@@ -113,12 +117,12 @@ def test_an_owner_links_an_account_and_confirms_in_a_pop_up(open_page, provider,
     popup.value.get_by_role("button", name="Continue").click()
     expect(page.locator(".panel-list").get_by_text("script")).to_be_attached()
     page.context.clear_cookies(name="cairn_session")
-    page.reload()
+    page.goto(f"{SITE}/drive/starred")
     expect(page.get_by_text("Use a passkey")).to_be_visible()
     check_screen(page, tmp_path / "login.png")
     click(page, "Continue with Glewlwyd")
     page.get_by_role("dialog").get_by_role("button", name="Continue").click()
-    expect(page.get_by_role("heading", name="Active sessions")).to_be_visible()
+    page.wait_for_url(f"{SITE}/drive/starred")
     assert me(page)["name"] == f"old-{name}"
 
 
@@ -179,7 +183,7 @@ def test_a_passkey_logs_in_until_it_is_removed(open_page, name, tmp_path):
 
     def log_in_again():
         page.context.clear_cookies()
-        page.reload()
+        page.goto(f"{SITE}/drive")
         with page.expect_request("**/login/passkey/finish") as sent:
             click(page, "Use a passkey")
         return sent.value.post_data_json
@@ -188,6 +192,8 @@ def test_a_passkey_logs_in_until_it_is_removed(open_page, name, tmp_path):
     click(page, "Continue")
     expect(page.get_by_text("never used")).to_be_visible()
     signed = log_in_again()
+    expect(page.locator("cairn-login")).to_have_count(0)
+    page.goto(f"{SITE}/drive/settings")
     page.get_by_text("last used").scroll_into_view_if_needed()
     check_screen(page, tmp_path / "passkeys.png")
     with pytest.raises(AssertionError, match="login_expired"):

@@ -29,7 +29,9 @@ export function loginMethodSections(host, passwordSections) {
             replaceKeepingFocus(provider, providerParts(host, options, methods, load));
         }
     };
-    load().catch((error) => host.showError("Couldn't load your passkeys.", error));
+    load().catch((error) => {
+        if (error.status !== 401) host.showError("Couldn't load your passkeys.", error);
+    });
     return [...passwordSections, passkeys, provider];
 }
 

@@ -274,8 +274,7 @@ customElements.define(
 
         async #load() {
             try {
-                this.#showSecondFactor();
-                await this.#showDevices();
+                await Promise.all([this.#showSecondFactor(), this.#showDevices()]);
                 const { items } = await this.host.api("GET", "me/tokens");
                 const rows = (isSession) =>
                     items.filter((item) => (item.kind === "session") === isSession)
