@@ -35,10 +35,10 @@ def provider(request, tmp_path, name):
     try:
         logout_uri = f"https://localhost:{PORT + 20}/api/v1/login/sso/logout"
         server.issuer = server.set_up(SITE, logout_uri, getattr(request, "param", "rsa"))
-        server.add_user(name, ["staff", "admins"])
+        server.add_user(name, ["sso-staff", "sso-admins"])
         (tmp_path / "secret").write_text(SECRET)
         admin("sso", "set", server.issuer, "--client", "cairn", "--credentials", tmp_path / "secret",
-              "--label", "Glewlwyd", "--groups-claim", "groups", "--admin-group", "admins")
+              "--label", "Glewlwyd", "--groups-claim", "groups", "--admin-group", "sso-admins")
         yield server
     finally:
         server.stop()

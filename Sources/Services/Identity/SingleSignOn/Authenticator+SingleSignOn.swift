@@ -72,8 +72,9 @@ extension Authenticator {
                 FailedLogin(reason: .providerFailed, name: nil, address: guest.address))
             throw error
         }
+        // Not every provider states the time. Glewlwyd sends 0 for that.
         if ticket.purpose != .logIn, let time = claims.token["auth_time"]?.seconds,
-            time < secondsNow - SignedToken.ageMax
+            time != 0, time < secondsNow - SignedToken.ageMax
         {
             throw SignedToken.refusal("the login isn't recent; log out at the provider first")
         }
