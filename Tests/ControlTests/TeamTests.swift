@@ -76,7 +76,7 @@ import Testing
             group.time += 29 * day
             #expect(try group.refused(set(.deleted)) == .isTeam)
         }
-        #expect(try group.audit().prefix(2).map(\.row.kind) == [.teamDeleted, .teamRestored])
+        #expect(try group.audit().suffix(2).map(\.row.kind) == [.teamRestored, .teamDeleted])
         group.time += day
         try group.done(set(.deleted))
         #expect(
