@@ -114,6 +114,8 @@ def test_an_owner_links_an_account_and_confirms_in_a_pop_up(open_page, provider,
     with page.expect_popup() as popup:
         click(page, "Continue with Glewlwyd")
     check_screen(page, tmp_path / "confirm.png")
+    popup.value.locator("#password").fill(PASSWORD)
+    popup.value.keyboard.press("Enter")
     popup.value.get_by_role("button", name="Continue").click()
     expect(page.locator(".panel-list").get_by_text("script")).to_be_attached()
     page.context.clear_cookies(name="cairn_session")

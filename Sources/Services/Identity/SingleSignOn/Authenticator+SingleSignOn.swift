@@ -124,6 +124,9 @@ extension Authenticator {
     {
         let link = LinkIdentity(
             challenge: ticket.challenge, identity: identity, owner: ticket.owner)
+        guard options.notifiesOwners else {
+            return try await changeLogins(.link(link), from: address)
+        }
         // A client that disconnects cancels its own task, which mustn't suppress the alert.
         try await Task {
             try await changeLogins(.link(link), from: address)
