@@ -121,13 +121,12 @@ def test_a_deleted_team_stays_until_its_hold_is_released(auditor, admin, anna, t
 def test_the_owner_sees_no_trace_of_an_auditor(auditor, anna, setting):
     setting("audit.reads", "true")
     file = anna.put("root", "a.txt", b"text")
-    views = "me", "notifications", "audit", "activity"
+    views = "me", "notifications", "audit", "activity", "records?type=downloads"
     before = [anna.api("GET", view) for view in views]
-    auditor.hold(anna.name)
+    hold = auditor.hold(anna.name)
     auditor.api("GET", auditor.version(file))
-    anna.api("GET", f"files/{file}/download")
-    downloads = eventually(lambda: anna.api("GET", "records?type=downloads")["items"])
-    assert [record["user_name"] for record in downloads] == [anna.name]
+    downloads = eventually(lambda: auditor.records(hold, "downloads"))
+    assert [record["user_name"] for record in downloads] == [auditor.name]
     assert [anna.api("GET", view) for view in views] == before
 
 

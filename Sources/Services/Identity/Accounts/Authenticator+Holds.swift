@@ -88,8 +88,6 @@ extension Authenticator {
         }
         var auditor = caller
         auditor.actor.isAuditor = true
-        // The drive's own audit trail would reveal the hold to its owner.
-        auditor.auditsReads = false
         return auditor
     }
 
