@@ -29,11 +29,8 @@ package final class DownloadCounter: Sendable {
 }
 
 extension Files {
-    /// Every protocol passes here before it sends a piece of a file to a user. `isStart` is true for
-    /// the first piece of each requested range.
-    func noteDownload(
-        of file: ItemID, version: UInt64, byteCount: Int, isStart: Bool, by caller: Caller
-    ) {
+    /// Every protocol passes here before it sends a piece of a file to a user.
+    func noteDownload(of file: ItemID, byteCount: Int, by caller: Caller) {
         // Guests count as the drive's owner. Otherwise a thief could avoid the alert with a link.
         let owner = file.drive.owner
         downloadCounter.count(

@@ -134,13 +134,11 @@ package final class Download {
     /// Chunks count only as they are sent, because media players abandon most of their requests.
     fileprivate func beginCounting() {
         isCounted = true
-        count(content.firstPage.data == nil ? 0 : range.count, isStart: true)
+        count(content.firstPage.data == nil ? 0 : range.count)
     }
 
-    private func count(_ byteCount: Int, isStart: Bool) {
-        files.noteDownload(
-            of: content.id, version: content.version, byteCount: byteCount, isStart: isStart,
-            by: caller)
+    private func count(_ byteCount: Int) {
+        files.noteDownload(of: content.id, byteCount: byteCount, by: caller)
     }
 
     /// Passes the bytes to `receive`, in order.
@@ -167,7 +165,7 @@ package final class Download {
                     startRead(of: chunk, memory)
                 }
                 let bytes = try await reads[0].bytes()
-                if isCounted { count(bytes.range.count, isStart: false) }
+                if isCounted { count(bytes.range.count) }
                 try await receive(bytes.buffer, bytes.range)
                 reads.removeFirst().memory?.release()
             }

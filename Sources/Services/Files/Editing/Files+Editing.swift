@@ -10,9 +10,7 @@ extension Files {
         try await authenticator.requireFormatVersion(FormatVersion.teams)
         let found = try await latestText(of: id, caller)
         try auditRead(of: id, version: found.version, by: caller)
-        noteDownload(
-            of: id, version: found.version, byteCount: found.text.utf8.count, isStart: true,
-            by: caller)
+        noteDownload(of: id, byteCount: found.text.utf8.count, by: caller)
         return found
     }
 

@@ -77,9 +77,7 @@ extension Files {
         }
         for case (let range, .success(let bytes)) in zip(ranges, fetched.results) {
             try auditRead(of: range.file, version: range.version, by: caller)
-            noteDownload(
-                of: range.file, version: range.version, byteCount: bytes.count, isStart: true,
-                by: caller)
+            noteDownload(of: range.file, byteCount: bytes.count, by: caller)
         }
         return fetched
     }
