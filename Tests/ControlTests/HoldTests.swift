@@ -48,7 +48,7 @@ import Testing
         for action in [HoldAction.add, .read, .release] { try group.done(hold(action)) }
         #expect(try group.refused(hold(.read)) == .noHold)
         group.actor = 1
-        let kinds = try group.audit().prefix(5).map(\.row.kind)
+        let kinds = try group.audit().reversed().prefix(5).map(\.row.kind)
         #expect(kinds == [.holdReleased, .holdRead, .holdAdded, .accountUpdated, .auditorAdded])
     }
 

@@ -305,7 +305,7 @@ customElements.define(
                 field("Email address", { name: "email", type: "email", value: user.email ?? "" }),
                 checkbox("Account enabled", "isActive", user.status === "active"),
                 checkbox(
-                    "Auditor: may put any drive on legal hold, and read it",
+                    "Auditor: may hold and read any drive",
                     "isAuditor",
                     user.is_auditor,
                 ),

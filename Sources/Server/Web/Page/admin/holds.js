@@ -11,7 +11,7 @@ function fileRow(hold, file) {
     const href = `/api/v1/holds/${hold.case}/files/${file.resource_id}/versions/${file.version}`;
     const states = { live: "In the drive", trashed: "In the trash" };
     return [
-        h("a", { href, download: "" }, file.name),
+        h("a", { href, download: "" }, h("u", {}, file.name)),
         sizeText(file.size),
         states[file.state] ?? `Deleted ${fullTimeText(file.deleted_at)}`,
     ];
