@@ -52,7 +52,8 @@ def test_each_kind_of_download_is_recorded_once(anna, ben, setting):
     ben.api("GET", f"files/zip?ids={files['zip']}")
     ben.api("POST", "files/fetch", {"ranges": [{"id": files["fetch"], "version": 1, "size": 7}]})
     ben.api("POST", f"files/{files['copy']}/copy", {"parent_folder_id": "root"})
-    subprocess.run(["curl", "-fsk", "-u", f"{anna.name}:{anna.token}", f"{anna.login['CAIRN_URL']}/dav/shared/dav"],
+    token = anna.api("POST", "me/tokens", {"name": "curl"})["token"]
+    subprocess.run(["curl", "-fsk", "-u", f"{anna.name}:{token}", f"{anna.login['CAIRN_URL']}/dav/shared/dav"],
                    check=True, capture_output=True)
     eventually(lambda: downloads(ben) == ["copy", "fetch", "range", "zip"] and downloads(anna) == ["dav"])
     assert anna.api("GET", "records?type=downloads")["items"] == []

@@ -131,6 +131,21 @@ package struct AuditLog: Sendable {
         async throws -> [Row]
     {
         var rows: [Row] = []
+        // The cluster itself records logins and new credentials. Their subject is the account. The
+        // name tells it from a node or a group with the same number.
+        var name: String?
+        do {
+            if let user = filter.user,
+                case .account(let found) = try await control.ask(
+                    .account(AccountQuery(account: user)))
+            {
+                name = found.account.row.name
+            }
+        } catch is ControlError {}
+        func isOfUser(_ row: AuditRow) -> Bool {
+            row.actor == filter.user
+                || row.actor == 0 && row.subject == filter.user && row.name == name
+        }
         var before = filter.until == .max ? nil : try await firstSequence(after: filter.until)
         repeat {
             let page = try await controlPage(before: before, countMax: 200)
@@ -138,7 +153,7 @@ package struct AuditLog: Sendable {
                 guard item.row.time >= filter.since, rows.count < countMax else { return rows }
                 let position = AuditLogEntry.Position(
                     time: item.row.time, drive: 0, trail: .changes, sequence: item.sequence)
-                if position.precedes(end), filter.user == nil || filter.user == item.row.actor {
+                if position.precedes(end), filter.user == nil || isOfUser(item.row) {
                     rows.append(Row(position: position, content: .control(item.row)))
                 }
             }

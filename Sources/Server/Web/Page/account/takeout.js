@@ -22,6 +22,11 @@ export function takeoutSection({ api, showError, showToast }) {
         {},
         h("h2", {}, "Export your data"),
         h("p.hint", {}, "A ZIP file with your files, trash, old versions, shares and comments."),
-        h("button.command.outlined", { type: "button", onclick }, icon("download"), "Download your data"),
+        h(
+            "button.command.outlined",
+            { type: "button", onclick },
+            icon("download"),
+            "Download your data",
+        ),
     );
 }

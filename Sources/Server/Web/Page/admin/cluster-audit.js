@@ -69,5 +69,12 @@ export function auditSection(api) {
         field("From", { name: "since", type: "date" }),
         field("To", { name: "until", type: "date" }),
     ]);
-    return h("section", {}, h("h2", {}, "Audit log"), form([filters], "Show entries", search), status, results);
+    return h(
+        "section",
+        {},
+        h("h2", {}, "Audit log"),
+        form([filters], "Show entries", search),
+        status,
+        results,
+    );
 }

@@ -65,19 +65,23 @@ export async function openPolicies({ name, root_folder_id: root }, { api, showEr
     } catch (error) {
         return showError("Couldn't load the policies.", error);
     }
-    openDialog(`Policies of “${name}”`, (close) =>
-        form(fields(policies), "Save", async (values) => {
-            const changes = changesOf(values, policies);
-            const save = async () => {
-                await api("PATCH", `teams/${name}/policies`, changes);
-                close();
-            };
-            const isShorter = (key) => changes[key] && changes[key] < policies.effective[key];
-            if (Object.keys(changes).length === 0) close();
-            else if (!["trash.time", "versions.time"].some(isShorter)) await save();
-            else {
-                const text = "Trashed items or versions that exceed the new time are deleted now.";
-                confirmAction("Shorten the retention?", text, "Shorten", save);
-            }
-        }));
+    openDialog(
+        `Policies of “${name}”`,
+        (close) =>
+            form(fields(policies), "Save", async (values) => {
+                const changes = changesOf(values, policies);
+                const save = async () => {
+                    await api("PATCH", `teams/${name}/policies`, changes);
+                    close();
+                };
+                const isShorter = (key) => changes[key] && changes[key] < policies.effective[key];
+                if (Object.keys(changes).length === 0) close();
+                else if (!["trash.time", "versions.time"].some(isShorter)) await save();
+                else {
+                    const text =
+                        "Trashed items or versions that exceed the new time are deleted now.";
+                    confirmAction("Shorten the retention?", text, "Shorten", save);
+                }
+            }),
+    );
 }
