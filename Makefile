@@ -2,7 +2,7 @@
 
 # What the C libraries and tools are called in Debian.
 PACKAGES = libarchive-dev libargon2-dev libcurl4-openssl-dev libevent-dev libexpat1-dev libisal-dev libmicrohttpd-dev libprotobuf-c-dev libprotobuf-dev \
-	libfuse3-dev libjemalloc-dev librocksdb-dev libsqlite3-dev libssl-dev libstemmer-dev libwslay-dev libzstd-dev protobuf-c-compiler \
+	libfuse3-dev libjemalloc-dev librocksdb-dev libsqlite3-dev libssl-dev libstemmer-dev libwslay-dev libzstd-dev zlib1g-dev protobuf-c-compiler \
 	libjs-codemirror libjs-marked node-dompurify node-prismjs iproute2 nftables
 # The web page's tests need a browser, and the whole suite also needs the programs that render thumbnails.
 BROWSER_PACKAGES = chromium python3-venv

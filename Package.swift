@@ -147,7 +147,7 @@ let package = Package(
             "Gateway", in: "Server",
             uses: [
                 "APIModel", "Archives", "Backup", "BackupDriver", "Cluster", "Coding", "Control",
-                "Crypto", "DAV", "Embeddings", "Encryption", "Files",
+                "Crypto", "CZlib", "DAV", "Embeddings", "Encryption", "Files",
                 "Frontend",
                 "HTTP", "Identity", "Jobs", "JSON", "Mail", "NativeClient", "Node", "Outbound",
                 "Platform",
@@ -315,6 +315,7 @@ let package = Package(
         library("CSQLite"),
         library("CStemmer"),
         library("CWslay"),
+        library("CZlib"),
         library("CZstd"),
 
         program(

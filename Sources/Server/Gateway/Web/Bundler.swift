@@ -7,8 +7,9 @@ internal import Crypto
 /// 2. So imports must be named (`import { a, b } from "./c.js"`) and free of cycles, and exports must
 ///    be constants, functions or classes. `Tests/Web/test_sources.py` checks that.
 /// 3. Comment lines and indentation are removed, so a string literal must not span lines.
-/// 4. Any other relative path in double quotes names a file that the page loads later. That bundle
-///    contains separate copies of its imported modules, so those modules must be stateless.
+/// 4. Any other relative path in double quotes names a file that the page loads later. A bundle that
+///    `import()` loads shares the modules of `main.js`. It has separate copies of its other modules, and
+///    a worker has copies of all. So such modules must be stateless.
 /// 5. URLs contain a hash of the content, so browsers can cache the files forever.
 /// 6. Libraries are served unchanged, with their licence notices.
 struct Bundler {
@@ -17,7 +18,17 @@ struct Bundler {
     private(set) var files: [String: String] = [:]
     private var urls: [String: String] = [:]
 
-    init(sources: [String: String]) { self.sources = sources }
+    /// The global constant with the exports of each module of the main bundle, by the module's path.
+    private var shared: [String: String] = [:]
+
+    private static let main = "main.js"
+
+    init(sources: [String: String]) {
+        self.sources = sources
+        var bundle = Bundle(resolvesPaths: false)
+        _ = add(Self.main, to: &bundle)
+        shared = bundle.constants
+    }
 
     static func isLibrary(_ path: String) -> Bool { path.hasPrefix("vendor/") }
 
@@ -26,12 +37,12 @@ struct Bundler {
         replacingPaths(in: sources[path] ?? "", of: path)
     }
 
-    private mutating func url(of path: String) -> String {
+    private mutating func url(of path: String, isImported: Bool) -> String {
         if let known = urls[path] { return known }
         var text = sources[path] ?? ""
         let isLibrary = Self.isLibrary(path)
         if path.hasSuffix(".js"), !isLibrary {
-            var bundle = Bundle()
+            var bundle = Bundle(isGlobal: path == Self.main, constants: isImported ? shared : [:])
             _ = add(path, to: &bundle)
             text = bundle.text
         }
@@ -45,6 +56,9 @@ struct Bundler {
     }
 
     private struct Bundle {
+        var resolvesPaths = true
+        /// Whether other bundles can see the constants.
+        var isGlobal = false
         var text = ""
         /// The name of the constant that holds each module's exports, by the module's path.
         var constants: [String: String] = [:]
@@ -78,8 +92,9 @@ struct Bundler {
                 body += code + "\n"
             }
         }
-        body = replacingPaths(in: body, of: path)
-        bundle.text += "const \(constant) = (() => {\n\(body)"
+        if bundle.resolvesPaths { body = replacingPaths(in: body, of: path) }
+        bundle.text +=
+            "\(bundle.isGlobal ? "globalThis." : "const ")\(constant) = (() => {\n\(body)"
         bundle.text += "return { \(exports.joined(separator: ", ")) };\n})();\n"
         return constant
     }
@@ -88,7 +103,9 @@ struct Bundler {
         var parts = text.split(separator: "\"", omittingEmptySubsequences: false)
         for index in parts.indices where ["./", "../"].contains(where: parts[index].hasPrefix) {
             let target = Self.resolve(parts[index], from: path)
-            if sources[target] != nil { parts[index] = url(of: target)[...] }
+            guard sources[target] != nil else { continue }
+            let isImported = parts[..<index].last?.hasSuffix("import(") == true
+            parts[index] = url(of: target, isImported: isImported)[...]
         }
         return parts.joined(separator: "\"")
     }

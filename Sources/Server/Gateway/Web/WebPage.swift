@@ -1,3 +1,4 @@
+internal import CZlib
 internal import Coding
 package import HTTP
 internal import Platform
@@ -47,12 +48,20 @@ package struct WebPage: Sendable {
 
     private static func item(_ type: String, _ text: String) -> Item {
         let bytes = Array(text.utf8)
-        var compressed = [(encoding: "gzip", bytes: Gzip.compressed(bytes))]
+        var compressed = gzip(bytes).map { [(encoding: "gzip", bytes: $0)] } ?? []
         if var compressor = try? Compressor(level: 15) {
-            // zstd is a fifth smaller than gzip, and browsers accept it over TLS.
+            // zstd is smaller than gzip, and browsers accept it over TLS.
             compressed.insert(("zstd", unsafe compressor.compress(bytes.span.bytes)), at: 0)
         }
         return Item(type: type, bytes: bytes, compressed: compressed)
+    }
+
+    /// The files are compressed only once, so this uses zlib, which is slower than `Gzip` and saves
+    /// more. Returns nil if nothing is saved.
+    private static func gzip(_ bytes: [UInt8]) -> [UInt8]? {
+        var output = [UInt8](repeating: 0, count: bytes.count)
+        let count = unsafe czlib_gzip(bytes, UInt32(bytes.count), &output, UInt32(bytes.count))
+        return count > 0 ? Array(output[..<Int(count)]) : nil
     }
 
     // MARK: Requests
