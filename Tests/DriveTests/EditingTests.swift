@@ -234,6 +234,21 @@ import Testing
         #expect(try versions() == [2, 1] && shard.row()?.byteCountMax == 1_200)
     }
 
+    @Test mutating func `replaced saves can't fill the disks`() throws {
+        _ = try shard.apply(.setQuota(SetQuota(drive: Shard.drive, byteCountMax: 4 << 20)))
+        for turn in UInt8(1)...33 {
+            #expect(try type() == nil)
+            let seen = try state()
+            let chunks = [UInt8](repeating: turn, count: 32) + [0, 0, 16, 0]  // 1 MiB
+            let save = SaveEdits(
+                revision: seen.session.latest, saved: seen.session.saved, version: seen.version,
+                content: Content(source: .inlineChunks(ShortContent(chunks: chunks))))
+            #expect(try send(.save(save), as: Self.gateway) == nil)
+        }
+        #expect(try type() == .tooManyAbandoned)
+        #expect(try type(as: shard.actor) == nil)
+    }
+
     @Test mutating func `a lock stops edits and saves`() throws {
         try type()
         let lock = LockItem(

@@ -24,6 +24,16 @@ import TextMerge
         }
     }
 
+    /// Copying the text for each step would move 400 GB.
+    @Test func `a run of insertions is joined in linear time`() {
+        let long = TextEdit.Step.insert(ArraySlice(repeating: "x", count: 5_000_000))
+        let steps = [long, .keep(0)] + [TextEdit.Step](repeating: .insert(["y"]), count: 20_000)
+        let start = ContinuousClock.now
+        let edit = TextEdit(steps)
+        #expect(start.duration(to: .now) < .seconds(10))
+        #expect([edit.steps.count, edit.length(from: 0)] == [1, 5_020_000])
+    }
+
     @Test func `a position moves with its text`() {
         let edit = TextEdit([.keep(1), .insert(["x", "y"]), .keep(1), .delete(2)])
         #expect((0...5).map(edit.moved) == [0, 1, 4, 4, 4, 5])

@@ -21,7 +21,18 @@ package struct TextEdit: Equatable, Sendable {
     package private(set) var steps: [Step] = []
 
     package init(_ steps: [Step] = []) {
-        for step in steps where step.count > 0 { append(step) }
+        var rest = steps.filter { $0.count > 0 }[...]
+        while var step = rest.popFirst() {
+            // Joining a run of insertions in pairs would take quadratic time.
+            if case .insert(var text) = step {
+                while case .insert(let more) = rest.first {
+                    text += more
+                    rest.removeFirst()
+                }
+                step = .insert(text)
+            }
+            append(step)
+        }
         if case .keep = self.steps.last { self.steps.removeLast() }
     }
 
@@ -29,7 +40,6 @@ package struct TextEdit: Equatable, Sendable {
         switch (steps.popLast(), step) {
         case (.keep(let first), .keep(let second)): steps.append(.keep(first + second))
         case (.delete(let first), .delete(let second)): steps.append(.delete(first + second))
-        case (.insert(let first), .insert(let second)): steps.append(.insert(first + second))
         case (let last?, _): steps += [last, step]
         case (nil, _): steps.append(step)
         }

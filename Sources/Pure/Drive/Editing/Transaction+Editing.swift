@@ -56,6 +56,7 @@ extension Transaction {
             try trim(&session, of: file)
             // The save won't be refused for lack of space, so the edit is.
             try requireSpace(for: UInt64(session.length), below: drive.byteCountMax)
+            try requireFewAbandoned()
             session.unsaved = UnsavedEdits(
                 first: session.unsaved?.first ?? time, last: time, user: actor.user)
         }
