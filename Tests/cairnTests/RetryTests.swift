@@ -30,7 +30,7 @@ import Testing
     private static let restore = "POST files/{file_id}/restore"
     /// No device has this number, so the rewind changes no file in the background.
     private static var rewind: String {
-        #"POST folders/root/rewind {"to":"\#((Date.now - 60).ISO8601Format())","by":"device:1"}"#
+        #"POST folders/{folder_id}/rewind {"to":"\#((Date.now - 60).ISO8601Format())","by":"device:1"}"#
     }
     private static let comment = #"POST files/{file_id}/comments {"text":"hello"}"#
     private static let share = #"POST shares {"resource_id":"{file_id}","share_with":["zoe"]}"#
@@ -95,8 +95,8 @@ import Testing
             between: #"PATCH files/{file_id}/versions/{version_id} {"keep_forever":false}"#),
         Case(before: save, send: "DELETE files/{file_id}/versions/{version_id}"),
         Case(send: rewind),
-        Case(before: rewind, send: "POST folders/root/rewind/{rewind_id}/confirm"),
-        Case(before: rewind, send: "POST folders/root/rewind/{rewind_id}/cancel"),
+        Case(before: rewind, send: "POST folders/{folder_id}/rewind/{rewind_id}/confirm"),
+        Case(before: rewind, send: "POST folders/{folder_id}/rewind/{rewind_id}/cancel"),
         Case(send: comment),
         Case(
             before: comment, send: #"PATCH files/{file_id}/comments/{comment_id} {"text":"a"}"#,
