@@ -310,6 +310,19 @@ import Testing
             .setRetention(SetRetention(drive: Shard.drive, time: 86_400 * Shard.second)))
     }
 
+    @Test mutating func `unsaved edits stay while their deleted file is retained`() throws {
+        try retainDeletedData()
+        try type()
+        _ = try shard.done(
+            .trash(TrashItem(item: .item(file))), .deleteItem(DeleteItem(item: .item(file))))
+        for isRetained in [true, false] {
+            try shard.sweep()
+            #expect(try send(.tidy(TidyEditing()), as: Self.gateway) == nil)
+            #expect(try (shard.row()?.fees != nil) == isRetained)
+            shard.time += 86_400 * Shard.second
+        }
+    }
+
     @Test mutating func `saves that replace each other are no mass change`() throws {
         try retainDeletedData()
         for turn in 0..<8 {

@@ -89,18 +89,20 @@ import Testing
     }
 
     /// Revives an item as a rewind does, with one step in each command.
-    private mutating func revive(_ item: UInt64) throws -> Transaction.Revival {
+    private mutating func revive(_ item: UInt64, stepCountMax: Int = 1_000) throws
+        -> Transaction.Revival
+    {
         func step() throws -> (Transaction.Revival, Transaction.Changes) {
             let transaction = try Transaction(
                 drive: Shard.drive, actor: shard.actor, time: shard.time, shard.machine.limits,
                 on: shard.rows, nil)
             return (try transaction.revive(item), try transaction.finish())
         }
-        for _ in 0..<1_000 {
+        for count in 1...stepCountMax {
             let (outcome, changes) = try step()
             try changes.add(to: &shard.rows)
             try #require(try shard.problems() == [])
-            guard outcome != .pending else { continue }
+            guard outcome != .pending || count == stepCountMax else { continue }
             try shard.move(to: MemoryStore(on: InMemoryDisk()))
             return outcome
         }
@@ -203,6 +205,16 @@ import Testing
         if case .indexChanges = follow { Issue.record("an index would miss the revived files") }
         try wait(Self.rewindTime)
         #expect(try stored() == [1, 3, 4])
+    }
+
+    @Test mutating func `a folder that expires during its revival returns whole`() throws {
+        let folder = try shard.folder("folder")
+        for chunk in 1...6 as ClosedRange<UInt8> { _ = try upload("\(chunk)", chunk, in: folder) }
+        try delete(folder)
+        #expect(try revive(folder, stepCountMax: 1) == .pending)
+        try wait(Self.rewindTime)
+        #expect(try shard.names(in: folder).count == 6)
+        #expect(try stored() == [1, 2, 3, 4, 5, 6])
     }
 
     @Test mutating func `a file whose content was dropped doesn't return`() throws {

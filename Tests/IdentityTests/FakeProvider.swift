@@ -12,6 +12,8 @@ final class FakeProvider: @unchecked Sendable {
     /// The number of the key that the provider publishes.
     var key: UInt8 = 1
     var idToken = ""
+    /// The answer of the UserInfo endpoint. Without one, the provider issues no access token.
+    var userInfo: [String: String]?
     var isDown = false
     private(set) var keyRequestCount = 0
     private(set) var tokenRequest = ""
@@ -47,12 +49,14 @@ final class FakeProvider: @unchecked Sendable {
         if isDown { throw CancellationError() }
         if let body {
             tokenRequest = String(decoding: body, as: UTF8.self)
-            return (200, Self.json(["id_token": "'\(idToken)'"]))
+            let access = userInfo == nil ? "" : "'access'"
+            return (200, Self.json(["id_token": "'\(idToken)'", "access_token": access]))
         }
+        if url.hasSuffix("/user"), let userInfo { return (200, Self.json(userInfo)) }
         guard url.hasSuffix("/keys") else {
             let paths = [
                 "issuer": "", "jwks_uri": "/keys", "authorization_endpoint": "/auth",
-                "token_endpoint": "/token",
+                "token_endpoint": "/token", "userinfo_endpoint": "/user",
             ]
             return (200, Self.json(paths.mapValues { "'\(issuer)\($0)'" }))
         }

@@ -98,6 +98,14 @@ import World
                 .email == "c@x.example")
     }
 
+    @Test func `a profile vouches only for its own address and user`() throws {
+        gateway.provider.userInfo = [
+            "sub": "'s1'", "email": "'c@x.example'", "email_verified": "true",
+        ]
+        #expect(try logIn(["email": "'boss@y.example'"])?.account.email == "c@x.example")
+        #expect(errorCode { try logIn(["sub": "'s2'"]) } == "bad_provider_token")
+    }
+
     @Test func `only a live session with a recent login links its account, to a free identity`()
         throws
     {
