@@ -54,11 +54,11 @@ def account(name):
     return json.loads(admin_command("user", "describe", name, "--json"))
 
 
-def test_the_compliance_tester_finds_no_failure(scim, anna):
+def test_the_compliance_tester_finds_no_failure(scim):
     run = subprocess.run(
         [f"{os.path.dirname(sys.executable)}/scim2", "--url", f"https://127.0.0.1:{PORT + 10}/scim/v2",
-         "--header", f"Authorization: Bearer {scim.token}", "test"],
-        capture_output=True, text=True, stdin=subprocess.DEVNULL, env=os.environ | {"SSL_CERT_FILE": anna.login["CAIRN_CA"]})
+         "--no-verify", "--header", f"Authorization: Bearer {scim.token}", "test"],
+        capture_output=True, text=True, stdin=subprocess.DEVNULL)
     print(run.stdout)
     assert run.returncode == 0 and "ERROR" not in run.stdout, run.stderr
     assert run.stdout.count("SUCCESS") > 50
@@ -112,6 +112,7 @@ def test_a_leaver_is_logged_out_everywhere_and_the_files_stay(scim, anna, ben, d
     else:
         scim.patch(path, {"op": "replace", "value": {"active": False}})
         assert scim("PUT", path, {"userName": anna.name})["active"] is False
+        assert "active" not in scim.patch(path, {"op": "remove", "path": "active"})
     assert [anna.refusal("GET", "me", node=node)[0] for node in (1, 2, 3)] == [401] * 3
     assert account(anna.name)["status"] == "disabled"
     assert ben.api("GET", f"files/{file}/download") == b"plan"

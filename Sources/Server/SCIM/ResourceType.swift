@@ -15,7 +15,7 @@ struct ResourceType: Sendable {
         name: "User", kind: .user,
         attributes: [
             Attribute(name: "userName", isRequired: true, isUnique: true),
-            Attribute(name: "active", kind: .boolean, isRequired: true),
+            Attribute(name: "active", kind: .boolean),
             Attribute(name: "displayName"),
             Attribute(
                 name: "name", kind: .complex,
@@ -40,6 +40,9 @@ struct ResourceType: Sendable {
         ])
 
     private static let storedNames = ["displayName", "name", "emails"]
+    /// Removing `active` doesn't change the account's status. The status is stored under this name,
+    /// and `active` stays absent while it holds.
+    private static let unstatedStatus = "unstatedStatus"
 
     var endpoint: String { name + "s" }
     var schema: String { Namespace.core + name }
@@ -70,7 +73,10 @@ struct ResourceType: Sendable {
         resource["meta"] = ["resourceType": .string(name), "location": "\(base)/\(endpoint)/\(id)"]
         resource["meta"]?["created"] = entry.created.map { .string($0.text) }
         switch kind {
-        case .user: resource["active"] = .boolean(entry.isActive)
+        case .user:
+            let status = Value.boolean(entry.isActive)
+            resource["active"] = resource[Self.unstatedStatus] == status ? nil : status
+            resource[Self.unstatedStatus] = nil
         case .group:
             resource["members"] = .list(
                 entry.members.sorted().map { ["value": "\($0)", "$ref": "\(base)/Users/\($0)"] })
@@ -89,7 +95,7 @@ struct ResourceType: Sendable {
     }
 
     /// Gives an entry the attributes of a client's resource.
-    func assign(_ value: Value, to entry: inout DirectoryEntry) throws {
+    func assign(_ value: Value, to entry: inout DirectoryEntry, isPatched: Bool = false) throws {
         let resource = try root.normalized(value)
         guard let name = resource[uniqueName]?.text?.nonEmpty else {
             throw HTTPError(.invalidValue, "\(uniqueName) is required")
@@ -99,13 +105,17 @@ struct ResourceType: Sendable {
         entry.members = Set(try (resource["members"]?.items ?? []).map(Self.id(ofMember:)))
         guard kind == .user else { return }
         if let active = resource["active"] { entry.isActive = active == true }
-        let details = Value.object(resource.members.filter { Self.storedNames.contains($0.key) })
+        var details = Value.object(resource.members.filter { Self.storedNames.contains($0.key) })
         // An address that an administrator has reassigned mustn't make a deactivation fail.
-        if try details != self.details(of: entry) {
+        let former = try self.details(of: entry)
+        if Self.storedNames.contains(where: { details[$0] != former[$0] }) {
             let emails = resource["emails"]?.items ?? []
             entry.email =
                 (emails.first { $0["primary"] == true } ?? emails.first)?["value"]?.text?.nonEmpty
             entry.displayName = Self.displayName(of: resource)
+        }
+        if isPatched, resource["active"] == nil {
+            details[Self.unstatedStatus] = .boolean(entry.isActive)
         }
         entry.attributes = details.bytes
     }

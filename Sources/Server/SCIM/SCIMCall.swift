@@ -45,7 +45,8 @@ struct SCIMCall {
         case "PATCH":
             let patch = try Patch(Value(parsing: body), of: type)
             try await provisioner.update(type.kind, id) {
-                try type.assign(patch.applied(to: type.resource($0, at: base)), to: &$0)
+                try type.assign(
+                    patch.applied(to: type.resource($0, at: base)), to: &$0, isPatched: true)
             }
             // Providers add members one by one, and don't want the whole list each time.
             if type.kind == .group, query["attributes"] == nil { return Response(status: 204) }
