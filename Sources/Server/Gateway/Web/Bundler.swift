@@ -45,6 +45,10 @@ struct Bundler {
             var bundle = Bundle(isGlobal: path == Self.main, constants: isImported ? shared : [:])
             _ = add(path, to: &bundle)
             text = bundle.text
+        } else if path.hasSuffix(".css"), !isLibrary {
+            let lines = text.split(separator: "\n").map { $0.drop { $0 == " " } }
+            text = lines.filter { !($0.hasPrefix("/*") && $0.hasSuffix("*/")) }.joined(
+                separator: "\n")
         }
         let digest = unsafe SHA256.digest(of: Array(text.utf8).span.bytes)
         let name = (path.split(separator: "/").last ?? "").split(separator: ".")
@@ -89,7 +93,9 @@ struct Bundler {
                 exports += words.drop { $0 == "async" }.dropFirst().prefix(1)
                 body += declaration + "\n"
             } else if !code.hasPrefix("//") {
-                body += code + "\n"
+                // A line with a slash may end in a comment.
+                let mayJoin = ";{,([".contains(code.last ?? " ") && !code.contains("/")
+                body += mayJoin ? code : code + "\n"
             }
         }
         if bundle.resolvesPaths { body = replacingPaths(in: body, of: path) }

@@ -49,7 +49,7 @@ package struct WebPage: Sendable {
     private static func item(_ type: String, _ text: String) -> Item {
         let bytes = Array(text.utf8)
         var compressed = gzip(bytes).map { [(encoding: "gzip", bytes: $0)] } ?? []
-        if var compressor = try? Compressor(level: 15) {
+        if var compressor = try? Compressor(level: 19) {
             // zstd is smaller than gzip, and browsers accept it over TLS.
             compressed.insert(("zstd", unsafe compressor.compress(bytes.span.bytes)), at: 0)
         }
