@@ -20,15 +20,17 @@ export function securityAlerts(api, actionFor) {
     let rowCount = 5;
     let shown = "";
     function showMore() {
-        rowCount = Math.min(4 * rowCount, 1000);
+        rowCount *= 4;
         refresh();
     }
     async function refresh() {
         // The status section reports errors.
-        const page = await api("GET", `admin/alerts?limit=${rowCount}`).catch(() => null);
-        if (!page || JSON.stringify(page.items) === shown) return;
-        shown = JSON.stringify(page.items);
-        const rows = page.items.map(({ time, text, user_id, user }) => [
+        const page = await api("GET", "admin/alerts").catch(() => null);
+        const items = page?.items.slice(0, rowCount);
+        if (!items || JSON.stringify(items) === shown) return;
+        shown = JSON.stringify(items);
+        const hasMore = page.items.length > rowCount;
+        const rows = items.map(({ time, text, user_id, user }) => [
             timeText(time),
             text,
             user_id ? actionFor({ user_id, name: user }) : "",
@@ -37,7 +39,7 @@ export function securityAlerts(api, actionFor) {
         replaceKeepingFocus(element, [
             h("h2", {}, "Security alerts"),
             table("Security alerts", ["Time", "Alert", "Action"], rows),
-            ...page.cursor ? [h("p.button-row", {}, button("Show older alerts", showMore))] : [],
+            ...hasMore ? [h("p.button-row", {}, button("Show older alerts", showMore))] : [],
         ]);
     }
     return { element, refresh };
@@ -51,7 +53,7 @@ export function containAccount(api, { user_id: id, name }, onDone) {
         async () => {
             await api("POST", `admin/users/${id}/contain`, {});
             onDone();
-            const advice = await api("GET", `admin/users/${id}/rewinds?limit=1000`).then(
+            const advice = await api("GET", `admin/users/${id}/rewinds`).then(
                 rewindAdvice,
                 (error) => [h("p", {}, `Its changes can't be listed. ${errorMessage(error)}`)],
             );
