@@ -173,13 +173,11 @@ package struct Model {
         switch body {
         case .initCluster: throw Refusal(.clusterExists)
         case .restoreCluster: throw Refusal(.forbidden)  // never sent here
-        case .createTeam, .updateTeam: throw Refusal(.malformed)  // never sent here
-        case .recordReview, .changeBackupSchedule: throw Refusal(.malformed)  // never sent here
+        case .changeAlerts, .changeBackupSchedule, .changeLogins, .containAccount, .createTeam,
+            .provision, .recordReview, .recordUsage, .updateTeam:
+            throw Refusal(.malformed)  // never sent here
         case .createClusterKey(let command): create(command)
-        case .changeAlerts, .containAccount, .provision: throw Refusal(.malformed)  // never sent here
-        case .changeLogins: throw Refusal(.malformed)  // never sent here
         case .raiseVersion(let command): try raise(command)
-        case .recordUsage: throw Refusal(.malformed)  // never sent here
         case .putSetting(let command): try put(command)
         case .resetSetting(let command): try reset(command)
         case .sweep: sweep()
