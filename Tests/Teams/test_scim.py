@@ -130,6 +130,15 @@ def test_only_the_latest_token_works_and_only_for_scim(scim, admin, anna):
     newer("DELETE", "Users/1", status=401, node=3)
 
 
+def test_an_auditor_can_be_deactivated_but_not_taken_over(scim, anna):
+    path = scim.path_of(anna)
+    scim.patch(path, {"op": "add", "path": "externalId", "value": anna.name})
+    admin_command("user", "set", anna.name, "--auditor")
+    scim.patch(path, {"op": "replace", "path": "externalId", "value": unique("intruder")}, status=403)
+    scim.patch(path, {"op": "replace", "path": "active", "value": False})
+    assert account(anna.name)["status"] == "disabled"
+
+
 def test_teams_are_invisible(scim, team):
     name = f"team:{team['name']}"
     assert scim.find("Users", f'userName eq "{name}"') == []

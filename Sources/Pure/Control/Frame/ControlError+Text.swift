@@ -278,8 +278,8 @@ extension ControlError: CustomStringConvertible {
         case .accountContained:
             "\(account) is contained; release it with `cairn admin user contain --undo`"
         case .administratorProtected:
-            "\(account) is an administrator, which provisioning can't take over; change it with "
-                + "`cairn admin user set`"
+            "\(account) is an administrator or auditor, which provisioning can't take over; "
+                + "change it with `cairn admin user set`"
         case .tooManyAccountTokens:
             "\(account) has \(limit) tokens, the most allowed; revoke some"
         case .requestReused:

@@ -8,8 +8,8 @@ internal import Schema
 // 2. Only an external id identifies a person. A new user never gets an existing account because of
 //    a matching name or email address.
 // 3. Deactivating or deleting a user disables the account and revokes all its tokens. Files stay.
-// 4. The provider can't change a local administrator, or the identity of any administrator. So its
-//    token doesn't lead to control of the cluster.
+// 4. The provider can't change a local administrator, or the identity of any administrator or
+//    auditor. So its token doesn't lead to control of the cluster.
 extension Transaction {
     func provision(_ command: Provision) throws(Failure) -> ControlAnswer {
         guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
@@ -65,6 +65,10 @@ extension Transaction {
         let linked = try account(number).identity?.subject
         guard let externalID, externalID != former, linked == nil || linked == former else {
             return
+        }
+        // Whoever logs in as an auditor can read every drive.
+        guard try account(number).isAuditor != true || externalID == linked else {
+            throw refusal(.administratorProtected, number)
         }
         try link(number, toSubject: externalID)
     }
