@@ -1,5 +1,6 @@
 """Takeouts and the exports of holds, judged by the Library of Congress's validator."""
 
+import http.client
 import io
 import json
 import os
@@ -8,6 +9,7 @@ import sys
 import zipfile
 
 import pytest
+from local_cluster import PORT, TLS
 from members import Member, admin_command, unique
 
 ODD_NAMES = ["100%0A", "line\nbreak", "line_break", "end ", "$HOME", "a\\b", "ü\u2028", "x" * 255, ".cairn-partial-1"]
@@ -104,3 +106,15 @@ def test_the_export_of_a_hold_has_deleted_files_and_lists_unsearched_ones(anna, 
     anna.cairn("hold", "export", case, "--to", tmp_path / "forbidden", fails=True)
     anna.cairn("takeout", tmp_path / "own")
     assert not any(b"merger" in text or auditor.name.encode() in text for text in validated(tmp_path / "own").values())
+
+
+def test_containment_ends_a_running_takeout(anna):
+    for number in range(8):
+        anna.put("root", f"{number}.bin", os.urandom(4 << 20), "application/octet-stream")
+    connection = http.client.HTTPSConnection("127.0.0.1", PORT + 10, context=TLS, timeout=60)
+    connection.request("GET", "/api/v1/takeout", headers={"Authorization": f"Bearer {anna.token}"})
+    response = connection.getresponse()
+    assert response.status == 200
+    admin_command("user", "contain", anna.name)
+    with pytest.raises((http.client.IncompleteRead, ConnectionError)):
+        response.read()

@@ -79,6 +79,10 @@ private final class ZippedTakeout: BagWriter {
     private func lookUp<Value>(_ body: () async throws -> Value) async throws -> Value {
         try await call.ticket.beginWork()
         defer { call.ticket.endWork() }
+        // A takeout can run for hours, and must end when its token is revoked.
+        _ = try await service.authenticator.renew(
+            Credentials(of: call.request, from: call.origin),
+            needing: AuthRequirement([.session, .apiToken], writes: false))
         do { return try await body() } catch {
             guard let refusal = ServiceError(error),
                 refusal.isFromScan || ["no_item", "no_version"].contains(refusal.code)
