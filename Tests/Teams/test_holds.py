@@ -81,6 +81,8 @@ def test_an_auditor_reads_what_the_owner_has_deleted(auditor, anna):
     for command in "remove", "erase", "purge":
         with pytest.raises(AssertionError, match="legal hold"):
             admin_command("user", command, anna.name, "--yes")
+    with pytest.raises(AssertionError, match="legal hold"):
+        admin_command("user", "remove", anna.name, "--to-team", unique("team"), "--manager", auditor.name, "--yes")
 
     auditor.cairn("hold", "release", auditor.case, "--yes")
     assert auditor.refusal("GET", auditor.version(file)) == (404, "no_hold")

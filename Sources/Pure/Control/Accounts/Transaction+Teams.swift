@@ -31,6 +31,7 @@ extension Transaction {
             return try record(.teamCreated, number, name: team.name)
         }
         let user = try account(number)
+        guard !user.isOnHold else { throw refusal(.onHold, number) }
         var converted = user
         try erase(&converted, number)
         (converted.name, converted.status, converted.team) = (team.name, .active, team.team)
