@@ -52,6 +52,11 @@ import Testing
         #expect(kinds == [.holdReleased, .holdRead, .holdAdded, .accountUpdated, .auditorAdded])
     }
 
+    @Test mutating func `at most a hundred cases hold an account`() throws {
+        for number in 1...100 { try group.done(hold(.add, "case-\(number)")) }
+        #expect(try group.refused(hold(.add)) == .tooManyHolds)
+    }
+
     @Test mutating func `an account stays until its last hold is released`() throws {
         for name in ["b", "a"] { try group.done(hold(.add, name)) }
         #expect(try group.isIdle(hold(.add, "A")))

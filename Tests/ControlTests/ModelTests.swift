@@ -94,6 +94,7 @@ import Testing
     @Test func `the workload covers every command and nearly every error`() throws {
         let rare: Set<ControlErrorCode> = [
             .isTeam,  // `TeamTests` covers it.
+            .onHold, .noHold, .tooManyHolds,  // `HoldTests` covers them.
             .accountContained, .administratorProtected,
             .malformed, .noCluster, .forbidden, .lastCertificate, .nodeRemoved, .roleMissing,
             .shardTooSmall, .tokenUsedUp, .tooManyNodes, .requestReused, .readLimit,
