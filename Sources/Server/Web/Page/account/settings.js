@@ -3,7 +3,7 @@
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { timeText } from "../base/format.js";
-import { openAuditLog } from "../sharing/audit-log.js";
+import { openAuditLog } from "../base/lazy-dialogs.js";
 import { codeField, sendConfirmed } from "./confirm.js";
 import { openConnectDialog } from "./connect.js";
 import { loginMethodSections } from "./login-methods.js";

@@ -12,7 +12,7 @@ import { starItems, trashItems } from "./operations.js";
 import { defineCommands, listShortcuts } from "../base/commands.js";
 import { h } from "../base/dom.js";
 import { countText, itemsText } from "../base/format.js";
-import { showLoadError } from "../api/connection.js";
+import { pickFolder } from "../base/lazy-dialogs.js";
 import { placeKinds } from "../navigation/places.js";
 import { openRewind } from "../rewind/open-rewind.js";
 import { pickFiles } from "../uploads/collect-files.js";
@@ -348,12 +348,3 @@ export const placeCommands = [
     null,
     "emptyTrash",
 ];
-
-async function pickFolder(...options) {
-    try {
-        await import("./folder-picker.js");
-    } catch {
-        return showLoadError("Couldn't load this dialog.");
-    }
-    globalThis.cairnPickFolder(...options);
-}

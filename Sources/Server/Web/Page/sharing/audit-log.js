@@ -29,7 +29,7 @@ function eventRow(event) {
     return h("li", {}, h("div", {}, h("p", {}, eventText(event)), h("p.hint", {}, notes)));
 }
 
-export function openAuditLog(title, path, api) {
+function openAuditLog(title, path, api) {
     const list = h("ul.panel-list", {});
     const status = h("p.hint", { role: "status" }, "Loading…");
     const more = h("button.command", { type: "button", onclick: load }, "Show more");
@@ -61,3 +61,6 @@ export function openAuditLog(title, path, api) {
     openDialog(title, [list, status, end]);
     load();
 }
+
+// This bundle is loaded on demand, so it can't have exports.
+globalThis.cairnOpenAuditLog = openAuditLog;

@@ -1,7 +1,7 @@
 // The share dialog, and the commands for public links.
 import { accessText, effectiveShares, permissionPhrases } from "./access.js";
 import { nameOfShare, recipientOfShare, roleNames } from "./access.js";
-import { openAuditLog } from "./audit-log.js";
+import { openAuditLog } from "../base/lazy-dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { errorMessage } from "../api/request.js";
 import { defineCommands } from "../base/commands.js";

@@ -1,7 +1,7 @@
 // The list of team drives. Administrators see all of them. It is loaded on demand. `host` is
 // { api, showError, go(place), openSharing(item) }.
 import { roleNames } from "../sharing/access.js";
-import { openAuditLog } from "../sharing/audit-log.js";
+import { openAuditLog } from "../base/lazy-dialogs.js";
 import { sendConfirmed } from "../account/confirm.js";
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog, promptForText } from "../base/dialogs.js";
