@@ -3,14 +3,14 @@ import Glibc
 import TestSupport
 import Testing
 
-/// Processes of two releases in one cluster: `--format-version-max 7` stands for the next release.
+/// Processes of two releases in one cluster: `--format-version-max 8` stands for the next release.
 @Suite(.ownThread) struct UpgradeSlowTests {
     @Test(arguments: [[0, 1, 2], [2, 1, 0]])
     func `a running cluster is upgraded node by node, and can't be downgraded`(
         order: [Int]
     ) throws {
         try withFolder { folder in
-            let next = ["--format-version-max", "7"]
+            let next = ["--format-version-max", "8"]
             let nodes = try RunningCluster(3, in: folder)
             func expectStatus(_ expected: String) throws {
                 var status = ""
@@ -28,7 +28,7 @@ import Testing
             #expect(
                 try nodes.cairn("admin", "settings", "set", "upgrade.manual", "true").code == 0)
             for (place, node) in order.enumerated() {
-                try expectStatus(#""format_version":6,"agreed":6,"manual":true"#)
+                try expectStatus(#""format_version":7,"agreed":7,"manual":true"#)
                 #expect(try nodes.cairn("kv", "put", "key \(place)", "\(place)").code == 0)
                 let early = try nodes.cairn("admin", "upgrade", "finish")
                 #expect(early.code == 1)
@@ -39,21 +39,21 @@ import Testing
                 }
                 try restart(node, next)
             }
-            try expectStatus(#""format_version":6,"agreed":7,"manual":true"#)
+            try expectStatus(#""format_version":7,"agreed":8,"manual":true"#)
             try restart(order[0])
-            try expectStatus(#""format_version":6,"agreed":6,"manual":true"#)
+            try expectStatus(#""format_version":7,"agreed":7,"manual":true"#)
             try restart(order[0], next)
-            try expectStatus(#""format_version":6,"agreed":7,"manual":true"#)
+            try expectStatus(#""format_version":7,"agreed":8,"manual":true"#)
 
             // The version is raised automatically.
             #expect(
                 try nodes.cairn("admin", "settings", "set", "upgrade.manual", "false").code == 0)
             for server in nodes.servers {
                 #expect(
-                    server.line(with: "the cluster is at format version 7") != nil,
+                    server.line(with: "the cluster is at format version 8") != nil,
                     "\(server.talk)")
             }
-            try expectStatus(#""format_version":7,"agreed":7,"manual":false"#)
+            try expectStatus(#""format_version":8,"agreed":8,"manual":false"#)
             #expect(
                 try nodes.cairn("kv", "range").output
                     == (0..<3).map { "key \($0)\t\($0)\n" }.joined())
@@ -65,7 +65,7 @@ import Testing
             try restart(order[0])
             #expect(nodes.servers[order[0]].exitCode() == 1)
             #expect(
-                nodes.servers[order[0]].talk.contains("this release supports 6 at most"),
+                nodes.servers[order[0]].talk.contains("this release supports 7 at most"),
                 "\(nodes.servers[order[0]].talk)")
         }
     }

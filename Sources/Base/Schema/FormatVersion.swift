@@ -4,4 +4,6 @@ package enum FormatVersion {
     package static let jobs: UInt32 = 5
     /// Team drives, and the other features for organisations, such as rewind and single sign-on.
     package static let teams: UInt32 = 6
+    /// Storage tiers: erasure coding, compression and the cold store. Also sites and regions.
+    package static let tiers: UInt32 = 7
 }

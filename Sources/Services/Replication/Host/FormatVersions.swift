@@ -20,7 +20,7 @@ package struct FormatVersions: Hashable, Sendable, CustomStringConvertible {
     package var max: UInt32
 
     /// The versions that this release supports.
-    package static let program = FormatVersions(1...6)
+    package static let program = FormatVersions(1...7)
     /// The lowest version at which a server runs (invariant 4).
     package static let runningMin: UInt32 = 2
 
