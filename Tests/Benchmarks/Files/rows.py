@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import NamedTuple
 
 from load import Failure, File, execute, request
-from servers import Cairn
+from servers import PORT, Cairn
 
 
 class Row(NamedTuple):
@@ -217,16 +217,21 @@ class Session:
         return {"memory": max(self.server.memory()[0]), "cpu": cpu}
 
 
+def in_turns(sessions, measure):
+    """Measures each session three times, alternately, so that a drifting machine favours none. Returns the medians."""
+    turns = [{name: measure(name, session) for name, session in sessions.items()} for _ in range(3)]
+    return {name: sorted((turn[name] for turn in turns), key=lambda figures: figures["cpu"])[1] for name in sessions}
+
+
 def measure_nodes(generator, seconds, scale):
     """Measures puts of 64 users on three nodes and on nine."""
-    figures = {}
-    for count in 3, 9:
-        with Cairn(count, user_count=max(2, round(64 * min(1, scale)))) as cairn:
-            session = Session(cairn, generator, seconds, scale)
-            session.writes(cairn.drives, 10_000, 64)  # This warms up all nodes.
+    user_count = max(2, round(64 * min(1, scale)))
+    with Cairn(3, user_count, base=PORT + 100) as three, Cairn(9, user_count) as nine:
+        sessions = {"3": Session(three, generator, seconds, scale), "9": Session(nine, generator, seconds, scale)}
+        for session in sessions.values():
+            session.writes(session.server.drives, 10_000, 64)  # This warms up all nodes.
             session.seconds *= 3
-            figures[str(count)] = session.writes(cairn.drives, 10_000, 64) | {"users": len(cairn.drives)}
-    return figures
+        return in_turns(sessions, lambda _, session: session.writes(session.server.drives, 10_000, 64) | {"users": user_count})
 
 
 def fill_folder(drive, number, folder=None):
@@ -241,26 +246,33 @@ def fill_folder(drive, number, folder=None):
 
 
 def measure_million(generator, seconds, scale):
-    """Measures a drive of ten thousand files, and the same drive with a million.
+    """Measures a drive of ten thousand files beside one of a million, each on a node of its own.
 
     One node fills three times as fast as three, and no work of replication hides the cost of the drive's size.
     """
-    figures, files = {}, []
-    with Cairn(1) as cairn:
-        session, drive = Session(cairn, generator, seconds, scale), cairn.drives[0]
-        for name, folder_count in ("few", session.scaled(10)), ("many", session.scaled(1000, 2)):
-            with ThreadPoolExecutor(3) as threads:
-                for more in threads.map(lambda number: fill_folder(drive, number), range(len(files) // 1000, folder_count)):
-                    files += more
-            session.settle(cairn.deferral)
-            # Each row draws its own sample, which is larger than the number of its requests if the drive allows.
-            gets, stats = (random.sample(files, min(len(files), round(50_000 * seconds))) for _ in range(2))
+    def fill(session, folder_count):
+        with ThreadPoolExecutor(3) as threads:
+            folders = list(threads.map(lambda number: fill_folder(session.server.drives[0], number), range(folder_count)))
+        session.settle(session.server.deferral)
+        return [file for folder in folders for file in folder]
+
+    def measure(row, files, session):
+        drive = session.server.drives[0]
+        if row == "put":
+            return session.writes([drive], 100, 16)
+        if row == "list":
             pages = [files[start:start + PAGE] for start in range(0, len(files), 1000)]
-            figures[name] = {
-                "files": len(files),
-                "get": session.reads([request("t", "GET", f"/api/v1/files/{file.id}/download", drive.headers, file.size,
-                                           texts=[file.name]) for file in gets], 16),
-                "stat": session.reads([drive.stat(file) for file in stats], 16),
-                "list": session.reads([drive.list(page[0].folder, [file.name for file in page]) for page in pages], 16),
-                "put": session.writes([drive], 100, 16)}
-    return figures
+            return session.reads([drive.list(page[0].folder, [file.name for file in page]) for page in pages], 16)
+        # Each turn draws its own sample, which is larger than the number of its requests if the drive allows.
+        sample = random.sample(files, min(len(files), round(50_000 * seconds)))
+        if row == "stat":
+            return session.reads([drive.stat(file) for file in sample], 16)
+        return session.reads([request("t", "GET", f"/api/v1/files/{file.id}/download", drive.headers, file.size,
+                                      texts=[file.name]) for file in sample], 16)
+
+    with Cairn(1, base=PORT + 100) as small, Cairn(1) as large:
+        few, many = (Session(cairn, generator, seconds, scale) for cairn in (small, large))
+        files = {"few": fill(few, few.scaled(10)), "many": fill(many, many.scaled(1000, 2))}
+        rows = {row: in_turns({"few": few, "many": many}, lambda name, session: measure(row, files[name], session))
+                for row in ("get", "stat", "list", "put")}
+    return {name: {"files": len(files[name])} | {row: rows[row][name] for row in rows} for name in files}

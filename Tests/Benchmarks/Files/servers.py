@@ -326,9 +326,9 @@ class Cairn(Server):
     setup = ("Three nodes with default settings. All three sync content and metadata, and the answer waits for two. "
              "Each request checks its token and its permissions, and each read is linearizable.")
 
-    def __init__(self, node_count=3, user_count=1):
+    def __init__(self, node_count=3, user_count=1, base=PORT):
         super().__init__()
-        self.ports, self.user_count = [PORT + 10 * number for number in range(1, node_count + 1)], user_count
+        self.ports, self.user_count = [base + 10 * number for number in range(1, node_count + 1)], user_count
 
     def __getattr__(self, name):
         """The first user makes the requests, unless a row picks one from `drives`."""
