@@ -10,6 +10,8 @@ import Testing
     private var shard: Shard
     private let file: UInt64
     private var counter: UInt64 = 0
+    /// Nil stands for a gateway at format version 6.
+    private var isProtected: Bool? = true
 
     /// The file has five code points. Its session keeps four edits, and takes two editors.
     init() throws {
@@ -69,7 +71,8 @@ import Testing
         let submit = SubmitEdit(
             revision: try base ?? state().session.latest, client: client, counter: counter,
             steps: [EditStep(keepCount: place, text: Array(text.utf8))],
-            selection: TextSelection(anchor: place, head: place + 1), baseLength: length)
+            selection: TextSelection(anchor: place, head: place + 1), baseLength: length,
+            isProtected: isProtected)
         return try send(.submit(submit), as: actor)
     }
 
@@ -83,6 +86,19 @@ import Testing
             content: Self.content("text \(counter)"), outside: outside,
             steps: [EditStep(deleteCount: 2)])
         return try send(.save(save), as: actor)
+    }
+
+    /// The list of one chunk of 1 MiB.
+    private static func chunks(_ id: UInt8) -> [UInt8] {
+        [UInt8](repeating: id, count: 32) + [0, 0, 16, 0]
+    }
+
+    private mutating func saveChunk(_ id: UInt8) throws {
+        let seen = try state()
+        let save = SaveEdits(
+            revision: seen.session.latest, saved: seen.session.saved, version: seen.version,
+            content: Content(source: .inlineChunks(ShortContent(chunks: Self.chunks(id)))))
+        #expect(try send(.save(save), as: Self.gateway) == nil)
     }
 
     private mutating func saveOutside() throws {
@@ -238,12 +254,7 @@ import Testing
         _ = try shard.apply(.setQuota(SetQuota(drive: Shard.drive, byteCountMax: 4 << 20)))
         for turn in UInt8(1)...33 {
             #expect(try type() == nil)
-            let seen = try state()
-            let chunks = [UInt8](repeating: turn, count: 32) + [0, 0, 16, 0]  // 1 MiB
-            let save = SaveEdits(
-                revision: seen.session.latest, saved: seen.session.saved, version: seen.version,
-                content: Content(source: .inlineChunks(ShortContent(chunks: chunks))))
-            #expect(try send(.save(save), as: Self.gateway) == nil)
+            try saveChunk(turn)
         }
         #expect(try type() == .tooManyAbandoned)
         #expect(try type(as: shard.actor) == nil)
@@ -332,7 +343,69 @@ import Testing
         #expect(try shard.alerts().isEmpty)
     }
 
+    @Test(arguments: [OutsideSave.merge, .restart, .conflict])
+    mutating func `the base of unsaved edits expires only after their save`(outside: OutsideSave)
+        throws
+    {
+        try type()
+        try saveOutside()
+        #expect(try shard.problems() == [])
+        try saveOutside()
+        shard.time += 366 * 86_400 * Shard.second
+        try shard.sweep()
+        #expect(try versions() == [3, 1])
+        #expect(try save(outside) == nil)
+        try shard.sweep()
+        #expect(try !versions().contains(1))
+    }
+
+    @Test mutating func `replaced saves push no deleted data out`() throws {
+        try retainDeletedData()
+        _ = try shard.apply(.setQuota(SetQuota(drive: Shard.drive, byteCountMax: 5 << 20)))
+        try saveOutside()
+        _ = try shard.done(.deleteVersion(DeleteVersion(item: .item(file), version: 1)))
+        for turn in UInt8(1)...14 {
+            try type()
+            try saveChunk(turn)
+        }
+        // Now the one retained save alone exceeds the limit on deleted data.
+        _ = try shard.apply(.setQuota(SetQuota(drive: Shard.drive, byteCountMax: 100_000)))
+        try shard.sweep()
+        let retention = try #require(try shard.row()?.retention)
+        #expect(retention.lost == nil && retention.byteCount >> 20 == 1)
+        shard.time += 86_400 * Shard.second
+        try shard.sweep()
+        #expect(try shard.row()?.retention?.replacedByteCount == nil)
+    }
+
+    @Test(arguments: [true, nil] as [Bool?])
+    mutating func `a hold retains all replaced saves`(isProtected: Bool?) throws {
+        self.isProtected = isProtected
+        let hold = SetRetention(drive: Shard.drive, hold: .init(isOnHold: true, changed: 1))
+        _ = try shard.apply(.setRetention(hold))
+        _ = try shard.apply(.setQuota(SetQuota(drive: Shard.drive, byteCountMax: 9 << 20)))
+        for turn in UInt8(1)...6 {
+            try type()
+            try saveChunk(turn)
+        }
+        let retention = try #require(try shard.row()?.retention)
+        #expect(retention.byteCount >> 20 == 5)
+    }
+
+    @Test mutating func `a refused save counts once, unless a version has its chunk`() throws {
+        try type()
+        try saveChunk(1)
+        for id: UInt8 in [1, 2, 2, 3] {
+            let refused = AbandonSave(chunks: Self.chunks(id), user: Self.editor.user)
+            #expect(try send(.abandon(refused), as: Self.editor) == .forbidden)
+            #expect(try send(.abandon(refused), as: Self.gateway) == nil)
+        }
+        let row = try #require(try shard.row())
+        #expect(row.abandonedByOthers?.byteCount == 2_097_152 && row.abandonedByOwner == nil)
+    }
+
     @Test mutating func `a gateway can read the expired base of unsaved edits`() throws {
+        isProtected = nil
         try retainDeletedData()
         try type()
         try saveOutside()

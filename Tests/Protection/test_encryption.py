@@ -17,8 +17,9 @@ import urllib.request
 from pathlib import Path
 
 import pytest
+import websocket
 
-from local_cluster import ROOT, cluster as local
+from local_cluster import ROOT, TLS, cluster as local
 
 sys.path += [f"{ROOT}/Tests/Clients", f"{ROOT}/Tests/Search"]
 from accounts import Account
@@ -155,6 +156,19 @@ class Server:
 # The marker scan
 
 
+def type_and_delete(user, text):
+    """Leaves the text in the edits of a file, but in none of its versions."""
+    path = f"files/{user.put('root', 'edited.txt', b'')}/editing"
+    revision = user.api("GET", f"{path}/text")["revision"]
+    with contextlib.closing(websocket.create_connection(
+            f"wss://127.0.0.1:{user.port + 10}/api/v1/{path}?revision={revision}&client={'1' * 16}",
+            header={"Authorization": f"Bearer {user.token}"}, sslopt={"context": TLS}, suppress_origin=True,
+            timeout=SECONDS_MAX)) as socket:
+        for counter, step in enumerate([text, -len(text)], 1):
+            socket.send(json.dumps({"type": "edit", "revision": revision, "counter": counter, "steps": [step]}))
+            revision = eventually(lambda: json.loads(socket.recv())["edits"], pause=0)[0]["revision"]
+
+
 def store_markers(cluster, home, is_short=False):
     """Uses each feature that stores something. Returns the names of their markers."""
     anna, features = Account(home, **cluster.variables), set()
@@ -174,6 +188,7 @@ def store_markers(cluster, home, is_short=False):
         # A document that is being viewed stays unencrypted for a while, which it may only do in memory.
         viewed = anna.put(folder, "viewed.pdf", pdf("This page has enough words to be no scan."), "application/pdf")
         anna.api("GET", f"files/{viewed}/pages/1")
+    type_and_delete(anna, word("keystrokes"))
     if is_short:
         return features
 

@@ -4850,7 +4850,7 @@ const ProtobufCMessageDescriptor cairn__save_file__descriptor =
   (ProtobufCMessageInit) cairn__save_file__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__editing_change__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__editing_change__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4912,18 +4912,30 @@ static const ProtobufCFieldDescriptor cairn__editing_change__field_descriptors[5
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__EditingChange, step_case),
+    offsetof(Cairn__EditingChange, abandon),
+    &cairn__abandon_save__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__editing_change__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__editing_change__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EditingChange),
-  5,
+  6,
   cairn__editing_change__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__editing_change__number_ranges,

@@ -67,6 +67,12 @@ void   cairn__tidy_editing__init
   static const Cairn__TidyEditing init_value = CAIRN__TIDY_EDITING__INIT;
   *message = init_value;
 }
+void   cairn__abandon_save__init
+                     (Cairn__AbandonSave         *message)
+{
+  static const Cairn__AbandonSave init_value = CAIRN__ABANDON_SAVE__INIT;
+  *message = init_value;
+}
 void   cairn__edits_query__init
                      (Cairn__EditsQuery         *message)
 {
@@ -291,7 +297,7 @@ const ProtobufCMessageDescriptor cairn__editor_presence__descriptor =
   (ProtobufCMessageInit) cairn__editor_presence__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__editing_row__field_descriptors[10] =
+static const ProtobufCFieldDescriptor cairn__editing_row__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -413,18 +419,30 @@ static const ProtobufCFieldDescriptor cairn__editing_row__field_descriptors[10] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    11,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__EditingRow, has_abandoned_chunks),
+    offsetof(Cairn__EditingRow, abandoned_chunks),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__editing_row__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__editing_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EditingRow),
-  10,
+  11,
   cairn__editing_row__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__editing_row__number_ranges,
@@ -567,7 +585,7 @@ const ProtobufCMessageDescriptor cairn__edit_row__descriptor =
   (ProtobufCMessageInit) cairn__edit_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__submit_edit__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__submit_edit__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -641,18 +659,30 @@ static const ProtobufCFieldDescriptor cairn__submit_edit__field_descriptors[6] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__SubmitEdit, has_is_protected),
+    offsetof(Cairn__SubmitEdit, is_protected),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__submit_edit__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__submit_edit__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__SubmitEdit),
-  6,
+  7,
   cairn__submit_edit__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__submit_edit__number_ranges,
@@ -704,6 +734,50 @@ const ProtobufCMessageDescriptor cairn__tidy_editing__descriptor =
   NULL, /* CODE_SIZE */
   0,  cairn__tidy_editing__number_ranges,
   (ProtobufCMessageInit) cairn__tidy_editing__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__abandon_save__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AbandonSave, chunks),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AbandonSave, user),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__abandon_save__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__abandon_save__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__AbandonSave),
+  2,
+  cairn__abandon_save__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__abandon_save__number_ranges,
+  (ProtobufCMessageInit) cairn__abandon_save__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__edits_query__field_descriptors[2] =

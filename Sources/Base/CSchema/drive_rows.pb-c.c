@@ -301,7 +301,7 @@ void   cairn__notice_row__init
   static const Cairn__NoticeRow init_value = CAIRN__NOTICE_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[47] =
+static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[48] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -857,6 +857,18 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[47] =
   },
   {
     NULL, /* CODE_SIZE */
+    581,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__DriveRow, has_edits_protected),
+    offsetof(Cairn__DriveRow, edits_protected),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     620,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -868,7 +880,7 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[47] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_row__number_ranges[15 + 1] =
+static const ProtobufCIntRange cairn__drive_row__number_ranges[16 + 1] =
 {
   { 1, 0 },
   { 20, 14 },
@@ -884,22 +896,23 @@ static const ProtobufCIntRange cairn__drive_row__number_ranges[15 + 1] =
   { 520, 38 },
   { 540, 41 },
   { 560, 45 },
-  { 620, 46 },
-  { 0, 47 }
+  { 581, 46 },
+  { 620, 47 },
+  { 0, 48 }
 };
 const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRow),
-  47,
+  48,
   cairn__drive_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  15,  cairn__drive_row__number_ranges,
+  16,  cairn__drive_row__number_ranges,
   (ProtobufCMessageInit) cairn__drive_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_retention__field_descriptors[11] =
+static const ProtobufCFieldDescriptor cairn__drive_retention__field_descriptors[12] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1033,21 +1046,34 @@ static const ProtobufCFieldDescriptor cairn__drive_retention__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    581,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__DriveRetention, has_replaced_byte_count),
+    offsetof(Cairn__DriveRetention, replaced_byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_retention__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__drive_retention__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 581, 11 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor cairn__drive_retention__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveRetention),
-  11,
+  12,
   cairn__drive_retention__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__drive_retention__number_ranges,
+  2,  cairn__drive_retention__number_ranges,
   (ProtobufCMessageInit) cairn__drive_retention__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -55,7 +55,7 @@ void   cairn__record_info__init
   static const Cairn__RecordInfo init_value = CAIRN__RECORD_INFO__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__retained_row__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__retained_row__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -129,21 +129,34 @@ static const ProtobufCFieldDescriptor cairn__retained_row__field_descriptors[6] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    581,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__RetainedRow, has_is_replaced_save),
+    offsetof(Cairn__RetainedRow, is_replaced_save),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__retained_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__retained_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 581, 6 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__retained_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__RetainedRow),
-  6,
+  7,
   cairn__retained_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__retained_row__number_ranges,
+  2,  cairn__retained_row__number_ranges,
   (ProtobufCMessageInit) cairn__retained_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

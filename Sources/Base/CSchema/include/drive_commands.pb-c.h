@@ -1678,7 +1678,8 @@ typedef enum {
   CAIRN__EDITING_CHANGE__STEP_SUBMIT = 2,
   CAIRN__EDITING_CHANGE__STEP_LEAVE = 3,
   CAIRN__EDITING_CHANGE__STEP_SAVE = 4,
-  CAIRN__EDITING_CHANGE__STEP_TIDY = 5
+  CAIRN__EDITING_CHANGE__STEP_TIDY = 5,
+  CAIRN__EDITING_CHANGE__STEP_ABANDON = 6
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__EDITING_CHANGE__STEP__CASE)
 } Cairn__EditingChange__StepCase;
 
@@ -1695,6 +1696,7 @@ struct  Cairn__EditingChange
     Cairn__LeaveEditing *leave;
     Cairn__SaveEdits *save;
     Cairn__TidyEditing *tidy;
+    Cairn__AbandonSave *abandon;
   };
 };
 #define CAIRN__EDITING_CHANGE__INIT \

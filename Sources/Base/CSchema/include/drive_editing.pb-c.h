@@ -25,6 +25,7 @@ typedef struct Cairn__EditRow Cairn__EditRow;
 typedef struct Cairn__SubmitEdit Cairn__SubmitEdit;
 typedef struct Cairn__LeaveEditing Cairn__LeaveEditing;
 typedef struct Cairn__TidyEditing Cairn__TidyEditing;
+typedef struct Cairn__AbandonSave Cairn__AbandonSave;
 typedef struct Cairn__EditsQuery Cairn__EditsQuery;
 typedef struct Cairn__EditsAnswer Cairn__EditsAnswer;
 
@@ -168,10 +169,15 @@ struct  Cairn__EditingRow
    */
   size_t n_editors;
   Cairn__EditorPresence **editors;
+  /*
+   * The chunk list of the last refused save. At most 36 bytes.
+   */
+  protobuf_c_boolean has_abandoned_chunks;
+  ProtobufCBinaryData abandoned_chunks;
 };
 #define CAIRN__EDITING_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__editing_row__descriptor) \
-    , NULL, NULL, NULL, 0, 0, 0, 0, NULL, 0, 0, 0,NULL }
+    , NULL, NULL, NULL, 0, 0, 0, 0, NULL, 0, 0, 0,NULL, 0, {0,NULL} }
 
 
 struct  Cairn__UnsavedEdits
@@ -240,10 +246,16 @@ struct  Cairn__SubmitEdit
    */
   protobuf_c_boolean has_base_length;
   uint32_t base_length;
+  /*
+   * Set from format version 7 on. The drive then keeps the base versions of unsaved edits, and
+   * limits replaced saves apart from other deleted data.
+   */
+  protobuf_c_boolean has_is_protected;
+  protobuf_c_boolean is_protected;
 };
 #define CAIRN__SUBMIT_EDIT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__submit_edit__descriptor) \
-    , NULL, 0, 0, 0, 0,NULL, NULL, 0, 0 }
+    , NULL, 0, 0, 0, 0,NULL, NULL, 0, 0, 0, 0 }
 
 
 struct  Cairn__LeaveEditing
@@ -266,6 +278,26 @@ struct  Cairn__TidyEditing
 #define CAIRN__TIDY_EDITING__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__tidy_editing__descriptor) \
      }
+
+
+/*
+ * Counts the chunk of a refused save as abandoned bytes. From format version 7 on.
+ */
+struct  Cairn__AbandonSave
+{
+  ProtobufCMessage base;
+  /*
+   * The chunk's id and length. At most 36 bytes.
+   */
+  ProtobufCBinaryData chunks;
+  /*
+   * The author of the last edit in the save.
+   */
+  uint64_t user;
+};
+#define CAIRN__ABANDON_SAVE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__abandon_save__descriptor) \
+    , {0,NULL}, 0 }
 
 
 struct  Cairn__EditsQuery
@@ -338,6 +370,9 @@ void   cairn__leave_editing__init
 /* Cairn__TidyEditing methods */
 void   cairn__tidy_editing__init
                      (Cairn__TidyEditing         *message);
+/* Cairn__AbandonSave methods */
+void   cairn__abandon_save__init
+                     (Cairn__AbandonSave         *message);
 /* Cairn__EditsQuery methods */
 void   cairn__edits_query__init
                      (Cairn__EditsQuery         *message);
@@ -376,6 +411,9 @@ typedef void (*Cairn__LeaveEditing_Closure)
 typedef void (*Cairn__TidyEditing_Closure)
                  (const Cairn__TidyEditing *message,
                   void *closure_data);
+typedef void (*Cairn__AbandonSave_Closure)
+                 (const Cairn__AbandonSave *message,
+                  void *closure_data);
 typedef void (*Cairn__EditsQuery_Closure)
                  (const Cairn__EditsQuery *message,
                   void *closure_data);
@@ -399,6 +437,7 @@ extern const ProtobufCMessageDescriptor cairn__edit_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__submit_edit__descriptor;
 extern const ProtobufCMessageDescriptor cairn__leave_editing__descriptor;
 extern const ProtobufCMessageDescriptor cairn__tidy_editing__descriptor;
+extern const ProtobufCMessageDescriptor cairn__abandon_save__descriptor;
 extern const ProtobufCMessageDescriptor cairn__edits_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__edits_answer__descriptor;
 

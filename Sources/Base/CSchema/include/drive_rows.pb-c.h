@@ -491,10 +491,15 @@ struct  Cairn__DriveRow
    */
   size_t n_job_queues;
   Cairn__JobQueue **job_queues;
+  /*
+   * When the drive got its first edit with `is_protected`.
+   */
+  protobuf_c_boolean has_edits_protected;
+  uint64_t edits_protected;
 };
 #define CAIRN__DRIVE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0,NULL }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL, NULL, 0, {0,NULL}, 0, 0, 0,NULL, 0, 0 }
 
 
 /*
@@ -540,10 +545,15 @@ struct  Cairn__DriveRetention
    */
   protobuf_c_boolean has_reindexed;
   uint64_t reindexed;
+  /*
+   * The part of `byte_count` that belongs to rows with `is_replaced_save`.
+   */
+  protobuf_c_boolean has_replaced_byte_count;
+  uint64_t replaced_byte_count;
 };
 #define CAIRN__DRIVE_RETENTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_retention__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0 }
 
 
 /*

@@ -63,10 +63,15 @@ struct  Cairn__RetainedRow
   protobuf_c_boolean has_is_kept;
   protobuf_c_boolean is_kept;
   Cairn__DriveRecord *record;
+  /*
+   * An editing session has replaced this version with its next save. From format version 7 on.
+   */
+  protobuf_c_boolean has_is_replaced_save;
+  protobuf_c_boolean is_replaced_save;
 };
 #define CAIRN__RETAINED_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__retained_row__descriptor) \
-    , 0, 0, 0, 0, 0, 0, NULL }
+    , 0, 0, 0, 0, 0, 0, NULL, 0, 0 }
 
 
 typedef enum {

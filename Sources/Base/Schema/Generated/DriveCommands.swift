@@ -2883,6 +2883,7 @@ package enum EditingChangeStep: Equatable, Sendable {
     case leave(LeaveEditing)
     case save(SaveEdits)
     case tidy(TidyEditing)
+    case abandon(AbandonSave)
 }
 
 /// Changes the editing session of a file.
@@ -2909,6 +2910,8 @@ package struct EditingChange: Message {
             step = unsafe try .save(SaveEdits(Native(c.pointee.save)))
         case 5:
             step = unsafe try .tidy(TidyEditing(Native(c.pointee.tidy)))
+        case 6:
+            step = unsafe try .abandon(AbandonSave(Native(c.pointee.abandon)))
         default: throw .missing(field: "EditingChange.step")
         }
     }
@@ -2929,6 +2932,9 @@ package struct EditingChange: Message {
         case .tidy(let value):
             unsafe c.pointee.step_case = .init(rawValue: 5)
             unsafe c.pointee.tidy = try value.fill(arena).bound(to: Cairn__TidyEditing.self)
+        case .abandon(let value):
+            unsafe c.pointee.step_case = .init(rawValue: 6)
+            unsafe c.pointee.abandon = try value.fill(arena).bound(to: Cairn__AbandonSave.self)
         }
         return unsafe Native(c)
     }

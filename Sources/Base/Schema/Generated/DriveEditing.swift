@@ -164,11 +164,14 @@ package struct EditingRow: Message {
     package var replacesUntil: UInt64?
     /// At most 256 items.
     package var editors: [EditorPresence]
+    /// The chunk list of the last refused save. At most 36 bytes.
+    package var abandonedChunks: [UInt8]?
 
     package init(
         latest: TextRevision, oldest: TextRevision, saved: TextRevision, version: UInt64,
         length: UInt32, fee: UInt64, active: UInt64, unsaved: UnsavedEdits? = nil,
-        replacesUntil: UInt64? = nil, editors: [EditorPresence] = []
+        replacesUntil: UInt64? = nil, editors: [EditorPresence] = [],
+        abandonedChunks: [UInt8]? = nil
     ) {
         self.latest = latest
         self.oldest = oldest
@@ -180,6 +183,7 @@ package struct EditingRow: Message {
         self.unsaved = unsaved
         self.replacesUntil = replacesUntil
         self.editors = editors
+        self.abandonedChunks = abandonedChunks
     }
 
     package static let layout = unsafe Layout(cairn__editing_row__init)
@@ -199,6 +203,9 @@ package struct EditingRow: Message {
         editors = unsafe try readList(
             c.pointee.editors, count: c.pointee.n_editors, max: 256, "EditingRow.editors"
         ) { item throws(SchemaError) in unsafe try EditorPresence(Native(item)) }
+        abandonedChunks =
+            unsafe try c.pointee.has_abandoned_chunks != 0
+            ? readBytes(c.pointee.abandoned_chunks, max: 36, "EditingRow.abandoned_chunks") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -221,6 +228,11 @@ package struct EditingRow: Message {
             editors, max: 256, "EditingRow.editors"
         ) { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__EditorPresence.self)
+        }
+        if let abandonedChunks {
+            unsafe c.pointee.has_abandoned_chunks = 1
+            unsafe c.pointee.abandoned_chunks = try arena.bytes(
+                abandonedChunks, max: 36, "EditingRow.abandoned_chunks")
         }
         return unsafe Native(c)
     }
@@ -316,10 +328,13 @@ package struct SubmitEdit: Message {
     package var selection: TextSelection
     /// The length of the base text, as the gateway has measured it. It is needed to begin a session.
     package var baseLength: UInt32?
+    /// Set from format version 7 on. The drive then keeps the base versions of unsaved edits, and
+    /// limits replaced saves apart from other deleted data.
+    package var isProtected: Bool?
 
     package init(
         revision: TextRevision, client: UInt64, counter: UInt64? = nil, steps: [EditStep] = [],
-        selection: TextSelection, baseLength: UInt32? = nil
+        selection: TextSelection, baseLength: UInt32? = nil, isProtected: Bool? = nil
     ) {
         self.revision = revision
         self.client = client
@@ -327,6 +342,7 @@ package struct SubmitEdit: Message {
         self.steps = steps
         self.selection = selection
         self.baseLength = baseLength
+        self.isProtected = isProtected
     }
 
     package static let layout = unsafe Layout(cairn__submit_edit__init)
@@ -341,6 +357,7 @@ package struct SubmitEdit: Message {
         ) { item throws(SchemaError) in unsafe try EditStep(Native(item)) }
         selection = unsafe try TextSelection(Native(c.pointee.selection))
         baseLength = unsafe c.pointee.has_base_length != 0 ? c.pointee.base_length : nil
+        isProtected = unsafe c.pointee.has_is_protected != 0 ? c.pointee.is_protected != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -359,6 +376,10 @@ package struct SubmitEdit: Message {
         if let baseLength {
             unsafe c.pointee.has_base_length = 1
             unsafe c.pointee.base_length = baseLength
+        }
+        if let isProtected {
+            unsafe c.pointee.has_is_protected = 1
+            unsafe c.pointee.is_protected = isProtected ? 1 : 0
         }
         return unsafe Native(c)
     }
@@ -398,6 +419,34 @@ package struct TidyEditing: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__tidy_editing__init, for: "TidyEditing")
+        return unsafe Native(c)
+    }
+}
+
+/// Counts the chunk of a refused save as abandoned bytes. From format version 7 on.
+package struct AbandonSave: Message {
+    /// The chunk's id and length. At most 36 bytes.
+    package var chunks: [UInt8]
+    /// The author of the last edit in the save.
+    package var user: UInt64
+
+    package init(chunks: [UInt8], user: UInt64) {
+        self.chunks = chunks
+        self.user = user
+    }
+
+    package static let layout = unsafe Layout(cairn__abandon_save__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__AbandonSave.self)
+        chunks = unsafe try readBytes(c.pointee.chunks, max: 36, "AbandonSave.chunks")
+        user = unsafe c.pointee.user
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__abandon_save__init, for: "AbandonSave")
+        unsafe c.pointee.chunks = try arena.bytes(chunks, max: 36, "AbandonSave.chunks")
+        unsafe c.pointee.user = user
         return unsafe Native(c)
     }
 }

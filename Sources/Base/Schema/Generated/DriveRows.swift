@@ -239,6 +239,8 @@ package struct DriveRow: Message {
     package var trimmedTime: UInt64?
     /// The kinds of background jobs that are enabled or have jobs, in order. At most 32 items.
     package var jobQueues: [JobQueue]
+    /// When the drive got its first edit with `is_protected`.
+    package var editsProtected: UInt64?
 
     package init(
         owner: UInt64, created: UInt64, numberNext: UInt64, changeNext: UInt64, changeFirst: UInt64,
@@ -256,7 +258,7 @@ package struct DriveRow: Message {
         deleted: UInt64? = nil, retention: DriveRetention? = nil, fees: UInt64? = nil,
         infectedCount: UInt64? = nil, abandonedByOwner: AbandonedBytes? = nil,
         abandonedByOthers: AbandonedBytes? = nil, uploadCheck: [UInt8]? = nil,
-        trimmedTime: UInt64? = nil, jobQueues: [JobQueue] = []
+        trimmedTime: UInt64? = nil, jobQueues: [JobQueue] = [], editsProtected: UInt64? = nil
     ) {
         self.owner = owner
         self.created = created
@@ -305,6 +307,7 @@ package struct DriveRow: Message {
         self.uploadCheck = uploadCheck
         self.trimmedTime = trimmedTime
         self.jobQueues = jobQueues
+        self.editsProtected = editsProtected
     }
 
     package static let layout = unsafe Layout(cairn__drive_row__init)
@@ -379,6 +382,7 @@ package struct DriveRow: Message {
         jobQueues = unsafe try readList(
             c.pointee.job_queues, count: c.pointee.n_job_queues, max: 32, "DriveRow.job_queues"
         ) { item throws(SchemaError) in unsafe try JobQueue(Native(item)) }
+        editsProtected = unsafe c.pointee.has_edits_protected != 0 ? c.pointee.edits_protected : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -543,6 +547,10 @@ package struct DriveRow: Message {
             jobQueues, max: 32, "DriveRow.job_queues"
         ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__JobQueue.self)
         }
+        if let editsProtected {
+            unsafe c.pointee.has_edits_protected = 1
+            unsafe c.pointee.edits_protected = editsProtected
+        }
         return unsafe Native(c)
     }
 }
@@ -567,11 +575,13 @@ package struct DriveRetention: Message {
     package var revival: RevivalPosition?
     /// Search indexes before this position in the log of texts lack the items of a revived folder.
     package var reindexed: UInt64?
+    /// The part of `byte_count` that belongs to rows with `is_replaced_save`.
+    package var replacedByteCount: UInt64?
 
     package init(
         time: UInt64, isOnHold: Bool, holdChanged: UInt64, byteCount: UInt64, sequenceNext: UInt64,
         oldest: UInt64? = nil, purged: UInt64? = nil, evicted: UInt64? = nil, lost: UInt64? = nil,
-        revival: RevivalPosition? = nil, reindexed: UInt64? = nil
+        revival: RevivalPosition? = nil, reindexed: UInt64? = nil, replacedByteCount: UInt64? = nil
     ) {
         self.time = time
         self.isOnHold = isOnHold
@@ -584,6 +594,7 @@ package struct DriveRetention: Message {
         self.lost = lost
         self.revival = revival
         self.reindexed = reindexed
+        self.replacedByteCount = replacedByteCount
     }
 
     package static let layout = unsafe Layout(cairn__drive_retention__init)
@@ -602,6 +613,8 @@ package struct DriveRetention: Message {
         revival =
             unsafe try c.pointee.revival != nil ? RevivalPosition(Native(c.pointee.revival)) : nil
         reindexed = unsafe c.pointee.has_reindexed != 0 ? c.pointee.reindexed : nil
+        replacedByteCount =
+            unsafe c.pointee.has_replaced_byte_count != 0 ? c.pointee.replaced_byte_count : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -634,6 +647,10 @@ package struct DriveRetention: Message {
         if let reindexed {
             unsafe c.pointee.has_reindexed = 1
             unsafe c.pointee.reindexed = reindexed
+        }
+        if let replacedByteCount {
+            unsafe c.pointee.has_replaced_byte_count = 1
+            unsafe c.pointee.replaced_byte_count = replacedByteCount
         }
         return unsafe Native(c)
     }

@@ -24,10 +24,12 @@ package struct RetainedRow: Message {
     /// The version was kept forever.
     package var isKept: Bool?
     package var record: DriveRecord
+    /// An editing session has replaced this version with its next save. From format version 7 on.
+    package var isReplacedSave: Bool?
 
     package init(
         deleted: UInt64, sequence: UInt64, byteCount: UInt64, isWithItem: Bool, isKept: Bool? = nil,
-        record: DriveRecord
+        record: DriveRecord, isReplacedSave: Bool? = nil
     ) {
         self.deleted = deleted
         self.sequence = sequence
@@ -35,6 +37,7 @@ package struct RetainedRow: Message {
         self.isWithItem = isWithItem
         self.isKept = isKept
         self.record = record
+        self.isReplacedSave = isReplacedSave
     }
 
     package static let layout = unsafe Layout(cairn__retained_row__init)
@@ -47,6 +50,8 @@ package struct RetainedRow: Message {
         isWithItem = unsafe c.pointee.is_with_item != 0
         isKept = unsafe c.pointee.has_is_kept != 0 ? c.pointee.is_kept != 0 : nil
         record = unsafe try DriveRecord(Native(c.pointee.record))
+        isReplacedSave =
+            unsafe c.pointee.has_is_replaced_save != 0 ? c.pointee.is_replaced_save != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -60,6 +65,10 @@ package struct RetainedRow: Message {
             unsafe c.pointee.is_kept = isKept ? 1 : 0
         }
         unsafe c.pointee.record = try record.fill(arena).bound(to: Cairn__DriveRecord.self)
+        if let isReplacedSave {
+            unsafe c.pointee.has_is_replaced_save = 1
+            unsafe c.pointee.is_replaced_save = isReplacedSave ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }

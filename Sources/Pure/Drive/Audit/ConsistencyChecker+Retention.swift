@@ -6,12 +6,13 @@ extension ConsistencyChecker {
     /// expected manifests and references.
     func auditRetained(_ manifests: inout UnorderedChecksum) throws(Failure) {
         let retention = rows.drive.retention
-        var (count, byteCount) = (0, 0 as UInt64)
+        var (count, byteCount, replaced) = (0, 0 as UInt64, 0 as UInt64)
         var retainedCounts = UnorderedChecksum()
         try forEach(.retained) { (key, value, fullKey) throws(Failure) in
             let row = try rows.decode(RetainedRow.self, value, at: fullKey)
             count += 1
             byteCount &+= row.byteCount
+            if row.isReplacedSave == true { replaced &+= row.byteCount }
             if try rows.bytes(at: rows.keys.retainedOrder(row)) != Array(key.remainder())
                 || row.deleted < retention?.oldest ?? .max
             {
@@ -28,6 +29,7 @@ extension ConsistencyChecker {
         }
         try expect(count, rowsIn: .retainedOrder)
         if byteCount != retention?.byteCount ?? 0 { report("retained bytes are miscounted") }
+        if replaced != rows.replacedSaveByteCount { report("replaced saves are miscounted") }
         guard retention != nil else { return }
         if count > 0, !rows.isOnHold, rows.drive.sweepDue == nil {
             report("retained rows never expire")

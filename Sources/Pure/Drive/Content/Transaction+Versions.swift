@@ -252,6 +252,7 @@ extension Transaction {
         guard current > 1 else { return true }
         let before = current - 1
         guard try bytes(at: keys.kept(entry.item, before)) == nil else { return true }
+        guard try protectedBase(of: entry.item) != before else { return true }
         try setAging(time + 1 + versionTime, of: &entry)
         return true
     }
@@ -272,7 +273,8 @@ extension Transaction {
         of entry: EntryRow, countMax: Int
     ) throws(Failure) -> (old: [UInt64], next: UInt64?) {
         let current = entry.version ?? 0
-        let kept = try keptVersions(of: entry.item)
+        var kept = try keptVersions(of: entry.item)
+        if let base = try protectedBase(of: entry.item) { kept.append(base) }
         var (old, next) = ([] as [UInt64], nil as UInt64?)
         /// The number of the previous version, unless it is kept forever. A version's age counts
         /// from the creation of its successor.
@@ -302,7 +304,7 @@ extension Transaction {
 
     /// Recomputes when a file's next version expires, after versions were removed or lost their
     /// keep-forever flag.
-    private func updateAging(of walk: AncestorWalk, _ entry: EntryRow) throws(Failure) {
+    func updateAging(of walk: AncestorWalk, _ entry: EntryRow) throws(Failure) {
         var changed = entry
         try setAging(agingVersions(of: entry, countMax: 0).next, of: &changed)
         if changed != entry { try replaceEntry(of: walk.number, walk.item, entry, with: changed) }

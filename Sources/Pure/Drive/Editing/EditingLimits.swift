@@ -15,6 +15,8 @@ package struct EditingLimits: Sendable {
     package var unsavedTimeMax = 60 * JobLimits.second
     /// Saves replace each other for this long. Then the last one stays in the history.
     package var replacementTime = 600 * JobLimits.second
+    /// A drive retains replaced saves up to this size, or up to a quarter of its quota.
+    package var replacedByteCountMax: UInt64 = 1 << 30
     /// A silent client counts as present for this long.
     package var presenceTime = 90 * JobLimits.second
     /// An unused session lasts this long, so that clients that were offline can resume.

@@ -17,7 +17,10 @@ extension Transaction {
         switch change.step {
         case .submit(let submit): try self.submit(submit, to: change.item)
         case .leave(let leave): try self.leave(change.item, client: leave.client)
-        case .save(let save): try saveEdits(save, of: change.item)
+        case .save(let save):
+            try saveEdits(save, of: change.item)
+            try releaseBase(of: change.item)
+        case .abandon(let save): try abandonSave(save, of: change.item)
         case .tidy: try tidySession(of: change.item)
         }
         return DriveResult()
@@ -57,6 +60,9 @@ extension Transaction {
             // The save won't be refused for lack of space, so the edit is.
             try requireSpace(for: UInt64(session.length), below: drive.byteCountMax)
             try requireFewAbandoned()
+            if submit.isProtected == true, drive.editsProtected == nil {
+                drive.editsProtected = time
+            }
             session.unsaved = UnsavedEdits(
                 first: session.unsaved?.first ?? time, last: time, user: actor.user)
         }

@@ -8,8 +8,9 @@ internal import TextMerge
 // 2. The edits were acknowledged, so they are saved even if the drive is full, their authors have lost
 //    access, or the file is in the trash. Only a lock makes them wait.
 // 3. A save replaces the session's previous one for `replacementTime`, unless that is kept forever.
-// 4. The version that unsaved edits are based on can't be deleted. If it expires, it is read from the
-//    retained rows.
+// 4. The version that unsaved edits are based on can't be deleted, and doesn't expire. For edits from
+//    before format version 7 it does expire, and is then read from the retained rows.
+// 5. The chunk of a refused save counts as abandoned bytes, once however often the save is repeated.
 extension Transaction {
     /// Whether a gateway acts for itself, and not for a user.
     var isSavingGateway: Bool { actor.ignoresScan == true && isOwner }
@@ -91,10 +92,37 @@ extension Transaction {
         return session.unsaved == nil ? nil : session.version
     }
 
+    /// The version that doesn't expire, because unsaved edits need it (invariant 4).
+    func protectedBase(of file: UInt64) throws(Failure) -> UInt64? {
+        guard let start = drive.editsProtected, let session = try editingSession(of: file),
+            let unsaved = session.unsaved, unsaved.last >= start
+        else { return nil }
+        return session.version
+    }
+
+    /// Lets the former base version expire after a save.
+    func releaseBase(of file: UInt64) throws(Failure) {
+        guard drive.editsProtected != nil else { return }
+        let walk = try walk(from: file)
+        try updateAging(of: walk, entry(of: walk))
+    }
+
     /// Returns a version, even a retained one, if a gateway needs it to save edits (invariant 4).
     func versionForSavingEdits(_ number: UInt64, of file: UInt64) throws(Failure) -> VersionRow? {
         guard isSavingGateway, try baseOfUnsavedEdits(of: file) == number else { return nil }
         return try retainedVersion(number, of: file)
+    }
+
+    /// Counts the chunk of a refused save against its author's limit (invariant 5).
+    func abandonSave(_ save: AbandonSave, of file: UInt64) throws(Failure) {
+        guard isSavingGateway else { throw refusal(.forbidden) }
+        guard let chunks = ChunkList(save.chunks) else { throw refusal(.chunksMalformed) }
+        if var session = try editingSession(of: file) {
+            guard session.abandonedChunks != save.chunks else { return }
+            session.abandonedChunks = save.chunks
+            try put(session, at: keys.editing(file))
+        }
+        try abandon(chunks, of: save.user == drive.owner ? .owner : .other)
     }
 
     // MARK: The job

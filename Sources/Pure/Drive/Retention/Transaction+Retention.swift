@@ -12,11 +12,19 @@ package import Schema
 // 4. A drive retains nothing until a command has told it the time.
 // 5. The rows of one deletion are dropped in the order in which they were removed. So a folder
 //    outlasts its contents.
+// 6. One keystroke can replace a whole save of an editing session. So replaced saves have their own
+//    limit, and push nothing out. Beyond that limit, only a drive on hold retains them.
 extension Transaction {
     /// How long deleted data is retained. Nil before format version 6.
     var rewindTime: UInt64? { drive.retention?.time }
     var isOnHold: Bool { drive.retention?.isOnHold == true }
     var isRetaining: Bool { drive.deleted == nil && (isOnHold || rewindTime ?? 0 > 0) }
+
+    /// The retained bytes that belong to replaced saves (invariant 6).
+    var replacedSaveByteCount: UInt64 {
+        get { drive.retention?.replacedByteCount ?? 0 }
+        set { drive.retention?.replacedByteCount = newValue == 0 ? nil : newValue }
+    }
 
     func setRetention(_ set: SetRetention) throws(Failure) {
         var retention = drive.retention ?? DriveRetention(time: 0)
@@ -40,12 +48,18 @@ extension Transaction {
         _ version: VersionRow, _ number: UInt64, of file: UInt64, withItemAt deleted: UInt64?
     ) throws(Failure) -> Bool {
         guard isRetaining else { return false }
+        let byteCount = version.byteCountCharged + (version.fee ?? 0)
+        let isReplacedSave = isReplacingSave && drive.editsProtected != nil
+        if isReplacedSave, !isOnHold {
+            let limit = min(drive.byteCountMax / 4, limits.editing.replacedByteCountMax)
+            guard replacedSaveByteCount &+ byteCount <= limit else { return false }
+        }
         let isKept = try bytes(at: keys.kept(file, number)) != nil
         if isKept { try remove(keys.kept(file, number)) }
         try retain(
             .version(version), at: keys.retained(.version, file, number),
-            byteCount: version.byteCountCharged + (version.fee ?? 0), withItemAt: deleted,
-            isKept: isKept)
+            byteCount: byteCount, withItemAt: deleted, isKept: isKept,
+            isReplacedSave: isReplacedSave)
         return true
     }
 
@@ -62,6 +76,7 @@ extension Transaction {
             left -= discount
             row.byteCount -= discount
             drive.retention?.byteCount &-= discount
+            if row.isReplacedSave == true { replacedSaveByteCount &-= discount }
             try put(row, at: key)
         }
     }
@@ -99,10 +114,10 @@ extension Transaction {
 
     private func retain(
         _ record: DriveRecordRow, at key: [UInt8], byteCount: UInt64, withItemAt deleted: UInt64?,
-        isKept: Bool = false
+        isKept: Bool = false, isReplacedSave: Bool = false
     ) throws(Failure) {
         guard var retention = drive.retention else { return }
-        let row = RetainedRow(
+        var row = RetainedRow(
             deleted: deleted ?? time, sequence: retention.sequenceNext,
             byteCount: min(byteCount, .max - retention.byteCount), isWithItem: deleted != nil,
             isKept: isKept ? true : nil, record: DriveRecord(row: record))
@@ -110,6 +125,10 @@ extension Transaction {
         retention.byteCount += row.byteCount
         retention.oldest = min(retention.oldest ?? .max, row.deleted)
         drive.retention = retention
+        if isReplacedSave {
+            row.isReplacedSave = true
+            replacedSaveByteCount &+= row.byteCount
+        }
         try put(row, at: key)
         try put(
             bytes: Array(key[DriveKeys.prefixByteCount...]), at: keys.retainedOrder(row),
@@ -120,6 +139,7 @@ extension Transaction {
 
     /// Removes a retained row. The caller takes over a version's share of its manifests.
     func removeRetained(_ row: RetainedRow, at key: [UInt8]) throws(Failure) {
+        if row.isReplacedSave == true { replacedSaveByteCount &-= row.byteCount }
         drive.retention?.byteCount &-= row.byteCount
         try remove(key)
         try remove(keys.retainedOrder(row))
@@ -170,7 +190,8 @@ extension Transaction {
         if let purged = retention.purged, deleted <= purged { return .purged }
         // The limit leaves space for everything that a full drive can contain.
         let quota = min(drive.byteCountMax, Limits.driveByteCountMax)
-        if retention.byteCount > quota + min(quota, limits.metadataGraceMax) { return .overQuota }
+        let byteCount = retention.byteCount - min(retention.byteCount, replacedSaveByteCount)
+        if byteCount > quota + min(quota, limits.metadataGraceMax) { return .overQuota }
         if let evicted = retention.evicted, deleted <= evicted { return .diskFull }
         return nil
     }

@@ -58,6 +58,7 @@ extension Files {
             selection: TextSelection(
                 anchor: UInt32(clamping: request.selection.anchor),
                 head: UInt32(clamping: request.selection.head)))
+        if request.edit != nil, await protectsEdits() { submit.isProtected = true }
         do {
             try await change(.submit(submit), of: id, caller)
         } catch let error as DriveError
@@ -87,6 +88,11 @@ extension Files {
     package func stopEditing(_ id: ItemID, client: UInt64, for caller: Caller) async throws {
         try await authenticator.requireFormatVersion(FormatVersion.teams)
         try await change(.leave(LeaveEditing(client: client)), of: id, caller)
+    }
+
+    /// Whether all nodes know `SubmitEdit.isProtected` and `AbandonSave`.
+    func protectsEdits() async -> Bool {
+        (try? await authenticator.requireFormatVersion(FormatVersion.tiers)) != nil
     }
 
     func change(_ step: EditingChangeStep, of id: ItemID, _ caller: Caller, checked: UInt64? = nil)

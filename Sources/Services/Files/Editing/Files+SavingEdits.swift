@@ -21,13 +21,33 @@ extension Files {
                 let checksum = unsafe SHA256.digest(of: bytes.span.bytes)
                 var content = Content(checksum: checksum.fixed, source: .small(.init(data: bytes)))
                 if bytes.count > settings.smallByteCountMax {
+                    if save.outside != .conflict { try await requireUnlocked(id, gateway) }
                     let stored = try await storeChunk(of: bytes)
                     content.source = .inlineChunks(ShortContent(chunks: stored.chunks))
                     checked = stored.checked
                 }
                 save.content = content
             }
-            try await change(.save(save), of: id, gateway, checked: checked)
+            do {
+                try await change(.save(save), of: id, gateway, checked: checked)
+            } catch let error as DriveError {
+                if case .inlineChunks(let stored) = save.content?.source, await protectsEdits() {
+                    let refused = AbandonSave(
+                        chunks: stored.chunks, user: state.session.unsaved?.user ?? 0)
+                    try await change(.abandon(refused), of: id, gateway)
+                }
+                throw error
+            }
+        }
+    }
+
+    /// Avoids storing a chunk for a save that a lock would refuse.
+    private func requireUnlocked(_ id: ItemID, _ gateway: Caller) async throws {
+        let upload = BeginUpload(item: ItemReference(number: id.number), replaced: id.number)
+        do {
+            _ = try await query(.mayUpload(upload), in: id.drive, gateway)
+        } catch let error as DriveError where error.code != .locked {
+            // The other limits of uploads don't apply to acknowledged edits.
         }
     }
 
