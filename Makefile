@@ -41,7 +41,7 @@ TESTED_FLAGS = $(SWIFT_FLAGS) --traits Tests -c release --scratch-path .build/te
 	-Xswiftc -no-emit-module-separately-wmo
 
 .PHONY: help deps build cairn test test-slow test-module sim-check fuzz kill sim sim-coverage mutants chaos trial bench up down deb deb-test \
-	mutants-drawn mutants-known web-deps web-test sync-test clients-test search-test protection-test teams-test screenshots deployment-check schema schema-check format lint
+	mutants-drawn mutants-known web-deps web-test sync-test clients-test search-test protection-test teams-test tiers-test screenshots deployment-check schema schema-check format lint
 
 help: ## List the commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -77,6 +77,7 @@ test: deps ## Build everything, check the generated code, run the tests, try the
 	@CAIRN=$(TESTED)/cairn Tests/timed 'search' Tests/Search/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'encryption and backups' Tests/Protection/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'teams' Tests/Teams/run -m smoke
+	@CAIRN=$(TESTED)/cairn Tests/timed 'storage tiers' Tests/Tiers/run -m smoke
 	@CAIRN=$(TESTED)/cairn Tests/timed 'documents' Tests/Docs/run
 	@echo && cat .build/phase-times
 
@@ -118,6 +119,10 @@ protection-test: cairn ## Run all tests of encryption, backups, the standby and 
 teams-test: cairn ## Run all tests of teams, rewind, single sign-on, holds and exports (WORDS="-k scim" picks some)
 	@cluster/deps $(SWIFT_VERSION_MIN) $(CLIENT_PACKAGES) $(TEAMS_PACKAGES)
 	@Tests/Teams/run $(WORDS)
+
+tiers-test: cairn ## Run all tests of disks, erasure coding, the cold store, sites and regions (WORDS="-k cold" picks some)
+	@cluster/deps $(SWIFT_VERSION_MIN) $(CLIENT_PACKAGES)
+	@Tests/Tiers/run $(WORDS)
 
 screenshots: cairn web-deps ## Take the screenshots in docs/images again
 	@Tests/Web/run screenshots.py

@@ -15,7 +15,7 @@ import uuid
 import pytest
 
 import stores
-from conftest import Cluster
+from clusters import Cluster
 from stores import Proxy, Response, error
 
 MARKER = "aubergine-ledger"

@@ -19,7 +19,7 @@ from pathlib import Path
 
 import pytest
 import stores
-from conftest import Cluster
+from clusters import Cluster
 from local_cluster import ROOT, User
 
 sys.path += [f"{ROOT}/Tests/Sync", f"{ROOT}/Tests/Clients"]

@@ -14,7 +14,7 @@ import unicodedata
 import urllib.parse
 
 import pytest
-from conftest import Cluster
+from clusters import Cluster
 from local_cluster import ROOT, TLS
 from pycryptomator.cryptomator import Vault, aes_siv_encrypt, init_vault
 

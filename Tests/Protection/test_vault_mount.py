@@ -14,7 +14,7 @@ import uuid
 from pathlib import Path
 
 import pytest
-from conftest import Cluster
+from clusters import Cluster
 from pycryptomator.cryptomator import Vault
 
 sys.path.append(str(Path(__file__).parents[1] / "Sync"))

@@ -61,6 +61,30 @@ void   cairn__delete_chunks__init
   static const Cairn__DeleteChunks init_value = CAIRN__DELETE_CHUNKS__INIT;
   *message = init_value;
 }
+void   cairn__list_pieces__init
+                     (Cairn__ListPieces         *message)
+{
+  static const Cairn__ListPieces init_value = CAIRN__LIST_PIECES__INIT;
+  *message = init_value;
+}
+void   cairn__confirm_pieces__init
+                     (Cairn__ConfirmPieces         *message)
+{
+  static const Cairn__ConfirmPieces init_value = CAIRN__CONFIRM_PIECES__INIT;
+  *message = init_value;
+}
+void   cairn__remove_pieces__init
+                     (Cairn__RemovePieces         *message)
+{
+  static const Cairn__RemovePieces init_value = CAIRN__REMOVE_PIECES__INIT;
+  *message = init_value;
+}
+void   cairn__piece_list__init
+                     (Cairn__PieceList         *message)
+{
+  static const Cairn__PieceList init_value = CAIRN__PIECE_LIST__INIT;
+  *message = init_value;
+}
 void   cairn__describe_chunk__init
                      (Cairn__DescribeChunk         *message)
 {
@@ -163,7 +187,7 @@ void   cairn__storage_failure__init
   static const Cairn__StorageFailure init_value = CAIRN__STORAGE_FAILURE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[12] =
+static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[16] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -299,6 +323,54 @@ static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[12]
   },
   {
     NULL, /* CODE_SIZE */
+    12,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__StorageCall, call_case),
+    offsetof(Cairn__StorageCall, list_pieces),
+    &cairn__list_pieces__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    13,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__StorageCall, call_case),
+    offsetof(Cairn__StorageCall, confirm),
+    &cairn__confirm_pieces__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    14,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__StorageCall, call_case),
+    offsetof(Cairn__StorageCall, remove),
+    &cairn__remove_pieces__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    15,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__StorageCall, has_kind),
+    offsetof(Cairn__StorageCall, kind),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     430,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -313,22 +385,22 @@ static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[12]
 static const ProtobufCIntRange cairn__storage_call__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 430, 11 },
-  { 0, 12 }
+  { 430, 15 },
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor cairn__storage_call__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageCall),
-  12,
+  16,
   cairn__storage_call__field_descriptors,
   NULL, /* CODE_SIZE */
   2,  cairn__storage_call__number_ranges,
   (ProtobufCMessageInit) cairn__storage_call__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__store_chunk__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__store_chunk__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -402,18 +474,30 @@ static const ProtobufCFieldDescriptor cairn__store_chunk__field_descriptors[6] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__StoreChunk, has_last_use),
+    offsetof(Cairn__StoreChunk, last_use),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__store_chunk__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__store_chunk__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StoreChunk),
-  6,
+  7,
   cairn__store_chunk__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__store_chunk__number_ranges,
@@ -759,6 +843,206 @@ const ProtobufCMessageDescriptor cairn__delete_chunks__descriptor =
   (ProtobufCMessageInit) cairn__delete_chunks__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor cairn__list_pieces__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__ListPieces, has_after),
+    offsetof(Cairn__ListPieces, after),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__ListPieces, has_through),
+    offsetof(Cairn__ListPieces, through),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ListPieces, epoch),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__list_pieces__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__list_pieces__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ListPieces),
+  3,
+  cairn__list_pieces__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__list_pieces__number_ranges,
+  (ProtobufCMessageInit) cairn__list_pieces__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__confirm_pieces__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ConfirmPieces, chunks),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ConfirmPieces, epoch),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__confirm_pieces__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__confirm_pieces__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ConfirmPieces),
+  2,
+  cairn__confirm_pieces__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__confirm_pieces__number_ranges,
+  (ProtobufCMessageInit) cairn__confirm_pieces__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__remove_pieces__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RemovePieces, chunks),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RemovePieces, numbers),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RemovePieces, epoch),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__remove_pieces__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__remove_pieces__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__RemovePieces),
+  3,
+  cairn__remove_pieces__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__remove_pieces__number_ranges,
+  (ProtobufCMessageInit) cairn__remove_pieces__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__piece_list__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PieceList, pieces),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PieceList, has_more),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__piece_list__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__piece_list__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__PieceList),
+  2,
+  cairn__piece_list__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__piece_list__number_ranges,
+  (ProtobufCMessageInit) cairn__piece_list__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor cairn__describe_chunk__field_descriptors[1] =
 {
   {
@@ -791,7 +1075,7 @@ const ProtobufCMessageDescriptor cairn__describe_chunk__descriptor =
   (ProtobufCMessageInit) cairn__describe_chunk__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__storage_reply__field_descriptors[12] =
+static const ProtobufCFieldDescriptor cairn__storage_reply__field_descriptors[13] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -927,6 +1211,18 @@ static const ProtobufCFieldDescriptor cairn__storage_reply__field_descriptors[12
   },
   {
     NULL, /* CODE_SIZE */
+    12,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__StorageReply, reply_case),
+    offsetof(Cairn__StorageReply, pieces),
+    &cairn__piece_list__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     430,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -941,15 +1237,15 @@ static const ProtobufCFieldDescriptor cairn__storage_reply__field_descriptors[12
 static const ProtobufCIntRange cairn__storage_reply__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 430, 11 },
-  { 0, 12 }
+  { 430, 12 },
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor cairn__storage_reply__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageReply),
-  12,
+  13,
   cairn__storage_reply__field_descriptors,
   NULL, /* CODE_SIZE */
   2,  cairn__storage_reply__number_ranges,
@@ -971,7 +1267,7 @@ const ProtobufCMessageDescriptor cairn__chunk_done__descriptor =
   (ProtobufCMessageInit) cairn__chunk_done__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__chunk_piece__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__chunk_piece__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -997,18 +1293,30 @@ static const ProtobufCFieldDescriptor cairn__chunk_piece__field_descriptors[2] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__ChunkPiece, has_last_use),
+    offsetof(Cairn__ChunkPiece, last_use),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__chunk_piece__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__chunk_piece__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ChunkPiece),
-  2,
+  3,
   cairn__chunk_piece__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__chunk_piece__number_ranges,

@@ -25,6 +25,10 @@ typedef struct Cairn__OweChunk Cairn__OweChunk;
 typedef struct Cairn__DigestChunks Cairn__DigestChunks;
 typedef struct Cairn__CondemnChunks Cairn__CondemnChunks;
 typedef struct Cairn__DeleteChunks Cairn__DeleteChunks;
+typedef struct Cairn__ListPieces Cairn__ListPieces;
+typedef struct Cairn__ConfirmPieces Cairn__ConfirmPieces;
+typedef struct Cairn__RemovePieces Cairn__RemovePieces;
+typedef struct Cairn__PieceList Cairn__PieceList;
 typedef struct Cairn__DescribeChunk Cairn__DescribeChunk;
 typedef struct Cairn__StorageReply Cairn__StorageReply;
 typedef struct Cairn__ChunkDone Cairn__ChunkDone;
@@ -81,7 +85,10 @@ typedef enum {
   CAIRN__STORAGE_CALL__CALL_DELETE_CHUNKS = 9,
   CAIRN__STORAGE_CALL__CALL_DESCRIBE = 10,
   CAIRN__STORAGE_CALL__CALL_PROBLEMS = 11,
-  CAIRN__STORAGE_CALL__CALL_INDEX = 430
+  CAIRN__STORAGE_CALL__CALL_INDEX = 430,
+  CAIRN__STORAGE_CALL__CALL_LIST_PIECES = 12,
+  CAIRN__STORAGE_CALL__CALL_CONFIRM = 13,
+  CAIRN__STORAGE_CALL__CALL_REMOVE = 14
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__STORAGE_CALL__CALL__CASE)
 } Cairn__StorageCall__CallCase;
 
@@ -97,6 +104,12 @@ struct  Cairn__StorageCall
    * The request ID, which the caller chooses and the reply repeats.
    */
   uint64_t ticket;
+  /*
+   * The fragment that the call is about (`PieceKind.number`). Absent for replicas. This field and
+   * the calls about pieces are sent from format version 7 on.
+   */
+  protobuf_c_boolean has_kind;
+  uint32_t kind;
   Cairn__StorageCall__CallCase call_case;
   union {
     Cairn__StoreChunk *store;
@@ -110,11 +123,14 @@ struct  Cairn__StorageCall
     Cairn__DescribeChunk *describe;
     Cairn__ListProblems *problems;
     Cairn__IndexMessage *index;
+    Cairn__ListPieces *list_pieces;
+    Cairn__ConfirmPieces *confirm;
+    Cairn__RemovePieces *remove;
   };
 };
 #define CAIRN__STORAGE_CALL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__storage_call__descriptor) \
-    , 0, CAIRN__STORAGE_CALL__CALL__NOT_SET, {0} }
+    , 0, 0, 0, CAIRN__STORAGE_CALL__CALL__NOT_SET, {0} }
 
 
 /*
@@ -146,10 +162,15 @@ struct  Cairn__StoreChunk
    */
   protobuf_c_boolean has_for_maintenance;
   protobuf_c_boolean for_maintenance;
+  /*
+   * The chunk's last use, in seconds since 1970. Absent means now.
+   */
+  protobuf_c_boolean has_last_use;
+  uint32_t last_use;
 };
 #define CAIRN__STORE_CHUNK__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__store_chunk__descriptor) \
-    , {0,NULL}, 0, 0, 0, 0, 0, 0 }
+    , {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -283,6 +304,83 @@ struct  Cairn__DeleteChunks
     , {0,NULL}, {0,NULL}, 0 }
 
 
+/*
+ * Lists the pieces in a range of hashes, in order. The node must know the caller's epoch.
+ */
+struct  Cairn__ListPieces
+{
+  ProtobufCMessage base;
+  /*
+   * Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_after;
+  ProtobufCBinaryData after;
+  /*
+   * Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_through;
+  ProtobufCBinaryData through;
+  uint64_t epoch;
+};
+#define CAIRN__LIST_PIECES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__list_pieces__descriptor) \
+    , 0, {0,NULL}, 0, {0,NULL}, 0 }
+
+
+/*
+ * Reads pieces from the disk. The reply is ChunkLengths, in which a piece that is damaged or marked
+ * for deletion isn't stored.
+ */
+struct  Cairn__ConfirmPieces
+{
+  ProtobufCMessage base;
+  /*
+   * 32 bytes for each chunk. At most 32768 bytes.
+   */
+  ProtobufCBinaryData chunks;
+  uint64_t epoch;
+};
+#define CAIRN__CONFIRM_PIECES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__confirm_pieces__descriptor) \
+    , {0,NULL}, 0 }
+
+
+/*
+ * Like DeleteChunks, but the bytes are not retained, because the chunks have moved to another tier.
+ */
+struct  Cairn__RemovePieces
+{
+  ProtobufCMessage base;
+  /*
+   * 32 bytes for each chunk. At most 32768 bytes.
+   */
+  ProtobufCBinaryData chunks;
+  /*
+   * 8 bytes for each chunk, as in DeleteChunks. At most 8192 bytes.
+   */
+  ProtobufCBinaryData numbers;
+  uint64_t epoch;
+};
+#define CAIRN__REMOVE_PIECES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__remove_pieces__descriptor) \
+    , {0,NULL}, {0,NULL}, 0 }
+
+
+struct  Cairn__PieceList
+{
+  ProtobufCMessage base;
+  /*
+   * 41 bytes for each piece: the chunk's hash, the piece's length and its last use (4 bytes each,
+   * little-endian), and 1 if it is marked for deletion. At most 41984 bytes.
+   */
+  ProtobufCBinaryData pieces;
+  protobuf_c_boolean has_more;
+};
+#define CAIRN__PIECE_LIST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__piece_list__descriptor) \
+    , {0,NULL}, 0 }
+
+
 struct  Cairn__DescribeChunk
 {
   ProtobufCMessage base;
@@ -307,6 +405,7 @@ typedef enum {
   CAIRN__STORAGE_REPLY__REPLY_NUMBERS = 8,
   CAIRN__STORAGE_REPLY__REPLY_STATE = 9,
   CAIRN__STORAGE_REPLY__REPLY_PROBLEMS = 11,
+  CAIRN__STORAGE_REPLY__REPLY_PIECES = 12,
   CAIRN__STORAGE_REPLY__REPLY_INDEX = 430
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__STORAGE_REPLY__REPLY__CASE)
 } Cairn__StorageReply__ReplyCase;
@@ -331,6 +430,7 @@ struct  Cairn__StorageReply
     Cairn__ChunkNumbers *numbers;
     Cairn__ChunkState *state;
     Cairn__NodeProblems *problems;
+    Cairn__PieceList *pieces;
     Cairn__IndexMessage *index;
   };
 };
@@ -363,10 +463,15 @@ struct  Cairn__ChunkPiece
    */
   protobuf_c_boolean has_checksum;
   uint32_t checksum;
+  /*
+   * The chunk's last use, in seconds since 1970. Only in replies to maintenance.
+   */
+  protobuf_c_boolean has_last_use;
+  uint32_t last_use;
 };
 #define CAIRN__CHUNK_PIECE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__chunk_piece__descriptor) \
-    , 0, 0, 0 }
+    , 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__ChunkLengths
@@ -684,6 +789,18 @@ void   cairn__condemn_chunks__init
 /* Cairn__DeleteChunks methods */
 void   cairn__delete_chunks__init
                      (Cairn__DeleteChunks         *message);
+/* Cairn__ListPieces methods */
+void   cairn__list_pieces__init
+                     (Cairn__ListPieces         *message);
+/* Cairn__ConfirmPieces methods */
+void   cairn__confirm_pieces__init
+                     (Cairn__ConfirmPieces         *message);
+/* Cairn__RemovePieces methods */
+void   cairn__remove_pieces__init
+                     (Cairn__RemovePieces         *message);
+/* Cairn__PieceList methods */
+void   cairn__piece_list__init
+                     (Cairn__PieceList         *message);
 /* Cairn__DescribeChunk methods */
 void   cairn__describe_chunk__init
                      (Cairn__DescribeChunk         *message);
@@ -764,6 +881,18 @@ typedef void (*Cairn__CondemnChunks_Closure)
 typedef void (*Cairn__DeleteChunks_Closure)
                  (const Cairn__DeleteChunks *message,
                   void *closure_data);
+typedef void (*Cairn__ListPieces_Closure)
+                 (const Cairn__ListPieces *message,
+                  void *closure_data);
+typedef void (*Cairn__ConfirmPieces_Closure)
+                 (const Cairn__ConfirmPieces *message,
+                  void *closure_data);
+typedef void (*Cairn__RemovePieces_Closure)
+                 (const Cairn__RemovePieces *message,
+                  void *closure_data);
+typedef void (*Cairn__PieceList_Closure)
+                 (const Cairn__PieceList *message,
+                  void *closure_data);
 typedef void (*Cairn__DescribeChunk_Closure)
                  (const Cairn__DescribeChunk *message,
                   void *closure_data);
@@ -831,6 +960,10 @@ extern const ProtobufCMessageDescriptor cairn__owe_chunk__descriptor;
 extern const ProtobufCMessageDescriptor cairn__digest_chunks__descriptor;
 extern const ProtobufCMessageDescriptor cairn__condemn_chunks__descriptor;
 extern const ProtobufCMessageDescriptor cairn__delete_chunks__descriptor;
+extern const ProtobufCMessageDescriptor cairn__list_pieces__descriptor;
+extern const ProtobufCMessageDescriptor cairn__confirm_pieces__descriptor;
+extern const ProtobufCMessageDescriptor cairn__remove_pieces__descriptor;
+extern const ProtobufCMessageDescriptor cairn__piece_list__descriptor;
 extern const ProtobufCMessageDescriptor cairn__describe_chunk__descriptor;
 extern const ProtobufCMessageDescriptor cairn__storage_reply__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_done__descriptor;

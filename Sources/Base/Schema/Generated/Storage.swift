@@ -29,6 +29,9 @@ package enum StorageCallCall: Equatable, Sendable {
     case describe(DescribeChunk)
     case problems(ListProblems)
     case index(IndexMessage)
+    case listPieces(ListPieces)
+    case confirm(ConfirmPieces)
+    case remove(RemovePieces)
 }
 
 /// A request to a storage node. Such requests use separate connections, so that chunks never delay a
@@ -37,10 +40,14 @@ package enum StorageCallCall: Equatable, Sendable {
 package struct StorageCall: Message {
     /// The request ID, which the caller chooses and the reply repeats.
     package var ticket: UInt64
+    /// The fragment that the call is about (`PieceKind.number`). Absent for replicas. This field and
+    /// the calls about pieces are sent from format version 7 on.
+    package var kind: UInt32?
     package var call: StorageCallCall
 
-    package init(ticket: UInt64, call: StorageCallCall) {
+    package init(ticket: UInt64, kind: UInt32? = nil, call: StorageCallCall) {
         self.ticket = ticket
+        self.kind = kind
         self.call = call
     }
 
@@ -49,6 +56,7 @@ package struct StorageCall: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__StorageCall.self)
         ticket = unsafe c.pointee.ticket
+        kind = unsafe c.pointee.has_kind != 0 ? c.pointee.kind : nil
         switch unsafe c.pointee.call_case.rawValue {
         case 2:
             call = unsafe try .store(StoreChunk(Native(c.pointee.store)))
@@ -72,6 +80,12 @@ package struct StorageCall: Message {
             call = unsafe try .problems(ListProblems(Native(c.pointee.problems)))
         case 430:
             call = unsafe try .index(IndexMessage(Native(c.pointee.index)))
+        case 12:
+            call = unsafe try .listPieces(ListPieces(Native(c.pointee.list_pieces)))
+        case 13:
+            call = unsafe try .confirm(ConfirmPieces(Native(c.pointee.confirm)))
+        case 14:
+            call = unsafe try .remove(RemovePieces(Native(c.pointee.remove)))
         default: throw .missing(field: "StorageCall.call")
         }
     }
@@ -79,6 +93,10 @@ package struct StorageCall: Message {
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__storage_call__init, for: "StorageCall")
         unsafe c.pointee.ticket = ticket
+        if let kind {
+            unsafe c.pointee.has_kind = 1
+            unsafe c.pointee.kind = kind
+        }
         switch call {
         case .store(let value):
             unsafe c.pointee.call_case = .init(rawValue: 2)
@@ -114,6 +132,15 @@ package struct StorageCall: Message {
         case .index(let value):
             unsafe c.pointee.call_case = .init(rawValue: 430)
             unsafe c.pointee.index = try value.fill(arena).bound(to: Cairn__IndexMessage.self)
+        case .listPieces(let value):
+            unsafe c.pointee.call_case = .init(rawValue: 12)
+            unsafe c.pointee.list_pieces = try value.fill(arena).bound(to: Cairn__ListPieces.self)
+        case .confirm(let value):
+            unsafe c.pointee.call_case = .init(rawValue: 13)
+            unsafe c.pointee.confirm = try value.fill(arena).bound(to: Cairn__ConfirmPieces.self)
+        case .remove(let value):
+            unsafe c.pointee.call_case = .init(rawValue: 14)
+            unsafe c.pointee.remove = try value.fill(arena).bound(to: Cairn__RemovePieces.self)
         }
         return unsafe Native(c)
     }
@@ -133,10 +160,12 @@ package struct StoreChunk: Message {
     package var epoch: UInt64
     /// Whether this is a repair write instead of an upload.
     package var forMaintenance: Bool?
+    /// The chunk's last use, in seconds since 1970. Absent means now.
+    package var lastUse: UInt32?
 
     package init(
         chunk: FixedBytes<32>, byteCount: UInt32, offset: UInt32, checksum: UInt32, epoch: UInt64,
-        forMaintenance: Bool? = nil
+        forMaintenance: Bool? = nil, lastUse: UInt32? = nil
     ) {
         self.chunk = chunk
         self.byteCount = byteCount
@@ -144,6 +173,7 @@ package struct StoreChunk: Message {
         self.checksum = checksum
         self.epoch = epoch
         self.forMaintenance = forMaintenance
+        self.lastUse = lastUse
     }
 
     package static let layout = unsafe Layout(cairn__store_chunk__init)
@@ -157,6 +187,7 @@ package struct StoreChunk: Message {
         epoch = unsafe c.pointee.epoch
         forMaintenance =
             unsafe c.pointee.has_for_maintenance != 0 ? c.pointee.for_maintenance != 0 : nil
+        lastUse = unsafe c.pointee.has_last_use != 0 ? c.pointee.last_use : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -169,6 +200,10 @@ package struct StoreChunk: Message {
         if let forMaintenance {
             unsafe c.pointee.has_for_maintenance = 1
             unsafe c.pointee.for_maintenance = forMaintenance ? 1 : 0
+        }
+        if let lastUse {
+            unsafe c.pointee.has_last_use = 1
+            unsafe c.pointee.last_use = lastUse
         }
         return unsafe Native(c)
     }
@@ -390,6 +425,135 @@ package struct DeleteChunks: Message {
     }
 }
 
+/// Lists the pieces in a range of hashes, in order. The node must know the caller's epoch.
+package struct ListPieces: Message {
+    /// Exactly 32 bytes.
+    package var after: FixedBytes<32>?
+    /// Exactly 32 bytes.
+    package var through: FixedBytes<32>?
+    package var epoch: UInt64
+
+    package init(after: FixedBytes<32>? = nil, through: FixedBytes<32>? = nil, epoch: UInt64) {
+        self.after = after
+        self.through = through
+        self.epoch = epoch
+    }
+
+    package static let layout = unsafe Layout(cairn__list_pieces__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ListPieces.self)
+        after =
+            unsafe try c.pointee.has_after != 0
+            ? readFixedBytes(c.pointee.after, "ListPieces.after") : nil
+        through =
+            unsafe try c.pointee.has_through != 0
+            ? readFixedBytes(c.pointee.through, "ListPieces.through") : nil
+        epoch = unsafe c.pointee.epoch
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__list_pieces__init, for: "ListPieces")
+        if let after {
+            unsafe c.pointee.has_after = 1
+            unsafe c.pointee.after = try arena.bytes(after, "ListPieces.after")
+        }
+        if let through {
+            unsafe c.pointee.has_through = 1
+            unsafe c.pointee.through = try arena.bytes(through, "ListPieces.through")
+        }
+        unsafe c.pointee.epoch = epoch
+        return unsafe Native(c)
+    }
+}
+
+/// Reads pieces from the disk. The reply is ChunkLengths, in which a piece that is damaged or marked
+/// for deletion isn't stored.
+package struct ConfirmPieces: Message {
+    /// 32 bytes for each chunk. At most 32768 bytes.
+    package var chunks: [UInt8]
+    package var epoch: UInt64
+
+    package init(chunks: [UInt8], epoch: UInt64) {
+        self.chunks = chunks
+        self.epoch = epoch
+    }
+
+    package static let layout = unsafe Layout(cairn__confirm_pieces__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ConfirmPieces.self)
+        chunks = unsafe try readBytes(c.pointee.chunks, max: 32768, "ConfirmPieces.chunks")
+        epoch = unsafe c.pointee.epoch
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__confirm_pieces__init, for: "ConfirmPieces")
+        unsafe c.pointee.chunks = try arena.bytes(chunks, max: 32768, "ConfirmPieces.chunks")
+        unsafe c.pointee.epoch = epoch
+        return unsafe Native(c)
+    }
+}
+
+/// Like DeleteChunks, but the bytes are not retained, because the chunks have moved to another tier.
+package struct RemovePieces: Message {
+    /// 32 bytes for each chunk. At most 32768 bytes.
+    package var chunks: [UInt8]
+    /// 8 bytes for each chunk, as in DeleteChunks. At most 8192 bytes.
+    package var numbers: [UInt8]
+    package var epoch: UInt64
+
+    package init(chunks: [UInt8], numbers: [UInt8], epoch: UInt64) {
+        self.chunks = chunks
+        self.numbers = numbers
+        self.epoch = epoch
+    }
+
+    package static let layout = unsafe Layout(cairn__remove_pieces__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__RemovePieces.self)
+        chunks = unsafe try readBytes(c.pointee.chunks, max: 32768, "RemovePieces.chunks")
+        numbers = unsafe try readBytes(c.pointee.numbers, max: 8192, "RemovePieces.numbers")
+        epoch = unsafe c.pointee.epoch
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__remove_pieces__init, for: "RemovePieces")
+        unsafe c.pointee.chunks = try arena.bytes(chunks, max: 32768, "RemovePieces.chunks")
+        unsafe c.pointee.numbers = try arena.bytes(numbers, max: 8192, "RemovePieces.numbers")
+        unsafe c.pointee.epoch = epoch
+        return unsafe Native(c)
+    }
+}
+
+package struct PieceList: Message {
+    /// 41 bytes for each piece: the chunk's hash, the piece's length and its last use (4 bytes each,
+    /// little-endian), and 1 if it is marked for deletion. At most 41984 bytes.
+    package var pieces: [UInt8]
+    package var hasMore: Bool
+
+    package init(pieces: [UInt8], hasMore: Bool) {
+        self.pieces = pieces
+        self.hasMore = hasMore
+    }
+
+    package static let layout = unsafe Layout(cairn__piece_list__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__PieceList.self)
+        pieces = unsafe try readBytes(c.pointee.pieces, max: 41984, "PieceList.pieces")
+        hasMore = unsafe c.pointee.has_more != 0
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__piece_list__init, for: "PieceList")
+        unsafe c.pointee.pieces = try arena.bytes(pieces, max: 41984, "PieceList.pieces")
+        unsafe c.pointee.has_more = hasMore ? 1 : 0
+        return unsafe Native(c)
+    }
+}
+
 package struct DescribeChunk: Message {
     /// Exactly 32 bytes.
     package var chunk: FixedBytes<32>
@@ -422,6 +586,7 @@ package enum StorageReplyReply: Equatable, Sendable {
     case numbers(ChunkNumbers)
     case state(ChunkState)
     case problems(NodeProblems)
+    case pieces(PieceList)
     case index(IndexMessage)
 }
 
@@ -462,6 +627,8 @@ package struct StorageReply: Message {
             reply = unsafe try .state(ChunkState(Native(c.pointee.state)))
         case 11:
             reply = unsafe try .problems(NodeProblems(Native(c.pointee.problems)))
+        case 12:
+            reply = unsafe try .pieces(PieceList(Native(c.pointee.pieces)))
         case 430:
             reply = unsafe try .index(IndexMessage(Native(c.pointee.index)))
         default: throw .missing(field: "StorageReply.reply")
@@ -503,6 +670,9 @@ package struct StorageReply: Message {
         case .problems(let value):
             unsafe c.pointee.reply_case = .init(rawValue: 11)
             unsafe c.pointee.problems = try value.fill(arena).bound(to: Cairn__NodeProblems.self)
+        case .pieces(let value):
+            unsafe c.pointee.reply_case = .init(rawValue: 12)
+            unsafe c.pointee.pieces = try value.fill(arena).bound(to: Cairn__PieceList.self)
         case .index(let value):
             unsafe c.pointee.reply_case = .init(rawValue: 430)
             unsafe c.pointee.index = try value.fill(arena).bound(to: Cairn__IndexMessage.self)
@@ -533,10 +703,13 @@ package struct ChunkPiece: Message {
     package var offset: UInt32
     /// CRC-32C of the whole chunk, if all of it was asked for.
     package var checksum: UInt32?
+    /// The chunk's last use, in seconds since 1970. Only in replies to maintenance.
+    package var lastUse: UInt32?
 
-    package init(offset: UInt32, checksum: UInt32? = nil) {
+    package init(offset: UInt32, checksum: UInt32? = nil, lastUse: UInt32? = nil) {
         self.offset = offset
         self.checksum = checksum
+        self.lastUse = lastUse
     }
 
     package static let layout = unsafe Layout(cairn__chunk_piece__init)
@@ -545,6 +718,7 @@ package struct ChunkPiece: Message {
         let c = unsafe native.bound(to: Cairn__ChunkPiece.self)
         offset = unsafe c.pointee.offset
         checksum = unsafe c.pointee.has_checksum != 0 ? c.pointee.checksum : nil
+        lastUse = unsafe c.pointee.has_last_use != 0 ? c.pointee.last_use : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -553,6 +727,10 @@ package struct ChunkPiece: Message {
         if let checksum {
             unsafe c.pointee.has_checksum = 1
             unsafe c.pointee.checksum = checksum
+        }
+        if let lastUse {
+            unsafe c.pointee.has_last_use = 1
+            unsafe c.pointee.last_use = lastUse
         }
         return unsafe Native(c)
     }
