@@ -79,6 +79,18 @@ void   cairn__remove_pieces__init
   static const Cairn__RemovePieces init_value = CAIRN__REMOVE_PIECES__INIT;
   *message = init_value;
 }
+void   cairn__digest_pieces__init
+                     (Cairn__DigestPieces         *message)
+{
+  static const Cairn__DigestPieces init_value = CAIRN__DIGEST_PIECES__INIT;
+  *message = init_value;
+}
+void   cairn__piece_digests__init
+                     (Cairn__PieceDigests         *message)
+{
+  static const Cairn__PieceDigests init_value = CAIRN__PIECE_DIGESTS__INIT;
+  *message = init_value;
+}
 void   cairn__piece_list__init
                      (Cairn__PieceList         *message)
 {
@@ -187,7 +199,7 @@ void   cairn__storage_failure__init
   static const Cairn__StorageFailure init_value = CAIRN__STORAGE_FAILURE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[16] =
+static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[17] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -381,22 +393,35 @@ static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[16]
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    760,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__StorageCall, call_case),
+    offsetof(Cairn__StorageCall, digest_pieces),
+    &cairn__digest_pieces__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__storage_call__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__storage_call__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 430, 15 },
-  { 0, 16 }
+  { 760, 16 },
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor cairn__storage_call__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageCall),
-  16,
+  17,
   cairn__storage_call__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__storage_call__number_ranges,
+  3,  cairn__storage_call__number_ranges,
   (ProtobufCMessageInit) cairn__storage_call__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -999,6 +1024,94 @@ const ProtobufCMessageDescriptor cairn__remove_pieces__descriptor =
   (ProtobufCMessageInit) cairn__remove_pieces__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor cairn__digest_pieces__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DigestPieces, start),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__digest_pieces__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__digest_pieces__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__DigestPieces),
+  1,
+  cairn__digest_pieces__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__digest_pieces__number_ranges,
+  (ProtobufCMessageInit) cairn__digest_pieces__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__piece_digests__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PieceDigests, digests),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PieceDigests, epoch),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__PieceDigests, has_next),
+    offsetof(Cairn__PieceDigests, next),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__piece_digests__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__piece_digests__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__PieceDigests),
+  3,
+  cairn__piece_digests__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__piece_digests__number_ranges,
+  (ProtobufCMessageInit) cairn__piece_digests__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor cairn__piece_list__field_descriptors[2] =
 {
   {
@@ -1075,7 +1188,7 @@ const ProtobufCMessageDescriptor cairn__describe_chunk__descriptor =
   (ProtobufCMessageInit) cairn__describe_chunk__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__storage_reply__field_descriptors[13] =
+static const ProtobufCFieldDescriptor cairn__storage_reply__field_descriptors[14] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1233,22 +1346,35 @@ static const ProtobufCFieldDescriptor cairn__storage_reply__field_descriptors[13
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    760,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__StorageReply, reply_case),
+    offsetof(Cairn__StorageReply, piece_digests),
+    &cairn__piece_digests__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__storage_reply__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__storage_reply__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 430, 12 },
-  { 0, 13 }
+  { 760, 13 },
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor cairn__storage_reply__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageReply),
-  13,
+  14,
   cairn__storage_reply__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__storage_reply__number_ranges,
+  3,  cairn__storage_reply__number_ranges,
   (ProtobufCMessageInit) cairn__storage_reply__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

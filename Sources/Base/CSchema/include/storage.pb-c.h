@@ -28,6 +28,8 @@ typedef struct Cairn__DeleteChunks Cairn__DeleteChunks;
 typedef struct Cairn__ListPieces Cairn__ListPieces;
 typedef struct Cairn__ConfirmPieces Cairn__ConfirmPieces;
 typedef struct Cairn__RemovePieces Cairn__RemovePieces;
+typedef struct Cairn__DigestPieces Cairn__DigestPieces;
+typedef struct Cairn__PieceDigests Cairn__PieceDigests;
 typedef struct Cairn__PieceList Cairn__PieceList;
 typedef struct Cairn__DescribeChunk Cairn__DescribeChunk;
 typedef struct Cairn__StorageReply Cairn__StorageReply;
@@ -85,6 +87,7 @@ typedef enum {
   CAIRN__STORAGE_CALL__CALL_DELETE_CHUNKS = 9,
   CAIRN__STORAGE_CALL__CALL_DESCRIBE = 10,
   CAIRN__STORAGE_CALL__CALL_PROBLEMS = 11,
+  CAIRN__STORAGE_CALL__CALL_DIGEST_PIECES = 760,
   CAIRN__STORAGE_CALL__CALL_INDEX = 430,
   CAIRN__STORAGE_CALL__CALL_LIST_PIECES = 12,
   CAIRN__STORAGE_CALL__CALL_CONFIRM = 13,
@@ -122,6 +125,7 @@ struct  Cairn__StorageCall
     Cairn__DeleteChunks *delete_chunks;
     Cairn__DescribeChunk *describe;
     Cairn__ListProblems *problems;
+    Cairn__DigestPieces *digest_pieces;
     Cairn__IndexMessage *index;
     Cairn__ListPieces *list_pieces;
     Cairn__ConfirmPieces *confirm;
@@ -366,6 +370,42 @@ struct  Cairn__RemovePieces
     , {0,NULL}, {0,NULL}, 0 }
 
 
+/*
+ * Requests the digests of all kinds of pieces, without those of empty partitions.
+ */
+struct  Cairn__DigestPieces
+{
+  ProtobufCMessage base;
+  /*
+   * Where the page begins: the kind's number times 4096, plus the partition.
+   */
+  uint32_t start;
+};
+#define CAIRN__DIGEST_PIECES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__digest_pieces__descriptor) \
+    , 0 }
+
+
+struct  Cairn__PieceDigests
+{
+  ProtobufCMessage base;
+  /*
+   * 16 bytes for each digest, little-endian: its position, as in DigestPieces (4 bytes), and the
+   * digest, as in ChunkDigests. At most 49152 bytes.
+   */
+  ProtobufCBinaryData digests;
+  uint64_t epoch;
+  /*
+   * Where the next page begins. Absent on the last page.
+   */
+  protobuf_c_boolean has_next;
+  uint32_t next;
+};
+#define CAIRN__PIECE_DIGESTS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__piece_digests__descriptor) \
+    , {0,NULL}, 0, 0, 0 }
+
+
 struct  Cairn__PieceList
 {
   ProtobufCMessage base;
@@ -404,6 +444,7 @@ typedef enum {
   CAIRN__STORAGE_REPLY__REPLY_DIGESTS = 7,
   CAIRN__STORAGE_REPLY__REPLY_NUMBERS = 8,
   CAIRN__STORAGE_REPLY__REPLY_STATE = 9,
+  CAIRN__STORAGE_REPLY__REPLY_PIECE_DIGESTS = 760,
   CAIRN__STORAGE_REPLY__REPLY_PROBLEMS = 11,
   CAIRN__STORAGE_REPLY__REPLY_PIECES = 12,
   CAIRN__STORAGE_REPLY__REPLY_INDEX = 430
@@ -429,6 +470,7 @@ struct  Cairn__StorageReply
     Cairn__ChunkDigests *digests;
     Cairn__ChunkNumbers *numbers;
     Cairn__ChunkState *state;
+    Cairn__PieceDigests *piece_digests;
     Cairn__NodeProblems *problems;
     Cairn__PieceList *pieces;
     Cairn__IndexMessage *index;
@@ -798,6 +840,12 @@ void   cairn__confirm_pieces__init
 /* Cairn__RemovePieces methods */
 void   cairn__remove_pieces__init
                      (Cairn__RemovePieces         *message);
+/* Cairn__DigestPieces methods */
+void   cairn__digest_pieces__init
+                     (Cairn__DigestPieces         *message);
+/* Cairn__PieceDigests methods */
+void   cairn__piece_digests__init
+                     (Cairn__PieceDigests         *message);
 /* Cairn__PieceList methods */
 void   cairn__piece_list__init
                      (Cairn__PieceList         *message);
@@ -890,6 +938,12 @@ typedef void (*Cairn__ConfirmPieces_Closure)
 typedef void (*Cairn__RemovePieces_Closure)
                  (const Cairn__RemovePieces *message,
                   void *closure_data);
+typedef void (*Cairn__DigestPieces_Closure)
+                 (const Cairn__DigestPieces *message,
+                  void *closure_data);
+typedef void (*Cairn__PieceDigests_Closure)
+                 (const Cairn__PieceDigests *message,
+                  void *closure_data);
 typedef void (*Cairn__PieceList_Closure)
                  (const Cairn__PieceList *message,
                   void *closure_data);
@@ -963,6 +1017,8 @@ extern const ProtobufCMessageDescriptor cairn__delete_chunks__descriptor;
 extern const ProtobufCMessageDescriptor cairn__list_pieces__descriptor;
 extern const ProtobufCMessageDescriptor cairn__confirm_pieces__descriptor;
 extern const ProtobufCMessageDescriptor cairn__remove_pieces__descriptor;
+extern const ProtobufCMessageDescriptor cairn__digest_pieces__descriptor;
+extern const ProtobufCMessageDescriptor cairn__piece_digests__descriptor;
 extern const ProtobufCMessageDescriptor cairn__piece_list__descriptor;
 extern const ProtobufCMessageDescriptor cairn__describe_chunk__descriptor;
 extern const ProtobufCMessageDescriptor cairn__storage_reply__descriptor;

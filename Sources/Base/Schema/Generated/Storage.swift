@@ -28,6 +28,7 @@ package enum StorageCallCall: Equatable, Sendable {
     case deleteChunks(DeleteChunks)
     case describe(DescribeChunk)
     case problems(ListProblems)
+    case digestPieces(DigestPieces)
     case index(IndexMessage)
     case listPieces(ListPieces)
     case confirm(ConfirmPieces)
@@ -78,6 +79,8 @@ package struct StorageCall: Message {
             call = unsafe try .describe(DescribeChunk(Native(c.pointee.describe)))
         case 11:
             call = unsafe try .problems(ListProblems(Native(c.pointee.problems)))
+        case 760:
+            call = unsafe try .digestPieces(DigestPieces(Native(c.pointee.digest_pieces)))
         case 430:
             call = unsafe try .index(IndexMessage(Native(c.pointee.index)))
         case 12:
@@ -129,6 +132,10 @@ package struct StorageCall: Message {
         case .problems(let value):
             unsafe c.pointee.call_case = .init(rawValue: 11)
             unsafe c.pointee.problems = try value.fill(arena).bound(to: Cairn__ListProblems.self)
+        case .digestPieces(let value):
+            unsafe c.pointee.call_case = .init(rawValue: 760)
+            unsafe c.pointee.digest_pieces = try value.fill(arena).bound(
+                to: Cairn__DigestPieces.self)
         case .index(let value):
             unsafe c.pointee.call_case = .init(rawValue: 430)
             unsafe c.pointee.index = try value.fill(arena).bound(to: Cairn__IndexMessage.self)
@@ -527,6 +534,64 @@ package struct RemovePieces: Message {
     }
 }
 
+/// Requests the digests of all kinds of pieces, without those of empty partitions.
+package struct DigestPieces: Message {
+    /// Where the page begins: the kind's number times 4096, plus the partition.
+    package var start: UInt32
+
+    package init(start: UInt32) {
+        self.start = start
+    }
+
+    package static let layout = unsafe Layout(cairn__digest_pieces__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__DigestPieces.self)
+        start = unsafe c.pointee.start
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__digest_pieces__init, for: "DigestPieces")
+        unsafe c.pointee.start = start
+        return unsafe Native(c)
+    }
+}
+
+package struct PieceDigests: Message {
+    /// 16 bytes for each digest, little-endian: its position, as in DigestPieces (4 bytes), and the
+    /// digest, as in ChunkDigests. At most 49152 bytes.
+    package var digests: [UInt8]
+    package var epoch: UInt64
+    /// Where the next page begins. Absent on the last page.
+    package var next: UInt32?
+
+    package init(digests: [UInt8], epoch: UInt64, next: UInt32? = nil) {
+        self.digests = digests
+        self.epoch = epoch
+        self.next = next
+    }
+
+    package static let layout = unsafe Layout(cairn__piece_digests__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__PieceDigests.self)
+        digests = unsafe try readBytes(c.pointee.digests, max: 49152, "PieceDigests.digests")
+        epoch = unsafe c.pointee.epoch
+        next = unsafe c.pointee.has_next != 0 ? c.pointee.next : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__piece_digests__init, for: "PieceDigests")
+        unsafe c.pointee.digests = try arena.bytes(digests, max: 49152, "PieceDigests.digests")
+        unsafe c.pointee.epoch = epoch
+        if let next {
+            unsafe c.pointee.has_next = 1
+            unsafe c.pointee.next = next
+        }
+        return unsafe Native(c)
+    }
+}
+
 package struct PieceList: Message {
     /// 41 bytes for each piece: the chunk's hash, the piece's length and its last use (4 bytes each,
     /// little-endian), and 1 if it is marked for deletion. At most 41984 bytes.
@@ -585,6 +650,7 @@ package enum StorageReplyReply: Equatable, Sendable {
     case digests(ChunkDigests)
     case numbers(ChunkNumbers)
     case state(ChunkState)
+    case pieceDigests(PieceDigests)
     case problems(NodeProblems)
     case pieces(PieceList)
     case index(IndexMessage)
@@ -625,6 +691,8 @@ package struct StorageReply: Message {
             reply = unsafe try .numbers(ChunkNumbers(Native(c.pointee.numbers)))
         case 9:
             reply = unsafe try .state(ChunkState(Native(c.pointee.state)))
+        case 760:
+            reply = unsafe try .pieceDigests(PieceDigests(Native(c.pointee.piece_digests)))
         case 11:
             reply = unsafe try .problems(NodeProblems(Native(c.pointee.problems)))
         case 12:
@@ -667,6 +735,10 @@ package struct StorageReply: Message {
         case .state(let value):
             unsafe c.pointee.reply_case = .init(rawValue: 9)
             unsafe c.pointee.state = try value.fill(arena).bound(to: Cairn__ChunkState.self)
+        case .pieceDigests(let value):
+            unsafe c.pointee.reply_case = .init(rawValue: 760)
+            unsafe c.pointee.piece_digests = try value.fill(arena).bound(
+                to: Cairn__PieceDigests.self)
         case .problems(let value):
             unsafe c.pointee.reply_case = .init(rawValue: 11)
             unsafe c.pointee.problems = try value.fill(arena).bound(to: Cairn__NodeProblems.self)
