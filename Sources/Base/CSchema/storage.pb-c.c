@@ -163,6 +163,12 @@ void   cairn__index_message__init
   static const Cairn__IndexMessage init_value = CAIRN__INDEX_MESSAGE__INIT;
   *message = init_value;
 }
+void   cairn__disk_report__init
+                     (Cairn__DiskReport         *message)
+{
+  static const Cairn__DiskReport init_value = CAIRN__DISK_REPORT__INIT;
+  *message = init_value;
+}
 void   cairn__list_problems__init
                      (Cairn__ListProblems         *message)
 {
@@ -199,7 +205,7 @@ void   cairn__storage_failure__init
   static const Cairn__StorageFailure init_value = CAIRN__STORAGE_FAILURE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[17] =
+static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[18] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -395,6 +401,18 @@ static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[17]
   },
   {
     NULL, /* CODE_SIZE */
+    720,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__StorageCall, has_keeps_last_use),
+    offsetof(Cairn__StorageCall, keeps_last_use),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     760,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -406,22 +424,23 @@ static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[17]
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__storage_call__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__storage_call__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 430, 15 },
-  { 760, 16 },
-  { 0, 17 }
+  { 720, 16 },
+  { 760, 17 },
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor cairn__storage_call__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageCall),
-  17,
+  18,
   cairn__storage_call__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__storage_call__number_ranges,
+  4,  cairn__storage_call__number_ranges,
   (ProtobufCMessageInit) cairn__storage_call__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1669,7 +1688,7 @@ const ProtobufCMessageDescriptor cairn__chunk_state__descriptor =
   (ProtobufCMessageInit) cairn__chunk_state__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[24] =
+static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[25] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1959,21 +1978,34 @@ static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[2
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    720,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__StorageReport, n_disks),
+    offsetof(Cairn__StorageReport, disks),
+    &cairn__disk_report__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__storage_report__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__storage_report__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 24 }
+  { 720, 24 },
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor cairn__storage_report__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageReport),
-  24,
+  25,
   cairn__storage_report__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__storage_report__number_ranges,
+  2,  cairn__storage_report__number_ranges,
   (ProtobufCMessageInit) cairn__storage_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1990,6 +2022,86 @@ const ProtobufCMessageDescriptor cairn__index_message__descriptor =
   NULL, /* CODE_SIZE */
   0,  cairn__index_message__number_ranges,
   (ProtobufCMessageInit) cairn__index_message__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__disk_report__field_descriptors[5] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DiskReport, path),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DiskReport, piece_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DiskReport, byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DiskReport, byte_count_free),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DiskReport, failure),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__disk_report__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor cairn__disk_report__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__DiskReport),
+  5,
+  cairn__disk_report__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__disk_report__number_ranges,
+  (ProtobufCMessageInit) cairn__disk_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 #define cairn__list_problems__field_descriptors NULL

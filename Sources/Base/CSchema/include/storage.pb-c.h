@@ -42,6 +42,7 @@ typedef struct Cairn__ChunkNumbers Cairn__ChunkNumbers;
 typedef struct Cairn__ChunkState Cairn__ChunkState;
 typedef struct Cairn__StorageReport Cairn__StorageReport;
 typedef struct Cairn__IndexMessage Cairn__IndexMessage;
+typedef struct Cairn__DiskReport Cairn__DiskReport;
 typedef struct Cairn__ListProblems Cairn__ListProblems;
 typedef struct Cairn__NodeProblems Cairn__NodeProblems;
 typedef struct Cairn__SearchLag Cairn__SearchLag;
@@ -113,6 +114,11 @@ struct  Cairn__StorageCall
    */
   protobuf_c_boolean has_kind;
   uint32_t kind;
+  /*
+   * The call comes from maintenance or a backup, and so doesn't count as a use of its chunks.
+   */
+  protobuf_c_boolean has_keeps_last_use;
+  protobuf_c_boolean keeps_last_use;
   Cairn__StorageCall__CallCase call_case;
   union {
     Cairn__StoreChunk *store;
@@ -134,7 +140,7 @@ struct  Cairn__StorageCall
 };
 #define CAIRN__STORAGE_CALL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__storage_call__descriptor) \
-    , 0, 0, 0, CAIRN__STORAGE_CALL__CALL__NOT_SET, {0} }
+    , 0, 0, 0, 0, 0, CAIRN__STORAGE_CALL__CALL__NOT_SET, {0} }
 
 
 /*
@@ -613,6 +619,11 @@ struct  Cairn__StorageReport
   uint64_t byte_count;
   uint64_t byte_count_free;
   /*
+   * Empty if the node has only one disk. At most 32 items.
+   */
+  size_t n_disks;
+  Cairn__DiskReport **disks;
+  /*
    * The number of partitions whose chunk replicas this node counts, and the time of the oldest
    * check among them. The time is 0 until all are checked under the current placement.
    */
@@ -687,7 +698,7 @@ struct  Cairn__StorageReport
 };
 #define CAIRN__STORAGE_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__storage_report__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL }
+    , 0, 0, 0, 0,NULL, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL }
 
 
 /*
@@ -700,6 +711,32 @@ struct  Cairn__IndexMessage
 #define CAIRN__INDEX_MESSAGE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__index_message__descriptor) \
      }
+
+
+/*
+ * One of a node's several disks.
+ */
+struct  Cairn__DiskReport
+{
+  ProtobufCMessage base;
+  /*
+   * At most 256 bytes.
+   */
+  char *path;
+  /*
+   * The replicas and fragments on the disk.
+   */
+  uint64_t piece_count;
+  uint64_t byte_count;
+  uint64_t byte_count_free;
+  /*
+   * Why the disk is out of service. At most 256 bytes.
+   */
+  char *failure;
+};
+#define CAIRN__DISK_REPORT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__disk_report__descriptor) \
+    , NULL, 0, 0, 0, NULL }
 
 
 struct  Cairn__ListProblems
@@ -882,6 +919,9 @@ void   cairn__storage_report__init
 /* Cairn__IndexMessage methods */
 void   cairn__index_message__init
                      (Cairn__IndexMessage         *message);
+/* Cairn__DiskReport methods */
+void   cairn__disk_report__init
+                     (Cairn__DiskReport         *message);
 /* Cairn__ListProblems methods */
 void   cairn__list_problems__init
                      (Cairn__ListProblems         *message);
@@ -980,6 +1020,9 @@ typedef void (*Cairn__StorageReport_Closure)
 typedef void (*Cairn__IndexMessage_Closure)
                  (const Cairn__IndexMessage *message,
                   void *closure_data);
+typedef void (*Cairn__DiskReport_Closure)
+                 (const Cairn__DiskReport *message,
+                  void *closure_data);
 typedef void (*Cairn__ListProblems_Closure)
                  (const Cairn__ListProblems *message,
                   void *closure_data);
@@ -1031,6 +1074,7 @@ extern const ProtobufCMessageDescriptor cairn__chunk_numbers__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_state__descriptor;
 extern const ProtobufCMessageDescriptor cairn__storage_report__descriptor;
 extern const ProtobufCMessageDescriptor cairn__index_message__descriptor;
+extern const ProtobufCMessageDescriptor cairn__disk_report__descriptor;
 extern const ProtobufCMessageDescriptor cairn__list_problems__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_problems__descriptor;
 extern const ProtobufCMessageDescriptor cairn__search_lag__descriptor;

@@ -44,11 +44,16 @@ package struct StorageCall: Message {
     /// The fragment that the call is about (`PieceKind.number`). Absent for replicas. This field and
     /// the calls about pieces are sent from format version 7 on.
     package var kind: UInt32?
+    /// The call comes from maintenance or a backup, and so doesn't count as a use of its chunks.
+    package var keepsLastUse: Bool?
     package var call: StorageCallCall
 
-    package init(ticket: UInt64, kind: UInt32? = nil, call: StorageCallCall) {
+    package init(
+        ticket: UInt64, kind: UInt32? = nil, keepsLastUse: Bool? = nil, call: StorageCallCall
+    ) {
         self.ticket = ticket
         self.kind = kind
+        self.keepsLastUse = keepsLastUse
         self.call = call
     }
 
@@ -58,6 +63,8 @@ package struct StorageCall: Message {
         let c = unsafe native.bound(to: Cairn__StorageCall.self)
         ticket = unsafe c.pointee.ticket
         kind = unsafe c.pointee.has_kind != 0 ? c.pointee.kind : nil
+        keepsLastUse =
+            unsafe c.pointee.has_keeps_last_use != 0 ? c.pointee.keeps_last_use != 0 : nil
         switch unsafe c.pointee.call_case.rawValue {
         case 2:
             call = unsafe try .store(StoreChunk(Native(c.pointee.store)))
@@ -99,6 +106,10 @@ package struct StorageCall: Message {
         if let kind {
             unsafe c.pointee.has_kind = 1
             unsafe c.pointee.kind = kind
+        }
+        if let keepsLastUse {
+            unsafe c.pointee.has_keeps_last_use = 1
+            unsafe c.pointee.keeps_last_use = keepsLastUse ? 1 : 0
         }
         switch call {
         case .store(let value):
@@ -968,6 +979,8 @@ package struct StorageReport: Message {
     package var chunkCount: UInt64
     package var byteCount: UInt64
     package var byteCountFree: UInt64
+    /// Empty if the node has only one disk. At most 32 items.
+    package var disks: [DiskReport]
     /// The number of partitions whose chunk replicas this node counts, and the time of the oldest
     /// check among them. The time is 0 until all are checked under the current placement.
     package var partitionCount: UInt32
@@ -1008,17 +1021,19 @@ package struct StorageReport: Message {
     package var diskFailure: String?
 
     package init(
-        chunkCount: UInt64, byteCount: UInt64, byteCountFree: UInt64, partitionCount: UInt32,
-        checked: UInt64, belowTargetCount: UInt64, lost: [String] = [], repairedCount: UInt64,
-        repairedByteCount: UInt64, verified: UInt64, verifiedCount: UInt64, damagedCount: UInt64,
-        condemnedCount: UInt64, deletedCount: UInt64, deletedByteCount: UInt64,
-        awaitedCount: UInt32, missingCount: UInt64? = nil, secondsLeft: UInt64? = nil,
-        started: UInt64? = nil, epoch: UInt64? = nil, isPlacementChanging: Bool? = nil,
-        replicaCount: UInt32? = nil, searched: UInt64? = nil, diskFailure: String? = nil
+        chunkCount: UInt64, byteCount: UInt64, byteCountFree: UInt64, disks: [DiskReport] = [],
+        partitionCount: UInt32, checked: UInt64, belowTargetCount: UInt64, lost: [String] = [],
+        repairedCount: UInt64, repairedByteCount: UInt64, verified: UInt64, verifiedCount: UInt64,
+        damagedCount: UInt64, condemnedCount: UInt64, deletedCount: UInt64,
+        deletedByteCount: UInt64, awaitedCount: UInt32, missingCount: UInt64? = nil,
+        secondsLeft: UInt64? = nil, started: UInt64? = nil, epoch: UInt64? = nil,
+        isPlacementChanging: Bool? = nil, replicaCount: UInt32? = nil, searched: UInt64? = nil,
+        diskFailure: String? = nil
     ) {
         self.chunkCount = chunkCount
         self.byteCount = byteCount
         self.byteCountFree = byteCountFree
+        self.disks = disks
         self.partitionCount = partitionCount
         self.checked = checked
         self.belowTargetCount = belowTargetCount
@@ -1049,6 +1064,9 @@ package struct StorageReport: Message {
         chunkCount = unsafe c.pointee.chunk_count
         byteCount = unsafe c.pointee.byte_count
         byteCountFree = unsafe c.pointee.byte_count_free
+        disks = unsafe try readList(
+            c.pointee.disks, count: c.pointee.n_disks, max: 32, "StorageReport.disks"
+        ) { item throws(SchemaError) in unsafe try DiskReport(Native(item)) }
         partitionCount = unsafe c.pointee.partition_count
         checked = unsafe c.pointee.checked
         belowTargetCount = unsafe c.pointee.below_target_count
@@ -1083,6 +1101,11 @@ package struct StorageReport: Message {
         unsafe c.pointee.chunk_count = chunkCount
         unsafe c.pointee.byte_count = byteCount
         unsafe c.pointee.byte_count_free = byteCountFree
+        unsafe (c.pointee.disks, c.pointee.n_disks) = try arena.list(
+            disks, max: 32, "StorageReport.disks"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__DiskReport.self)
+        }
         unsafe c.pointee.partition_count = partitionCount
         unsafe c.pointee.checked = checked
         unsafe c.pointee.below_target_count = belowTargetCount
@@ -1147,6 +1170,54 @@ package struct IndexMessage: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__index_message__init, for: "IndexMessage")
+        return unsafe Native(c)
+    }
+}
+
+/// One of a node's several disks.
+package struct DiskReport: Message {
+    /// At most 256 bytes.
+    package var path: String
+    /// The replicas and fragments on the disk.
+    package var pieceCount: UInt64
+    package var byteCount: UInt64
+    package var byteCountFree: UInt64
+    /// Why the disk is out of service. At most 256 bytes.
+    package var failure: String?
+
+    package init(
+        path: String, pieceCount: UInt64, byteCount: UInt64, byteCountFree: UInt64,
+        failure: String? = nil
+    ) {
+        self.path = path
+        self.pieceCount = pieceCount
+        self.byteCount = byteCount
+        self.byteCountFree = byteCountFree
+        self.failure = failure
+    }
+
+    package static let layout = unsafe Layout(cairn__disk_report__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__DiskReport.self)
+        path = unsafe try readText(c.pointee.path, max: 256, "DiskReport.path")
+        pieceCount = unsafe c.pointee.piece_count
+        byteCount = unsafe c.pointee.byte_count
+        byteCountFree = unsafe c.pointee.byte_count_free
+        failure =
+            unsafe try c.pointee.failure != nil
+            ? readText(c.pointee.failure, max: 256, "DiskReport.failure") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__disk_report__init, for: "DiskReport")
+        unsafe c.pointee.path = try arena.text(path, max: 256, "DiskReport.path")
+        unsafe c.pointee.piece_count = pieceCount
+        unsafe c.pointee.byte_count = byteCount
+        unsafe c.pointee.byte_count_free = byteCountFree
+        if let failure {
+            unsafe c.pointee.failure = try arena.text(failure, max: 256, "DiskReport.failure")
+        }
         return unsafe Native(c)
     }
 }
