@@ -157,6 +157,12 @@ void   cairn__place_shard__init
   static const Cairn__PlaceShard init_value = CAIRN__PLACE_SHARD__INIT;
   *message = init_value;
 }
+void   cairn__prefer_zone__init
+                     (Cairn__PreferZone         *message)
+{
+  static const Cairn__PreferZone init_value = CAIRN__PREFER_ZONE__INIT;
+  *message = init_value;
+}
 void   cairn__remove_shard__init
                      (Cairn__RemoveShard         *message)
 {
@@ -367,7 +373,7 @@ void   cairn__control_error__init
   static const Cairn__ControlError init_value = CAIRN__CONTROL_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[66] =
+static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[67] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1161,8 +1167,20 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    780,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, prefer_zone),
+    &cairn__prefer_zone__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_command__number_ranges[10 + 1] =
+static const ProtobufCIntRange cairn__control_command__number_ranges[11 + 1] =
 {
   { 1, 0 },
   { 60, 50 },
@@ -1174,17 +1192,18 @@ static const ProtobufCIntRange cairn__control_command__number_ranges[10 + 1] =
   { 600, 61 },
   { 620, 62 },
   { 640, 65 },
-  { 0, 66 }
+  { 780, 66 },
+  { 0, 67 }
 };
 const ProtobufCMessageDescriptor cairn__control_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlCommand),
-  66,
+  67,
   cairn__control_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  10,  cairn__control_command__number_ranges,
+  11,  cairn__control_command__number_ranges,
   (ProtobufCMessageInit) cairn__control_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2501,6 +2520,50 @@ const ProtobufCMessageDescriptor cairn__place_shard__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__place_shard__number_ranges,
   (ProtobufCMessageInit) cairn__place_shard__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__prefer_zone__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PreferZone, shard),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PreferZone, zone),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__prefer_zone__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__prefer_zone__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__PreferZone),
+  2,
+  cairn__prefer_zone__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__prefer_zone__number_ranges,
+  (ProtobufCMessageInit) cairn__prefer_zone__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__remove_shard__field_descriptors[2] =

@@ -1244,7 +1244,7 @@ const ProtobufCMessageDescriptor cairn__chosen_node__descriptor =
   (ProtobufCMessageInit) cairn__chosen_node__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__shard_row__field_descriptors[7] =
+static const ProtobufCFieldDescriptor cairn__shard_row__field_descriptors[8] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1330,21 +1330,34 @@ static const ProtobufCFieldDescriptor cairn__shard_row__field_descriptors[7] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    780,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ShardRow, preferred_zone),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__shard_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__shard_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 780, 7 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor cairn__shard_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ShardRow),
-  7,
+  8,
   cairn__shard_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__shard_row__number_ranges,
+  2,  cairn__shard_row__number_ranges,
   (ProtobufCMessageInit) cairn__shard_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2996,7 +3009,7 @@ const ProtobufCEnumDescriptor cairn__account_token_kind__descriptor =
   cairn__account_token_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[68] =
+static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[69] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -3066,18 +3079,19 @@ static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[68] =
   { NULL, NULL, 620 }, /* CODE_SIZE */
   { NULL, NULL, 621 }, /* CODE_SIZE */
   { NULL, NULL, 622 }, /* CODE_SIZE */
+  { NULL, NULL, 780 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__audit_kind__value_ranges[] = {
-{1, 0},{60, 43},{110, 45},{500, 47},{560, 50},{600, 57},{620, 65},{0, 68}
+{1, 0},{60, 43},{110, 45},{500, 47},{560, 50},{600, 57},{620, 65},{780, 68},{0, 69}
 };
 const ProtobufCEnumDescriptor cairn__audit_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  68,
+  69,
   cairn__audit_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  7,
+  8,
   cairn__audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -48,6 +48,7 @@ typedef struct Cairn__AddShard Cairn__AddShard;
 typedef struct Cairn__SetShardState Cairn__SetShardState;
 typedef struct Cairn__SetShardMembers Cairn__SetShardMembers;
 typedef struct Cairn__PlaceShard Cairn__PlaceShard;
+typedef struct Cairn__PreferZone Cairn__PreferZone;
 typedef struct Cairn__RemoveShard Cairn__RemoveShard;
 typedef struct Cairn__SlotRange Cairn__SlotRange;
 typedef struct Cairn__PlanMoves Cairn__PlanMoves;
@@ -245,6 +246,7 @@ typedef enum {
   CAIRN__CONTROL_COMMAND__BODY_REMOVE_DOMAIN = 46,
   CAIRN__CONTROL_COMMAND__BODY_RESTORE_CLUSTER = 47,
   CAIRN__CONTROL_COMMAND__BODY_PLACE_SHARD = 48,
+  CAIRN__CONTROL_COMMAND__BODY_PREFER_ZONE = 780,
   CAIRN__CONTROL_COMMAND__BODY_CREATE_ACCOUNT_TOKEN = 49,
   CAIRN__CONTROL_COMMAND__BODY_REVOKE_ACCOUNT_TOKEN = 50,
   CAIRN__CONTROL_COMMAND__BODY_CHANGE_ACCOUNT = 60,
@@ -334,6 +336,7 @@ struct  Cairn__ControlCommand
     Cairn__RemoveDomain *remove_domain;
     Cairn__RestoreCluster *restore_cluster;
     Cairn__PlaceShard *place_shard;
+    Cairn__PreferZone *prefer_zone;
     Cairn__CreateAccountToken *create_account_token;
     Cairn__RevokeAccountToken *revoke_account_token;
     Cairn__ChangeAccount *change_account;
@@ -786,6 +789,23 @@ struct  Cairn__PlaceShard
 #define CAIRN__PLACE_SHARD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__place_shard__descriptor) \
     , 0, 0, 0, 0,NULL }
+
+
+/*
+ * Chooses the zone from which a group is led. From format version 7 on.
+ */
+struct  Cairn__PreferZone
+{
+  ProtobufCMessage base;
+  uint64_t shard;
+  /*
+   * If absent, any zone may lead. At most 253 bytes.
+   */
+  char *zone;
+};
+#define CAIRN__PREFER_ZONE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__prefer_zone__descriptor) \
+    , 0, NULL }
 
 
 struct  Cairn__RemoveShard
@@ -1561,6 +1581,9 @@ void   cairn__set_shard_members__init
 /* Cairn__PlaceShard methods */
 void   cairn__place_shard__init
                      (Cairn__PlaceShard         *message);
+/* Cairn__PreferZone methods */
+void   cairn__prefer_zone__init
+                     (Cairn__PreferZone         *message);
 /* Cairn__RemoveShard methods */
 void   cairn__remove_shard__init
                      (Cairn__RemoveShard         *message);
@@ -1743,6 +1766,9 @@ typedef void (*Cairn__SetShardMembers_Closure)
 typedef void (*Cairn__PlaceShard_Closure)
                  (const Cairn__PlaceShard *message,
                   void *closure_data);
+typedef void (*Cairn__PreferZone_Closure)
+                 (const Cairn__PreferZone *message,
+                  void *closure_data);
 typedef void (*Cairn__RemoveShard_Closure)
                  (const Cairn__RemoveShard *message,
                   void *closure_data);
@@ -1880,6 +1906,7 @@ extern const ProtobufCMessageDescriptor cairn__add_shard__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_shard_state__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_shard_members__descriptor;
 extern const ProtobufCMessageDescriptor cairn__place_shard__descriptor;
+extern const ProtobufCMessageDescriptor cairn__prefer_zone__descriptor;
 extern const ProtobufCMessageDescriptor cairn__remove_shard__descriptor;
 extern const ProtobufCMessageDescriptor cairn__slot_range__descriptor;
 extern const ProtobufCMessageDescriptor cairn__plan_moves__descriptor;

@@ -211,6 +211,7 @@ typedef enum _Cairn__AuditKind {
   CAIRN__AUDIT_KIND__AUDIT_KIND_TEAM_RESTORED = 502,
   CAIRN__AUDIT_KIND__AUDIT_KIND_CLUSTER_RESTORED = 40,
   CAIRN__AUDIT_KIND__AUDIT_KIND_SHARD_PLACED = 41,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_ZONE_PREFERRED = 780,
   CAIRN__AUDIT_KIND__AUDIT_KIND_ACCOUNT_TOKEN_CREATED = 42,
   CAIRN__AUDIT_KIND__AUDIT_KIND_ACCOUNT_TOKEN_REVOKED = 43,
   CAIRN__AUDIT_KIND__AUDIT_KIND_QUARANTINE_RELEASED = 60,
@@ -569,6 +570,10 @@ struct  Cairn__ShardRow
   size_t n_homes;
   Cairn__ChosenNode **homes;
   /*
+   * The zone to which the leadership returns. At most 63 bytes.
+   */
+  char *preferred_zone;
+  /*
    * The index of the `members` configuration in the shard's own Raft log. Absent until a membership
    * is first recorded.
    */
@@ -577,7 +582,7 @@ struct  Cairn__ShardRow
 };
 #define CAIRN__SHARD_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__shard_row__descriptor) \
-    , CAIRN__SHARD_STATE__SHARD_STATE_STARTING, 0,NULL, 0, 0, 0, 0, 0,NULL, 0, 0 }
+    , CAIRN__SHARD_STATE__SHARD_STATE_STARTING, 0,NULL, 0, 0, 0, 0, 0,NULL, NULL, 0, 0 }
 
 
 /*

@@ -157,6 +157,7 @@ package enum ControlCommandBody: Equatable, Sendable {
     case removeDomain(RemoveDomain)
     case restoreCluster(RestoreCluster)
     case placeShard(PlaceShard)
+    case preferZone(PreferZone)
     case createAccountToken(CreateAccountToken)
     case revokeAccountToken(RevokeAccountToken)
     case changeAccount(ChangeAccount)
@@ -312,6 +313,8 @@ package struct ControlCommand: Message {
             body = unsafe try .restoreCluster(RestoreCluster(Native(c.pointee.restore_cluster)))
         case 48:
             body = unsafe try .placeShard(PlaceShard(Native(c.pointee.place_shard)))
+        case 780:
+            body = unsafe try .preferZone(PreferZone(Native(c.pointee.prefer_zone)))
         case 49:
             body = unsafe try .createAccountToken(
                 CreateAccountToken(Native(c.pointee.create_account_token)))
@@ -532,6 +535,9 @@ package struct ControlCommand: Message {
         case .placeShard(let value):
             unsafe c.pointee.body_case = .init(rawValue: 48)
             unsafe c.pointee.place_shard = try value.fill(arena).bound(to: Cairn__PlaceShard.self)
+        case .preferZone(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 780)
+            unsafe c.pointee.prefer_zone = try value.fill(arena).bound(to: Cairn__PreferZone.self)
         case .createAccountToken(let value):
             unsafe c.pointee.body_case = .init(rawValue: 49)
             unsafe c.pointee.create_account_token = try value.fill(arena).bound(
@@ -1423,6 +1429,37 @@ package struct PlaceShard: Message {
             nodes, max: 16, "PlaceShard.nodes"
         ) { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__ChosenNode.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Chooses the zone from which a group is led. From format version 7 on.
+package struct PreferZone: Message {
+    package var shard: UInt64
+    /// If absent, any zone may lead. At most 253 bytes.
+    package var zone: String?
+
+    package init(shard: UInt64, zone: String? = nil) {
+        self.shard = shard
+        self.zone = zone
+    }
+
+    package static let layout = unsafe Layout(cairn__prefer_zone__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__PreferZone.self)
+        shard = unsafe c.pointee.shard
+        zone =
+            unsafe try c.pointee.zone != nil
+            ? readText(c.pointee.zone, max: 253, "PreferZone.zone") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__prefer_zone__init, for: "PreferZone")
+        unsafe c.pointee.shard = shard
+        if let zone {
+            unsafe c.pointee.zone = try arena.text(zone, max: 253, "PreferZone.zone")
         }
         return unsafe Native(c)
     }

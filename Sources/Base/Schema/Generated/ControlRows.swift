@@ -121,6 +121,7 @@ package enum AuditKind: UInt32, CaseIterable, Sendable {
     case teamRestored = 502
     case clusterRestored = 40
     case shardPlaced = 41
+    case zonePreferred = 780
     case accountTokenCreated = 42
     case accountTokenRevoked = 43
     case quarantineReleased = 60
@@ -716,13 +717,16 @@ package struct ShardRow: Message {
     package var founder: UInt64?
     /// The nodes that an operator has chosen for the shard's replicas, in order. At most 9 items.
     package var homes: [ChosenNode]
+    /// The zone to which the leadership returns. At most 63 bytes.
+    package var preferredZone: String?
     /// The index of the `members` configuration in the shard's own Raft log. Absent until a membership
     /// is first recorded.
     package var membershipIndex: UInt64?
 
     package init(
         state: ShardState, members: [ShardMember] = [], slotCount: UInt32, revision: UInt64,
-        founder: UInt64? = nil, homes: [ChosenNode] = [], membershipIndex: UInt64? = nil
+        founder: UInt64? = nil, homes: [ChosenNode] = [], preferredZone: String? = nil,
+        membershipIndex: UInt64? = nil
     ) {
         self.state = state
         self.members = members
@@ -730,6 +734,7 @@ package struct ShardRow: Message {
         self.revision = revision
         self.founder = founder
         self.homes = homes
+        self.preferredZone = preferredZone
         self.membershipIndex = membershipIndex
     }
 
@@ -747,6 +752,9 @@ package struct ShardRow: Message {
         homes = unsafe try readList(
             c.pointee.homes, count: c.pointee.n_homes, max: 9, "ShardRow.homes"
         ) { item throws(SchemaError) in unsafe try ChosenNode(Native(item)) }
+        preferredZone =
+            unsafe try c.pointee.preferred_zone != nil
+            ? readText(c.pointee.preferred_zone, max: 63, "ShardRow.preferred_zone") : nil
         membershipIndex =
             unsafe c.pointee.has_membership_index != 0 ? c.pointee.membership_index : nil
     }
@@ -769,6 +777,10 @@ package struct ShardRow: Message {
             homes, max: 9, "ShardRow.homes"
         ) { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__ChosenNode.self)
+        }
+        if let preferredZone {
+            unsafe c.pointee.preferred_zone = try arena.text(
+                preferredZone, max: 63, "ShardRow.preferred_zone")
         }
         if let membershipIndex {
             unsafe c.pointee.has_membership_index = 1
